@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { type ExpectedCall, historyFacts, readingCalls } from "../support/gitaly-calls.ts";
+import { contains, type ExpectedCall, historyFacts, readingCalls } from "../support/gitaly-calls.ts";
 import { buildGitalyClient, GitalyClientProgram, hasGo } from "../support/gitaly-client-program.ts";
 import { type GitalyProcess, removeDataDirs, startGitaly, startServe } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
@@ -16,17 +16,12 @@ const secret = "a secret";
 const env = { GITALY_AUTH_TOKEN: secret };
 const repository = { storageName: "default", relativePath: "group/app.git" };
 
-const ofTheNode: readonly ExpectedCall[] = [
+const otherCalls: readonly ExpectedCall[] = [
   ["ServerService.ServerInfo", {}, { storageStatuses: [{ storageName: "default", readable: true, writeable: true }] }],
   ["ServerService.DiskStatistics", {}, { storageStatuses: [{ storageName: "default" }] }],
   ["ServerService.ReadinessCheck", {}, { okResponse: {} }],
+  ["RepositoryService.OptimizeRepository", { repository }, {}],
 ];
-
-/** Whether `actual` has at least what `expected` has. */
-function contains(actual: unknown, expected: unknown): boolean {
-  if (typeof expected !== "object" || expected === null) return actual === expected;
-  return Object.entries(expected).every(([key, value]) => contains((actual as Record<string, unknown> | undefined)?.[key], value));
-}
 
 /** The node that is asked is not the founder, so that most calls pass through a node that does not own the repository. */
 const modes: Record<string, (root: string) => Promise<GitalyProcess[]>> = {
@@ -120,9 +115,11 @@ describe.runIf(hasGo).each(Object.keys(modes))("Gitaly's client %s", (mode) => {
   test("each call that reads a repository or the node answers what git says", async () => {
     const facts = await historyFacts(source);
     const url = `git@host:${repository.relativePath}`;
-    expect(await runGit(["-C", source, "push", url, "main", "v1", ":over-http"], { env: client.overSsh })).toMatchObject({ code: 0 });
+    expect(await runGit(["-C", source, "push", url, "main", "v1", "refs/signed/one", ":over-http"], { env: client.overSsh })).toMatchObject(
+      { code: 0 },
+    );
     const problems: unknown[] = [];
-    for (const [method, request, response] of [...ofTheNode, ...readingCalls(repository, facts)]) {
+    for (const [method, request, response] of [...otherCalls, ...readingCalls(repository, facts)]) {
       const { code, message, responses } = await client.call(method, request);
       const first = responses?.[0];
       if (code !== "OK" || !first || !contains(first, response))
@@ -131,11 +128,14 @@ describe.runIf(hasGo).each(Object.keys(modes))("Gitaly's client %s", (mode) => {
     expect(problems).toEqual([]);
   });
 
-  test("a fork is made and removed, and errors have their codes", async () => {
+  test("a fork is made, changed and removed, and errors have their codes", async () => {
     const fork = { ...repository, relativePath: "group/fork.git" };
     expect(await client.call("RepositoryService.CreateFork", { repository: fork, sourceRepository: repository })).toMatchObject({
       code: "OK",
     });
+    const ref = btoa("refs/heads/written");
+    expect(await client.call("RepositoryService.WriteRef", { repository: fork, ref, revision: btoa(tip) })).toMatchObject({ code: "OK" });
+    expect(await client.call("RefService.RefExists", { repository: fork, ref })).toMatchObject({ responses: [{ value: true }] });
     expect(await client.call("RepositoryService.RemoveRepository", { repository: fork })).toMatchObject({ code: "OK" });
     expect(await client.call("RepositoryService.RemoveRepository", { repository: fork })).toMatchObject({ code: "NotFound" });
     expect(await client.call("RefService.ListRefs", { repository: { ...repository, storageName: "x" } })).toMatchObject({

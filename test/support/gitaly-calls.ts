@@ -1,3 +1,5 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { git } from "./stock-git.ts";
 
 /** What stock git says about a history. */
@@ -15,6 +17,8 @@ export interface HistoryFacts {
   readonly size: number;
   /** An annotated tag. */
   readonly tag: string;
+  /** A commit with a signature. */
+  readonly signed: string;
 }
 
 /** An RPC with its request, and the start of its first response as protobuf's JSON has it. */
@@ -22,10 +26,15 @@ export type ExpectedCall = readonly [method: string, request: object, response: 
 
 const bytes = (text: string) => Buffer.from(text).toString("base64");
 
-/** Asks stock git about `main` in `dir`, and makes the tag `v1`. */
+/** Asks stock git about `main` in `dir`, and makes the tag `v1` and the ref `refs/signed/one`. */
 export async function historyFacts(dir: string): Promise<HistoryFacts> {
   const ask = async (...args: string[]) => (await git("-C", dir, ...args)).trim();
   await ask("tag", "-a", "v1", "-m", "first", "main");
+  const header = (await ask("rev-parse", "--show-object-format")) === "sha1" ? "gpgsig" : "gpgsig-sha256";
+  const file = join(dir, ".git", "signed");
+  await writeFile(file, (await ask("cat-file", "commit", "main")).replace("\n\n", `\n${header} a signature\n\n`));
+  const signed = await ask("hash-object", "-w", "-t", "commit", file);
+  await ask("update-ref", "refs/signed/one", signed);
   const sizeOf = (entry: string) => Number(entry.split(/\s+/)[3]);
   const entries = (await ask("ls-tree", "-r", "-l", "main")).split("\n").sort((a, b) => sizeOf(b) - sizeOf(a));
   const path = entries[0]?.split("\t")[1] ?? "";
@@ -39,12 +48,13 @@ export async function historyFacts(dir: string): Promise<HistoryFacts> {
     blob: await ask("rev-parse", `main:${path}`),
     size: Number(await ask("cat-file", "-s", `main:${path}`)),
     tag: await ask("rev-parse", "v1"),
+    signed,
   };
 }
 
 /** A call of each RPC that reads a repository. */
 export function readingCalls(repository: object, facts: HistoryFacts): readonly ExpectedCall[] {
-  const { tip, parent, count, subject, changed, path, blob, size, tag } = facts;
+  const { tip, parent, count, subject, changed, path, blob, size, tag, signed } = facts;
   const main = { repository, revision: bytes("main") };
   const commit = { id: tip, subject: bytes(subject) };
   const branch = { name: bytes("refs/heads/main"), targetCommit: { id: tip } };
@@ -53,13 +63,15 @@ export function readingCalls(repository: object, facts: HistoryFacts): readonly 
   return [
     ["RepositoryService.RepositoryExists", { repository }, { exists: true }],
     ["RepositoryService.RepositorySize", { repository }, {}],
-    ["RepositoryService.ObjectFormat", { repository }, { format: "OBJECT_FORMAT_SHA1" }],
+    ["RepositoryService.ObjectFormat", { repository }, { format: tip.length === 40 ? "OBJECT_FORMAT_SHA1" : "OBJECT_FORMAT_SHA256" }],
     ["RepositoryService.HasLocalBranches", { repository }, { value: true }],
     ["RepositoryService.FindMergeBase", { repository, revisions: [bytes("main"), bytes(parent)] }, { base: parent }],
     ["RepositoryService.GetRawChanges", { repository, fromRevision: parent, toRevision: tip }, { rawChanges: [{ newPathBytes: change }] }],
     ["RepositoryService.GetArchive", { repository, commitId: tip, format: "TAR", prefix: "app", includeLfsBlobs: true }, {}],
     ["RepositoryService.FindLicense", { repository }, {}],
-    ["RepositoryService.OptimizeRepository", { repository }, {}],
+    ["RepositoryService.SearchFilesByName", { repository, ref: bytes("main"), query: path }, { files: [file] }],
+    ["RepositoryService.SearchFilesByContent", { repository, ref: bytes("main"), query: "content" }, {}],
+    ["RepositoryService.GetFileAttributes", { ...main, attributes: ["text"], paths: [path] }, {}],
     ["RefService.FindDefaultBranchName", { repository }, { name: bytes("refs/heads/main") }],
     ["RefService.ListRefs", { repository, patterns: [bytes("refs/heads/main")] }, { references: [{ target: tip }] }],
     ["RefService.FindLocalBranches", { repository }, { localBranches: [branch] }],
@@ -90,12 +102,19 @@ export function readingCalls(repository: object, facts: HistoryFacts): readonly 
     ["CommitService.ListCommitsByOid", { repository, oid: [tip] }, { commits: [commit] }],
     ["CommitService.ListCommitsByRefName", { repository, refNames: [bytes("main")] }, { commitRefs: [{ commit }] }],
     ["CommitService.GetCommitMessages", { repository, commitIds: [tip] }, { commitId: tip }],
+    ["CommitService.GetCommitSignatures", { repository, commitIds: [signed] }, { commitId: signed, signature: bytes("a signature") }],
+    ["CommitService.CommitLanguages", main, {}],
     ["CommitService.CheckObjectsExist", { repository, revisions: [bytes("main")] }, { revisions: [{ exists: true }] }],
     ["BlobService.GetBlob", { repository, oid: blob, limit: -1 }, { oid: blob, size: String(size) }],
     ["BlobService.GetBlobs", { repository, revisionPaths: [{ revision: "main", path: file }] }, { oid: blob, type: "BLOB" }],
     ["BlobService.ListBlobs", { repository, revisions: [blob] }, { blobs: [{ oid: blob }] }],
     ["DiffService.CommitDiff", between, { fromPath: change }],
     ["DiffService.CommitDelta", between, { deltas: [{ fromPath: change }] }],
+    [
+      "DiffService.DiffBlobs",
+      { repository, blobPairs: [{ leftBlob: bytes("0".repeat(blob.length)), rightBlob: bytes(blob) }] },
+      { rightBlobId: blob },
+    ],
     ["DiffService.RawDiff", between, {}],
     ["DiffService.RawPatch", between, {}],
     ["DiffService.DiffStats", between, { stats: [{ path: change }] }],
@@ -103,4 +122,11 @@ export function readingCalls(repository: object, facts: HistoryFacts): readonly 
     ["SmartHTTPService.InfoRefsUploadPack", { repository }, {}],
     ["SmartHTTPService.InfoRefsReceivePack", { repository }, {}],
   ];
+}
+
+/** Whether `actual` has at least what `expected` has. Bytes are expected in base64. */
+export function contains(actual: unknown, expected: unknown): boolean {
+  if (Buffer.isBuffer(actual)) return actual.toString("base64") === expected;
+  if (typeof expected !== "object" || expected === null) return actual === expected;
+  return Object.entries(expected).every(([key, value]) => contains((actual as Record<string, unknown> | undefined)?.[key], value));
 }
