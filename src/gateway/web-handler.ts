@@ -138,6 +138,7 @@ export class WebHandler {
       query: new URLSearchParams(url.query),
       headers: request.headers,
       caller: callerOf(visitor),
+      isGuarded: this.#deps.access.isGuarded,
       baseUrl: clientBaseUrl(request, this.#options.advertisedUrl),
       signal,
       closing: this.#exchanges.closing,

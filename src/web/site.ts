@@ -12,6 +12,8 @@ export interface WebRequest {
   readonly headers: IncomingHttpHeaders;
   /** Who asks, as far as the node knows. */
   readonly caller: Caller;
+  /** Whether the node checks passwords. */
+  readonly isGuarded: boolean;
   /** What the client's URLs on this node begin with, for example `http://127.0.0.1:8076`. */
   readonly baseUrl: string;
   readonly signal: AbortSignal;

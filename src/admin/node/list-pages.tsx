@@ -32,6 +32,7 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
   if (!found) return await withoutDatabase();
   const isEmpty = found.shown.length === 0 && prefix === "" && after === "";
   if (isEmpty && isStranger && !(await request.may("read", { storageName, relativePath: "demo/app.git" }))) throw passwordNeeded();
+  const last = found.shown.at(-1);
   const token = formToken(request, deps.random);
   return await documentAnswer(
     { title, headers: token.headers },
@@ -44,7 +45,7 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
         <div class="bar">
           <h1>Repositories</h1>
           <nav aria-label="Actions">
-            {isStranger && found.hidesSome && <a href="/?sign-in">Sign in to see more</a>}
+            {isStranger && request.isGuarded && <a href="/?sign-in">Sign in to see more</a>}
             <a class="button" href={`/-/new?${new URLSearchParams({ storage: storageName })}`}>
               New repository
             </a>
@@ -52,9 +53,10 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
         </div>
         <Search {...{ storageName, prefix, storageNames: deps.storageNames }} />
         <RepositoryTable {...{ storageName, deps, found }} />
-        {found.next !== undefined && (
+        {found.end === "late" && <p class="quiet">The search took too long. Type more of the path to find further repositories.</p>}
+        {found.end !== "last" && last && (
           <nav class="pages" aria-label="Pages">
-            <a rel="next" href={`/?${new URLSearchParams({ storage: storageName, search: prefix, after: found.next })}`}>
+            <a rel="next" href={`/?${new URLSearchParams({ storage: storageName, search: prefix, after: last.path })}`}>
               Next
             </a>
           </nav>
@@ -128,7 +130,7 @@ interface RepositoryTableProps {
 }
 
 function RepositoryTable({ storageName, found: { shown }, deps: { clock, storageNames } }: RepositoryTableProps): Child {
-  if (shown.length === 0) return <p class="quiet">There is no such repository that you may read.</p>;
+  if (shown.length === 0) return <p class="quiet">The search found no repository that you may read.</p>;
   const row = ({ path, sizeBytes, updatedAtMs }: RepositoryInfo) => (
     <tr>
       <td>

@@ -6,8 +6,8 @@ import type { PagesDeps } from "../pages-deps.ts";
 /** A page of the repositories that the caller may read. */
 export interface VisibleRepositories {
   readonly shown: readonly RepositoryInfo[];
-  /** The path after which the next page begins. Undefined if this is the last one. */
-  readonly next: string | undefined;
+  /** Why the page ends: there are no more repositories, it is full, or the search took too long. */
+  readonly end: "last" | "full" | "late";
   /** Whether some are left out because the caller may not read them. */
   readonly hidesSome: boolean;
 }
@@ -20,30 +20,31 @@ interface Wanted {
 }
 
 const portion = 200;
-/** After so many, a page ends even if the caller may read few of them. */
-const maxLookedAt = 1000;
+/** A page ends after this time. A limit on the number of repositories would let callers count their way to hidden names. */
+const maxSearchMs = 800;
 
 /** Finds the next repositories that the caller may read. Errors: `database_unavailable`, those of `WebRequest.may`. */
 export async function visibleRepositories(
-  request: WebRequest,
+  request: Pick<WebRequest, "may" | "signal">,
   { storageName, prefix, after, count }: Wanted,
-  { repositories }: PagesDeps,
+  { repositories, clock }: Pick<PagesDeps, "repositories" | "clock">,
 ): Promise<VisibleRepositories> {
   const shown: RepositoryInfo[] = [];
   let last = after;
   let hidesSome = false;
-  for (let looked = 0; looked < maxLookedAt; looked += portion) {
+  const endMs = clock.monotonic() + maxSearchMs;
+  do {
     const found = await repositories.value.list({ storageName, prefix, after: last, limit: portion }, request.signal);
     const check = async (info: RepositoryInfo) => {
       return { info, isVisible: await request.may("read", { storageName, relativePath: info.path, id: info.repoId }) };
     };
     for await (const { info, isVisible } of ahead(found, check)) {
-      if (isVisible && shown.length === count) return { shown, next: last, hidesSome };
+      if (isVisible && shown.length === count) return { shown, end: "full", hidesSome };
       last = info.path;
       if (isVisible) shown.push(info);
       else hidesSome = true;
     }
-    if (found.length < portion) return { shown, next: undefined, hidesSome };
-  }
-  return { shown, next: last, hidesSome };
+    if (found.length < portion) return { shown, end: "last", hidesSome };
+  } while (clock.monotonic() < endMs);
+  return { shown, end: "late", hidesSome };
 }
