@@ -10,5 +10,5 @@ export function withTag(request: Pick<WebRequest, "headers">, answer: WebAnswer)
     .update(headers["Link"] ?? "")
     .digest("base64url")
     .slice(0, 27)}"`;
-  return isKnown(request, etag) ? notModified(etag) : { ...answer, headers: { ...headers, ETag: etag } };
+  return isKnown(request, etag) ? notModified(etag, headers) : { ...answer, headers: { ...headers, ETag: etag } };
 }

@@ -18,7 +18,7 @@ export interface SentFile {
  */
 export async function fileAnswer(request: Pick<WebRequest, "headers">, file: SentFile): Promise<WebAnswer> {
   const { sizeBytes, etag } = file;
-  if (isKnown(request, etag)) return notModified(etag);
+  if (isKnown(request, etag)) return notModified(etag, file.headers);
   const headers = { ...file.headers, "Accept-Ranges": "bytes", ETag: etag };
   const { range: wanted, "if-range": ifRange = etag } = request.headers;
   // A client that goes on with an older version of the file gets all of the new one.

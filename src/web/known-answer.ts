@@ -6,10 +6,10 @@ export function isKnown({ headers }: Pick<WebRequest, "headers">, etag: string):
   return known !== undefined && (known.includes(etag) || known.includes("*"));
 }
 
-/** Says that the client's answer is still right. */
-export function notModified(etag: string): WebAnswer {
+/** Says that the client's answer is still right. A browser replaces the headers that it has kept, so `headers` are those of that answer. */
+export function notModified(etag: string, headers: WebAnswer["headers"]): WebAnswer {
   // Text would get a length, which clients could take for that of the answer they have.
-  return { status: 304, headers: { ETag: etag }, body: nothing() };
+  return { status: 304, headers: { ...headers, ETag: etag }, body: nothing() };
 }
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}

@@ -92,7 +92,11 @@ test("a raw file is never a web page, and can be had in parts", async () => {
   const etag = String(part.headers.etag);
   expect(await ask(open, url, { headers: { range: "bytes=7-11", "if-range": etag } })).toMatchObject({ status: 206 });
   expect(await ask(open, url, { headers: { range: "bytes=7-11", "if-range": '"older"' } })).toMatchObject({ status: 200 });
-  expect(await ask(open, url, { headers: { "if-none-match": etag } })).toMatchObject({ status: 304, body: "" });
+  expect(await ask(open, url, { headers: { "if-none-match": etag } })).toMatchObject({
+    status: 304,
+    body: "",
+    headers: { "content-security-policy": whole.headers["content-security-policy"] },
+  });
 });
 
 test("an archive has the files of the revision", async () => {
@@ -113,7 +117,7 @@ test("what does not exist is not found, and a directory asked for as a file is s
   expect(await ask(open, "/app.git/-/tree/main/hello.txt")).toMatchObject({ headers: { location: "/app.git/-/blob/main/hello.txt" } });
 });
 
-test("a compressed page comes in parts too", async () => {
+test("a page is compressed for a client that takes that", async () => {
   const answer = await fetch(`http://127.0.0.1:${open}/app.git/-/blob/main/hello.txt`, { headers: { "accept-encoding": "gzip" } });
   expect(answer.headers.get("content-encoding")).toBe("gzip");
   expect(await answer.text()).toContain("Hello, world");
