@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
@@ -179,6 +179,18 @@ test("objects that are larger than the limit are not read", async () => {
     code: "limit_exceeded",
   });
   await small[Symbol.asyncDispose]();
+});
+
+test("git is not asked for the content of a file at a path if it is too large", async () => {
+  await using dir = await tempDir();
+  const [binPath, asked] = [join(dir.path, "git"), join(dir.path, "asked")];
+  const noting = `while read -r line; do echo "$line" >>'${asked}'; echo "$line"; done | git "$@"`;
+  await writeFile(binPath, `#!/bin/sh\ncase "$*" in *cat-file*) ${noting} ;; *) exec git "$@" ;; esac\n`, { mode: 0o755 });
+  await using small = await startGit({ binPath, maxObjectBytes: 1 });
+  await using f = await filled();
+  const reading = small.readObject(f.fixture.view(), "main", { as: "tree", path: "a.txt" }, neverAborted);
+  await expect(reading).rejects.toMatchObject({ code: "limit_exceeded" });
+  expect(await readFile(asked, "utf8")).not.toContain("contents");
 });
 
 test("the private directory is emptied at start and removed at the end", async () => {

@@ -32,8 +32,8 @@ export class ObjectReader {
     return await this.#find(view, revision, wish, signal, async (catfile, name, lasting) => {
       const kept = catfile.kept(name);
       if (kept) return kept;
-      if (wish.as === "tree" || wish.as === "commit") {
-        // One question instead of two.
+      if (!wish.path && (wish.as === "tree" || wish.as === "commit")) {
+        // This saves the question about the size. A path needs that question, because it may lead to a huge blob.
         const [small] = await catfile.smallContents([name], signal);
         if (small && lasting) catfile.keep(name, small);
         if (small && small.sizeBytes <= this.#options.maxObjectBytes) return small;
