@@ -13,6 +13,10 @@ export interface DraftedCommit {
   readonly headers: ObjectHeaders;
 }
 
+interface DraftedPack extends Pick<PushRefOptions, "known"> {
+  readonly others: AsyncIterable<Uint8Array>;
+}
+
 const maxReadBytes = 64 * 1024 * 1024;
 
 /** A version of a repository together with new objects, which no ref reaches yet. Disposing removes them. The version stays open. */
@@ -98,19 +102,18 @@ export class Draft implements AsyncDisposable {
 
   /** A pack with what the repository lacks of the history of a commit. `parents` are commits below it that the repository or the draft has. */
   async *pack(oid: string, parents: readonly string[], signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
-    const few = this.#hasFetched ? undefined : await newObjects(oid, await this.#objects.oids(), (command) => this.output(command, signal));
-    if (few) return yield* makePack(few, this.objectFormat);
-    const known = this.#hasFetched ? knownTips(this.base) : parents;
-    const input = [oid, ...Array.from(known, (one) => `^${one}`), ""].join("\n");
-    yield* this.output(
-      { command: "pack-objects", flags: ["--revs", "--stdout", "--delta-base-offset", "--window=0", "--quiet"], input },
-      signal,
-    );
+    yield* (await this.toPush(oid, parents, signal)).others;
   }
 
   /** What `pushRef` needs to take over a commit of the draft. See `pack`. */
-  toPush(oid: string, parents: readonly string[], signal: AbortSignal): Pick<PushRefOptions, "others" | "known"> {
-    return { others: this.pack(oid, parents, signal), known: this.#hasFetched ? undefined : "links" };
+  async toPush(oid: string, parents: readonly string[], signal: AbortSignal): Promise<DraftedPack> {
+    const few = this.#hasFetched ? undefined : await newObjects(oid, await this.#objects.oids(), (command) => this.output(command, signal));
+    if (few) return { others: makePack(few, this.objectFormat), known: "links" };
+    const tips = this.#hasFetched ? knownTips(this.base) : parents;
+    const input = [oid, ...Array.from(tips, (one) => `^${one}`), ""].join("\n");
+    const flags = ["--revs", "--stdout", "--delta-base-offset", "--window=0", "--quiet"];
+    // Git's pack may have old objects too. Before 2.44, git tolerates their harmless faults only in the full check.
+    return { others: this.output({ command: "pack-objects", flags, input }, signal) };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -23,13 +23,16 @@ export async function newObjects(
   }
   const left = new Map(objectsIn(Buffer.concat(chunks)));
   const found: NewObject[] = [];
-  const next = [from];
-  for (let oid = next.pop(); oid !== undefined; oid = next.pop()) {
+  const take = (oid: string) => {
     const object = left.get(oid);
-    if (!object) continue;
+    if (object) found.push(object);
     left.delete(oid);
-    found.push(object);
-    next.push(...linksOf(object, oid.length));
+  };
+  take(from);
+  // The list grows meanwhile. Once it has all objects, the lowest trees need not be read.
+  for (const object of found) {
+    if (left.size === 0) break;
+    for (const link of linksOf(object, from.length)) take(link);
   }
   return found;
 }

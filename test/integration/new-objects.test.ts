@@ -2,24 +2,39 @@ import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { Draft } from "../../src/edits/index.ts";
+import { type NewObject, objectIdOf } from "../../src/git/index.ts";
+import { pushRef } from "../../src/repository/index.ts";
 import { startServicesNode } from "../support/services-node.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
+const name = { storageName: "default", relativePath: "a.git" };
+const idOf = (object: NewObject) => objectIdOf(object, "sha1");
+
+/** The keys of `entries` are a mode and a name. */
+function treeOf(entries: Record<string, string>): NewObject {
+  const parts = Object.entries(entries).flatMap(([key, oid]) => [Buffer.from(`${key}\0`), Buffer.from(oid, "hex")]);
+  return { type: "tree", content: Buffer.concat(parts) };
+}
+
+function commitOf(tree: string, parent?: string): NewObject {
+  const person = "Ada <ada@example.com> 1700000000 +0000";
+  const text = `tree ${tree}\n${parent ? `parent ${parent}\n` : ""}author ${person}\ncommitter ${person}\n\nOne\n`;
+  return { type: "commit", content: Buffer.from(text) };
+}
+
 /** The ids that the pack for a new commit has, by what it was made with. */
-async function packed(content: Buffer): Promise<{ readonly wanted: readonly string[]; readonly found: readonly string[] }> {
+async function packed(content: Buffer, copies: number): Promise<{ readonly wanted: readonly string[]; readonly found: readonly string[] }> {
   await using dir = await tempDir();
   await using node = await startServicesNode(dir.path, "n1");
   await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-  await using write = await node.deps.repositories.value.write({ storageName: "default", relativePath: "a.git" }, neverAborted);
+  await using write = await node.deps.repositories.value.write(name, neverAborted);
   await using draft = await Draft.begin(write.base);
   const blob = await draft.add({ type: "blob", content });
   await draft.add({ type: "blob", content: Buffer.from("not reached") });
-  const tree = await draft.add({ type: "tree", content: Buffer.concat([Buffer.from("100644 a\0"), Buffer.from(blob, "hex")]) });
-  const person = "Ada <ada@example.com> 1700000000 +0000";
-  const text = `tree ${tree}\nauthor ${person}\ncommitter ${person}\n\nOne\n`;
-  const commit = await draft.add({ type: "commit", content: Buffer.from(text) });
+  const tree = await draft.add(treeOf(Object.fromEntries(Array.from({ length: copies }, (_, i) => [`100644 ${1_000_000 + i}`, blob]))));
+  const commit = await draft.add(commitOf(tree));
   await write.keep(draft.pack(commit, [], neverAborted), neverAborted);
-  await using version = await node.deps.repositories.value.open({ storageName: "default", relativePath: "a.git" }, neverAborted);
+  await using version = await node.deps.repositories.value.open(name, neverAborted);
   const found: string[] = [];
   for await (const chunk of version.output({ command: "cat-file", flags: ["--batch-check", "--batch-all-objects"] }, neverAborted)) {
     found.push(...Buffer.from(chunk).toString().split("\n"));
@@ -28,9 +43,32 @@ async function packed(content: Buffer): Promise<{ readonly wanted: readonly stri
 }
 
 test.each([
-  ["a small file", Buffer.from("small\n")],
-  ["a file that is too large for the memory of the node", randomBytes(9 * 1024 ** 2)],
-])("with %s, the pack of a new commit has all that the commit reaches, and nothing else", async (_what, content) => {
-  const { wanted, found } = await packed(content);
+  ["a small file", Buffer.from("small\n"), 1],
+  ["a directory of 150,000 files", Buffer.from("small\n"), 150_000],
+  ["a file that is too large for the memory of the node", randomBytes(9 * 1024 ** 2), 1],
+])("with %s, the pack of a new commit has all that the commit reaches, and nothing else", async (_what, content, copies) => {
+  const { wanted, found } = await packed(content, copies);
   expect(found).toEqual(wanted);
+});
+
+test("a large commit may bring back an old tree with a fault that pushes may have", async () => {
+  await using dir = await tempDir();
+  await using node = await startServicesNode(dir.path, "n1");
+  const ref = "refs/heads/main";
+  await node.storage.create("a.git", { objectFormat: "sha1", head: ref }, neverAborted);
+  const empty = treeOf({});
+  const padded = treeOf({ "040000 a": idOf(empty) });
+  const first = commitOf(idOf(padded));
+  const second = commitOf(idOf(empty), idOf(first));
+  const oldOid = idOf(second);
+  await using before = await node.deps.repositories.value.write(name, neverAborted);
+  await pushRef(before, { ref, oldOid: "0".repeat(40), newOid: oldOid }, [empty, padded, first, second], neverAborted);
+
+  await using write = await node.deps.repositories.value.write(name, neverAborted);
+  await using draft = await Draft.begin(write.base);
+  const large = await draft.add({ type: "blob", content: randomBytes(9 * 1024 ** 2) });
+  const newOid = await draft.add(commitOf(await draft.add(treeOf({ "100644 large": large, "40000 old": idOf(padded) })), oldOid));
+  await pushRef(write, { ref, oldOid, newOid }, [], neverAborted, await draft.toPush(newOid, [oldOid], neverAborted));
+  await using version = await node.deps.repositories.value.open(name, neverAborted);
+  expect(version.refs.get(ref)?.oid).toBe(newOid);
 });

@@ -49,7 +49,7 @@ export const mergeBranch = operation({
     const message = Buffer.from(`${withoutEnd(text, "\n")}\n`, "latin1");
     const id = await merged(draft, { ours, theirs, author, committer: author, message }, signal);
     if (id === undefined) return newCommit(request, deps, branch, ours, 200);
-    await changeRef(write, { ref: tip.name, oldOid: ours, newOid: id }, [], signal, draft.toPush(id, [ours, theirs], signal));
+    await changeRef(write, { ref: tip.name, oldOid: ours, newOid: id }, [], signal, await draft.toPush(id, [ours, theirs], signal));
     return newCommit(request, deps, branch, id, 201);
   },
 });

@@ -49,7 +49,7 @@ export function resolveConflicts(deps: Deps) {
       throw explain(error);
     }
     const update = { ref: `refs/heads/${header.sourceBranch.toString("latin1")}`, oldOid: ours, newOid };
-    await pushRef(write, update, [], signal, draft.toPush(newOid, [ours, theirs], signal)).catch((error: unknown) => {
+    await pushRef(write, update, [], signal, await draft.toPush(newOid, [ours, theirs], signal)).catch((error: unknown) => {
       throw explainRefusal(error, {});
     });
     await new CallerConsistency(deps, call).changed(name);

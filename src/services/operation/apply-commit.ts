@@ -63,7 +63,7 @@ export async function applyCommit(
   const oldOid = (await expectedOldOid(base, request.expectedOldOid, signal)) ?? base.refs.get(ref)?.oid;
   if (oldOid !== undefined && !(await isAncestor(draft, { older: oldOid, newer: newOid }, signal))) throw diverged(rules, oldOid, newOid);
   const update = { ref, oldOid: oldOid ?? zeroOid(base.objectFormat), newOid };
-  await pushRef(write, update, [], signal, draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
+  await pushRef(write, update, [], signal, await draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
     throw explainPush(error, rules);
   });
   await new CallerConsistency(deps, call).changed(name);

@@ -40,7 +40,7 @@ export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock"
     const newOid = await applyPatches(draft, { onto, committer, mails }, signal).catch((error: unknown) => {
       throw explainPatch(error);
     });
-    await pushRef(write, { ref, oldOid, newOid }, [], signal, draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
+    await pushRef(write, { ref, oldOid, newOid }, [], signal, await draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
       throw explainPush(error);
     });
     await new CallerConsistency(deps, call).changed(name);

@@ -46,11 +46,15 @@ export function userMergeBranch(deps: Deps) {
     yield { commitId };
     const { apply } = await nextMessage(messages);
     if (!apply) throw new CodedError("failed_precondition", "merge aborted by client");
-    await pushRef(write, { ref, oldOid: ours, newOid: commitId }, [], signal, draft.toPush(commitId, [ours, theirs.oid], signal)).catch(
-      (error: unknown) => {
-        throw explainRefusal(error, words, user.glId);
-      },
-    );
+    await pushRef(
+      write,
+      { ref, oldOid: ours, newOid: commitId },
+      [],
+      signal,
+      await draft.toPush(commitId, [ours, theirs.oid], signal),
+    ).catch((error: unknown) => {
+      throw explainRefusal(error, words, user.glId);
+    });
     await new CallerConsistency(deps, call).changed(name);
     yield { branchUpdate: { commitId } };
   };

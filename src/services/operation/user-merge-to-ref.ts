@@ -36,7 +36,7 @@ export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock"
       const what = `source_sha ${theirs} and target_sha ${ours} at ${displayText(ref)}`;
       throw new CodedError("failed_precondition", `Failed to create merge commit for ${what}`, error.fields);
     });
-    await moveTargetRef(write, { ref, oldOid, newOid: commitId }, draft.toPush(commitId, [ours, theirs], signal), "Could", signal);
+    await moveTargetRef(write, { ref, oldOid, newOid: commitId }, await draft.toPush(commitId, [ours, theirs], signal), "Could", signal);
     await new CallerConsistency(deps, call).changed(name);
     return { commitId };
   };

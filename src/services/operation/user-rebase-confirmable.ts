@@ -48,7 +48,10 @@ export function userRebaseConfirmable(deps: Deps) {
     const { apply } = await nextMessage(messages, "recv: EOF");
     if (!apply) throw new CodedError("failed_precondition", "rebase aborted by client");
     const update = { ref: `refs/heads/${header.branch.toString("latin1")}`, oldOid: branchSha, newOid: rebaseSha };
-    const options = { ...draft.toPush(rebaseSha, [upstream, branchSha], signal), pushOptions: header.gitPushOptions.map(toByteString) };
+    const options = {
+      ...(await draft.toPush(rebaseSha, [upstream, branchSha], signal)),
+      pushOptions: header.gitPushOptions.map(toByteString),
+    };
     await pushRef(write, update, [], signal, options).catch((error: unknown) => {
       throw explainPush(error);
     });

@@ -36,7 +36,13 @@ export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock
       const text = `failed to rebase ${branch} on ${upstream} while preparing ${displayText(ref)} due to conflict`;
       throw new CodedError("failed_precondition", text, error.fields);
     });
-    await moveTargetRef(write, { ref, oldOid, newOid: commitId }, draft.toPush(commitId, [upstream, branch], signal), "could", signal);
+    await moveTargetRef(
+      write,
+      { ref, oldOid, newOid: commitId },
+      await draft.toPush(commitId, [upstream, branch], signal),
+      "could",
+      signal,
+    );
     await new CallerConsistency(deps, call).changed(name);
     return { commitId };
   };
