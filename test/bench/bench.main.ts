@@ -1,5 +1,6 @@
 import { parseArgs } from "node:util";
 import { buildGoAgent, startGoAgent } from "../support/go-agent.ts";
+import { startRadosgw } from "../support/radosgw.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
 import { benchClones } from "./clones.ts";
@@ -20,6 +21,7 @@ import { type LoadOptions, runLoad, scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
 import { benchPacks } from "./packs.ts";
+import { benchPages } from "./pages.ts";
 import { benchReads } from "./reads.ts";
 import { benchRedirect } from "./redirect.ts";
 import { benchRelay } from "./relay.ts";
@@ -30,7 +32,8 @@ import { benchForks, benchManyRepositories, benchRefs } from "./storage-sizes.ts
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff. Two run only by name:
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff.
+// clones, calls and creates take --store radosgw. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
 const write = (line: string) => process.stdout.write(`${line}\n`);
@@ -39,7 +42,7 @@ process.once("SIGINT", () => process.exit(130));
 const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> = {
   ring: () => benchRing({ routes: 200_000, rounds: 5 }),
   git: () => benchGit({ commits: 1000, rounds: 15 }),
-  clones: () => benchClones({ mib: 50, clients: 50, rounds: 5, idleMs: 10_000 }),
+  clones: () => onStore((env) => benchClones({ mib: 50, clients: 50, rounds: 5, idleMs: 10_000 }, env)),
   large: () => benchLargeClones({ mb: 200, rounds: 5, clients: 50, untilMs: 15_000 }),
   relay: () => benchRelay({ mb: 200, rounds: 3 }),
   join: () => benchJoin({ repositories: 500, readers: 8, beforeMs: 15_000 }),
@@ -54,12 +57,13 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   forks: () => benchForks({ mib: 1024, rounds: 20 }),
   many: () => benchManyRepositories({ few: 100, many: 100_000, rounds: 15 }),
   packs: () => benchPacks({ packs: 64, warmUp: 500, rounds: 6, pushes: 5, calls: 800 }),
-  calls: () => benchCalls({ warmUp: 5000, rounds: 9, calls: 1500, callers: [1, 16], packs: Number(values.packs) }),
-  creates: () => benchCreates({ repositories: 1500, callers: [1, 16] }),
+  calls: () => onStore((env) => benchCalls({ warmUp: 5000, rounds: 9, calls: 1500, callers: [1, 16], packs: Number(values.packs) }, env)),
+  creates: () => onStore((env) => benchCreates({ repositories: 1500, callers: [1, 16] }, env)),
   rpc: () => benchRpc({ commits: 1000, calls: 200, warmUpMs: 5000, only: values.method }),
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),
   api: () => benchApi({ directories: 500, rounds: 5, reads: 2000, changes: 1000 }),
+  pages: () => benchPages({ rounds: 15 }),
   db: () => benchDb(dbOptions, progress),
   gossip,
 };
@@ -94,6 +98,12 @@ const stallOptions = {
     { stallMs: 7000, periodMs: 20_000, times: 3 },
   ],
 };
+
+/** Gives a benchmark the environment for a node on the store that `--store` names. */
+async function* onStore(bench: (env: Record<string, string>) => Promise<Figure[]> | AsyncGenerator<Figure>): AsyncGenerator<Figure> {
+  await using rados = values.store === "radosgw" ? await startRadosgw() : undefined;
+  yield* await bench(rados ? { GITALY_OBJECT_STORAGE_URL: rados.url } : {});
+}
 
 async function* gossip(): AsyncGenerator<Figure> {
   const built = buildGoAgent();

@@ -24,7 +24,7 @@ import { benchGrowth } from "./storage.ts";
 import { benchForks, benchRefs } from "./storage-sizes.ts";
 
 // Runs benchmarks at a tiny size, so that they keep working. The figures mean nothing here, and no test checks them. The slowest are left out: floods,
-// join, many, redirect, relay, transfers and uris.
+// join, many, pages, redirect, relay, transfers and uris.
 test.each([
   ["ring", () => benchRing({ routes: 100, rounds: 1 })],
   ["git", () => benchGit({ commits: 20, rounds: 1 })],

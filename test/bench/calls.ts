@@ -45,10 +45,10 @@ interface Target {
 const repository = { storageName: "default", relativePath: "bench/app.git" };
 
 /** Small calls to a node beside the same calls to a server that has nothing to do: grpc-js alone, which answers with the same messages. */
-export async function* benchCalls(options: CallsOptions): AsyncGenerator<Figure> {
+export async function* benchCalls(options: CallsOptions, env: Record<string, string> = {}): AsyncGenerator<Figure> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
   try {
-    await using node = startGitaly(join(root, "node"), [], { GITALY_STORAGE_COMPACTIONS: "0" });
+    await using node = startGitaly(join(root, "node"), [], { ...env, GITALY_STORAGE_COMPACTIONS: "0" });
     const { http, grpc, pid } = await node.ready();
     const ours = { client: new Client(grpc, credentials.createInsecure()), pid };
     await ask(ours.client, callOf("RepositoryService/CreateRepository", { repository }));
@@ -108,7 +108,7 @@ async function* compare(call: Call, callers: number, ours: Target, echo: Target,
   }
   const title = call.method.replace(/.*\//, "");
   for (const [name, unit, key, aim] of [
-    [`${title}, ${callers} at once`, "/s", "perSecond", callers > 1 ? ">= 0.8" : "none"],
+    [`${title}, ${callers} at once`, "/s", "perSecond", callers > 1 ? ">= 0.8" : `>= ${title === "FindCommit" ? 1305 : 2214} /s`],
     ["  processor time, each", "ms", "processorMs", "<= 1.15 and what it reads"],
   ] as const) {
     const middle = (of: (pair: (typeof pairs)[number]) => number) => median(pairs.map(of));

@@ -31,13 +31,16 @@ interface Cost {
 }
 
 /** The processor time that identical clones cost the server, beside that of the first one. */
-export async function benchClones({ mib, clients, rounds, idleMs }: CloneStormOptions): Promise<Figure[]> {
+export async function benchClones(
+  { mib, clients, rounds, idleMs }: CloneStormOptions,
+  env: Record<string, string> = {},
+): Promise<Figure[]> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
   try {
     const source = join(root, "source");
     makeHistory(source, 1000);
     await addFiles(source, mib);
-    await using node = startGitaly(join(root, "node"), [], { GITALY_STORAGE_COMPACTIONS: "0" });
+    await using node = startGitaly(join(root, "node"), [], { ...env, GITALY_STORAGE_COMPACTIONS: "0" });
     const { http, grpc, pid } = await node.ready();
     await gitaly(["repo", "create", path, "--addr", `http://${grpc}`]);
     const url = `http://${http}/${path}`;

@@ -17,11 +17,11 @@ interface Created {
   readonly medianMs: number;
 }
 
-/** New repositories on a node with a directory store, where they survive a power failure, beside `git init` on the same disk, where they may not. */
-export async function* benchCreates({ repositories, callers }: CreatesOptions): AsyncGenerator<Figure> {
+/** New repositories on a node, where they survive a power failure, beside `git init` on the same disk, where they may not. */
+export async function* benchCreates({ repositories, callers }: CreatesOptions, env: Record<string, string> = {}): AsyncGenerator<Figure> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
   try {
-    await using node = startGitaly(join(root, "node"));
+    await using node = startGitaly(join(root, "node"), [], env);
     await using client = new GitalyClient({ addresses: (await node.ready()).grpc });
     const sides = {
       ours: (name: string) => client.repository.createRepository({ repository: { storageName: "default", relativePath: `${name}.git` } }),
