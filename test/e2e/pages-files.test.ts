@@ -53,6 +53,16 @@ testInBrowser(
     await plain.page.getByRole("link", { name: "demo/app.git" }).click();
     await plain.page.getByRole("link", { name: "hello.ts" }).click();
     await expect(plain.page.locator("pre.source").textContent()).resolves.toContain("The second line.");
+    await work.git("push", "-q", `http://${facts.http}/demo/app.git`, "main:refs/tags/v1");
+    for (const [path, text] of Object.entries({ "blame/main/hello.ts": "Say hello", tags: "v1", owners: facts.node })) {
+      await plain.page.goto(`http://${facts.http}/demo/app.git/-/${path}`);
+      await expect(plain.page.textContent("main")).resolves.toContain(text);
+    }
+
+    // The keyboard alone is enough: the first link skips to the content, where the form begins.
+    await plain.page.goto(`http://${facts.http}/-/new`);
+    for (const key of ["Tab", "Enter", "Tab", ..."typed.git", "Enter"]) await plain.page.keyboard.press(key);
+    await plain.page.getByRole("heading", { name: "Created typed.git" }).waitFor();
     await plain.check();
   },
 );

@@ -35,8 +35,10 @@ testInBrowser.each(Object.entries(hostileFiles))("nothing runs and nothing hangs
   const { page, problems } = watched;
   await expect(page.textContent("main")).resolves.toContain(shows);
   for (const path of opened) {
-    await page.goto(url + pageUrl(repository, "blob", "main", path));
-    await expect(page.locator("h1.trail").count()).resolves.toBe(1);
+    for (const kind of ["blob", "blame"]) {
+      await page.goto(url + pageUrl(repository, kind, "main", path));
+      await expect(page.locator("h1.trail").count()).resolves.toBe(1);
+    }
     const raw = await fetch(url + pageUrl(repository, "raw", "main", path));
     expect(raw.status).toBe(200);
     expect(raw.headers.get("content-security-policy")).toMatch(/default-src 'none';.* sandbox;/);

@@ -1,9 +1,12 @@
+import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import type { RouteResponse__Output } from "../../src/proto/gen/gitaly_gossip/v1/RouteResponse.ts";
 import { gitaly } from "../support/gitaly-process.ts";
+import { GitalyCaller } from "../support/gitaly-scene.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 import { git } from "../support/stock-git.ts";
+import { TempRepo } from "../support/temp-repo.ts";
 import { until } from "../support/until.ts";
 
 test("what an operator sets for a repository counts on all nodes soon, and a clone through any node works", async () => {
@@ -49,4 +52,22 @@ test("what an operator sets for a repository counts on all nodes soon, and a clo
   await until("the setting is known", async () => (await clients[0]?.cluster.route({ repository }))?.zone === "nowhere");
   expect((await clients[0]?.cluster.route({ repository }))?.owners).toHaveLength(1);
   for (const client of clients) await client.close();
+});
+
+test("a repository that many calls read at once gets another owner, and all nodes know it", async () => {
+  await using cluster = new ScratchCluster({ GITALY_CLUSTER_HOT_READS: "1" });
+  const first = await cluster.start("n1");
+  await cluster.start("n2");
+  await cluster.settled();
+  await using work = await TempRepo.create();
+  await work.commit("large", randomBytes(16 * 1024 ** 2));
+  const repository = await new GitalyCaller(first.facts).publish(work);
+  const owner = new GitalyCaller(((await cluster.owner(repository.relativePath, first)) ?? first).facts);
+  const request = { repository, oid: await work.git("rev-parse", "main:large"), limit: -1 };
+  const cancels = await Promise.all(Array.from({ length: 6 }, () => owner.hold("gitaly.BlobService/GetBlob", request)));
+  for (const { facts } of cluster.nodes) {
+    await using client = new GitalyClient({ addresses: facts.grpc });
+    await until("there are two owners", async () => (await client.cluster.route({ repository })).owners.length === 2, 90_000);
+  }
+  for (const cancel of cancels) cancel();
 });

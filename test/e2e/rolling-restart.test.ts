@@ -6,7 +6,8 @@ import { ScratchCluster } from "../support/scratch-cluster.ts";
 const nodes = 5;
 const clients = 50;
 const repositories = 10;
-const durationMs = 30_000;
+// GITALY_STORM_SECONDS=120 lets the restarts go on for two minutes.
+const durationMs = Number(process.env["GITALY_STORM_SECONDS"] ?? 30) * 1000;
 
 test("while five nodes restart one after the other, no call of 50 clients fails and no push is lost", async () => {
   await using cluster = new ScratchCluster();

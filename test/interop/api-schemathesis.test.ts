@@ -19,17 +19,22 @@ const examples = process.env["SCHEMATHESIS_EXAMPLES"] ?? "30";
 const checks = ["not_a_server_error", "status_code_conformance", "response_schema_conformance"];
 
 describe.skipIf(missing !== undefined && !required)("a client that makes requests from the description", () => {
-  test("gets no answer that is the node's fault, and none that is not described", async () => {
-    await using scene = await ApiScene.start("standalone");
-    await using work = await createTreeRepo();
-    const api = await scene.publish(work);
-    const options = ["--max-examples", examples, "--phases", "coverage,fuzzing", "--checks", checks.join(","), "--no-color"];
-    const child = spawn(program, ["run", `${api.url}/-/api/openapi.json`, ...options], {
-      cwd: work.dir,
-      env: { PATH: process.env["PATH"], HOME: work.dir },
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    const [report, [code]] = await Promise.all([text(child.stdout), once(child, "close")]);
-    expect([code, report]).toEqual([0, expect.stringContaining("Coverage")]);
-  });
+  test(
+    "gets no answer that is the node's fault, and none that is not described",
+    async () => {
+      await using scene = await ApiScene.start("standalone");
+      await using work = await createTreeRepo();
+      const api = await scene.publish(work);
+      const options = ["--max-examples", examples, "--phases", "coverage,fuzzing", "--checks", checks.join(","), "--no-color"];
+      const child = spawn(program, ["run", `${api.url}/-/api/openapi.json`, ...options], {
+        cwd: work.dir,
+        env: { PATH: process.env["PATH"], HOME: work.dir },
+        stdio: ["ignore", "pipe", "inherit"],
+      });
+      const [report, [code]] = await Promise.all([text(child.stdout), once(child, "close")]);
+      expect([code, report]).toEqual([0, expect.stringContaining("Coverage")]);
+      process.stdout.write(`api-schemathesis: ${/\d+ generated.*/.exec(report)?.[0]}\n`);
+    },
+    10_000 * Number(examples),
+  );
 });
