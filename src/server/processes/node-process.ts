@@ -27,7 +27,7 @@ export interface NodeProcess {
 /** How long a process may take to close what it has open. */
 const closeTimeoutMs = 1500;
 
-const entry = join(packageRoot, "dist", "src", "server", "processes", "process-main.js");
+const entry = join(packageRoot, "dist", "command", "process-main.js");
 
 /** Starts a process of the built package that runs a node with this configuration. */
 export function forkNode(config: Config, clock: Clock): NodeProcess {
