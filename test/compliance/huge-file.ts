@@ -7,14 +7,15 @@ import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
 import { gitaly } from "../support/gitaly-process.ts";
 import type { ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
 
-const gigabyte = 2 ** 30;
+/** More than twice the memory that the node may take for it. */
+const fileBytes = 320 * 2 ** 20;
 
-/** Writes a file of 1 GiB whose blocks differ, and returns its SHA-256. */
+/** Writes a huge file whose blocks differ, and returns its SHA-256. */
 async function writeHugeFile(file: string): Promise<string> {
   const hash = createHash("sha256");
   const block = Buffer.alloc(4 * 2 ** 20, "block");
   await using handle = await open(file, "w");
-  for (let written = 0; written < gigabyte; written += block.length) {
+  for (let written = 0; written < fileBytes; written += block.length) {
     block.writeBigUInt64LE(BigInt(written));
     hash.update(block);
     await handle.write(block);
@@ -33,9 +34,9 @@ function peakMemory({ facts }: ClusterNode): number {
   return Number(/VmHWM:\s+(\d+) kB/.exec(readFileSync(`/proc/${facts.pid}/status`, "latin1"))?.[1]) * 1024;
 }
 
-/** A file of 1 GiB through git-lfs, as a test. `start` starts the first node of `cluster`. */
+/** A huge file through git-lfs, as a test. `start` starts the first node of `cluster`. */
 export function hugeFileCompliance(name: string, cluster: ScratchCluster, start: () => Promise<ClusterNode>): void {
-  describe.skipIf(gitLfsMissing() !== undefined)(`a file of 1 GiB in ${name}`, () => {
+  describe.skipIf(gitLfsMissing() !== undefined)(`a file of 320 MiB in ${name}`, () => {
     test("is pushed and cloned with less than 150 MB of the node's memory", { timeout: 600_000 }, async () => {
       const node = await start();
       const user = new GitLfsUser(join(cluster.root, "ada"), "ada");

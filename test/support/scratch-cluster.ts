@@ -2,6 +2,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { GitalyClient } from "../../src/client/index.ts";
 import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "./gitaly-process.ts";
 
 export interface ClusterNode extends GitalyProcess {
@@ -53,8 +54,13 @@ export class ScratchCluster implements AsyncDisposable {
 
   /** Waits until each of `nodes` sees all of them as ready. Membership spreads in the background. */
   async settled(nodes: readonly ClusterNode[] = this.nodes): Promise<void> {
+    const token = this.env["GITALY_AUTH_TOKEN"];
+    const viewOf = async ({ facts }: ClusterNode) => {
+      await using client = new GitalyClient({ addresses: facts.grpc, ...(token !== undefined && { token }) });
+      return (await client.cluster.listMembers({})).members;
+    };
     for (;;) {
-      const views = await Promise.all(nodes.map((node) => this.json<{ status: string }[]>(node, "members")));
+      const views = await Promise.all(nodes.map(viewOf));
       if (views.every((members) => members.filter(({ status }) => status === "ready").length === nodes.length)) return;
       await delay(100);
     }
