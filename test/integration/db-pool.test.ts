@@ -1,4 +1,7 @@
+import { execFile } from "node:child_process";
 import { once } from "node:events";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
 import pg from "pg";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { asPool, createLoadBalancer } from "../../src/db/index.ts";
@@ -32,7 +35,7 @@ const openers: readonly (readonly [string, Open])[] = [
   ],
 ];
 
-describe.each(openers)("%s", (_name, open) => {
+describe.each(openers)("%s", (name, open) => {
   const opened: pg.Pool[] = [];
   const openPool = async (max = 10, { url = cluster.primary.url, waitMs = 30_000 } = {}) => {
     const pool = await open(url, { max, waitMs });
@@ -217,6 +220,13 @@ describe.each(openers)("%s", (_name, open) => {
         () => false,
       ),
     );
+  });
+
+  test("lets the process exit when it is idle, and not earlier", async () => {
+    const program = fileURLToPath(new URL("../support/idle-pool.main.ts", import.meta.url));
+    const urls = [cluster.primary, ...cluster.replicas].map(({ url }) => url);
+    const { stdout } = await promisify(execFile)(process.execPath, ["--import", "tsx", program, name, ...urls], { timeout: 100_000 });
+    expect(JSON.parse(stdout)).toEqual({ rows: [{ id: 9 }, { id: 10 }], hasIdleConnections: true });
   });
 
   test("waits at its end for clients that are still out, and then refuses everything", async () => {
