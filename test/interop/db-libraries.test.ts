@@ -8,13 +8,18 @@ import { asPool, createLoadBalancer } from "../../src/db/index.ts";
 import { allUsable, patientDatabase } from "../support/patient-database.ts";
 import { peerSuite } from "../support/peer-suite.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
+import { replayPaused } from "../support/replay-paused.ts";
+import { until } from "../support/until.ts";
 
 // Each file there is the everyday work of one library: migration, insert, transactions, nested ones, queries, streams.
 const folder = join(packageRoot, "test", "interop", "orms");
 const names = readdirSync(folder).flatMap((name) => (name.endsWith(".mjs") ? [name.slice(0, -".mjs".length)] : []));
 
-/** Does the work and ends the pool. `settle` waits until every replica has everything. */
+/** Does the work and ends the pool. `settle` waits until the replica has everything and the pool knows that. */
 type Work = (pool: pg.Pool, settle: () => Promise<void>, url: string) => Promise<unknown>;
+
+/** Applies the migrations that are new, and returns their number. */
+type Migrate = (pool: pg.Pool, texts: readonly string[]) => Promise<number>;
 
 const uninstalled = existsSync(join(folder, "node_modules")) ? undefined : "run `npm ci --prefix test/interop/orms` first";
 const { missing, required } = peerSuite("db-libraries", uninstalled);
@@ -24,7 +29,7 @@ if (missing !== undefined && required) {
   });
 }
 
-describe.skipIf(missing !== undefined)("on the load balancer's pool and on pg.Pool the results are the same for", () => {
+describe.skipIf(missing !== undefined)("on the load balancer's pool", () => {
   let cluster: PostgresCluster;
   let replica: PostgresServer;
 
@@ -35,6 +40,14 @@ describe.skipIf(missing !== undefined)("on the load balancer's pool and on pg.Po
     await cluster.sql(replica, "ALTER SYSTEM SET log_line_prefix = '%d '");
     await cluster.sql(replica, "SELECT pg_reload_conf()");
     return async () => await cluster[Symbol.asyncDispose]();
+  });
+
+  // Some libraries set global variables. Other test files share this process and must not see them.
+  beforeAll(() => {
+    const before = new Set(Object.keys(globalThis));
+    return () => {
+      for (const key of Object.keys(globalThis)) if (!before.has(key)) Reflect.deleteProperty(globalThis, key);
+    };
   });
 
   /** Creates an empty database and returns the URL of a server with it. */
@@ -53,25 +66,56 @@ describe.skipIf(missing !== undefined)("on the load balancer's pool and on pg.Po
     return Number(row?.["n"]);
   };
 
-  test.each(names)(
-    "%s",
-    async (name) => {
-      const { work } = (await import(pathToFileURL(join(folder, `${name}.mjs`)).href)) as { work: Work };
-      const bare = await database(`${name}-bare`);
-      const url = bare(cluster.primary);
-      const expected = await work(new pg.Pool({ connectionString: url }), async () => {}, url);
+  test.each(names)("%s has the same results as on pg.Pool", async (name) => {
+    const { work } = (await import(pathToFileURL(join(folder, `${name}.mjs`)).href)) as { work: Work };
+    const bare = await database(`${name}-bare`);
+    const url = bare(cluster.primary);
+    const expected = await work(new pg.Pool({ connectionString: url }), async () => {}, url);
 
-      const balanced = await database(`${name}-balanced`);
-      const primary = balanced(cluster.primary);
-      const lb = await createLoadBalancer({ ...patientDatabase, primary, replicas: [balanced(replica)] });
-      await allUsable(lb);
-      const found = await work(asPool(lb), cluster.caughtUp, primary);
-      await lb.close();
+    const balanced = await database(`${name}-balanced`);
+    const primary = balanced(cluster.primary);
+    const lb = await createLoadBalancer({ ...patientDatabase, primary, replicas: [balanced(replica)] });
+    await allUsable(lb);
+    const pool = asPool(lb);
+    let ranBefore = 0;
+    const settle = async () => {
+      await cluster.caughtUp();
+      await until("the pool reads from the replica", async () => {
+        const { rows } = await pool.query("SELECT setting FROM pg_settings WHERE name = 'port'");
+        return rows[0].setting === String(replica.port);
+      });
+      ranBefore = await ranOnReplica(`${name}-balanced`);
+    };
+    const found = await work(pool, settle, primary);
+    await lb.close();
 
-      expect(JSON.stringify(found, undefined, 1)).toBe(JSON.stringify(expected, undefined, 1));
-      process.stdout.write(`${name}: ${await ranOnReplica(`${name}-balanced`)} statements ran on the replica\n`);
-      expect(await ranOnReplica(`${name}-balanced`)).toBeGreaterThan(0);
-    },
-    60_000,
-  );
+    expect(JSON.stringify(found, undefined, 1)).toBe(JSON.stringify(expected, undefined, 1));
+    const ran = (await ranOnReplica(`${name}-balanced`)) - ranBefore;
+    process.stdout.write(`${name}: ${ran} statements ran on the replica\n`);
+    expect(ran).toBeGreaterThan(0);
+  });
+
+  test.each(["knex", "kysely", "typeorm"] as const)("%s migrates while the replica replays nothing", async (name) => {
+    const { tools } = (await import(pathToFileURL(join(folder, "migrations.js")).href)) as { tools: Record<typeof name, Migrate> };
+    const texts = ["CREATE TABLE people (id int)", "ALTER TABLE people ADD name text", "INSERT INTO people VALUES (1, 'Ada')"];
+    const url = await database(`${name}-paused`);
+    const options = { ...patientDatabase, primary: url(cluster.primary), replicas: [url(replica)] };
+    // The second one stands for another process, which knows nothing of the first one's writes.
+    await using first = await createLoadBalancer(options);
+    await using second = await createLoadBalancer(options);
+    await Promise.all([allUsable(first), allUsable(second)]);
+    const [pool, otherPool] = [asPool(first), asPool(second)];
+
+    await replayPaused(cluster, [replica], async () => {
+      expect(await tools[name](pool, texts.slice(0, 1))).toBe(1);
+      expect((await otherPool.query("SELECT * FROM people")).rows).toEqual([]);
+    });
+    // Now the replica has the list of applied migrations, and that list becomes outdated.
+    await replayPaused(cluster, [replica], async () => {
+      expect(await tools[name](pool, texts)).toBe(2);
+      expect(await tools[name](pool, texts)).toBe(0);
+      expect((await otherPool.query("SELECT name FROM people")).rows).toEqual([{ name: "Ada" }]);
+      expect(await second.usePrimary(() => tools[name](otherPool, texts))).toBe(0);
+    });
+  });
 });

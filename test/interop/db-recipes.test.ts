@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
@@ -12,7 +13,7 @@ const libraries = join(packageRoot, "test", "interop", "orms");
 const page = readFileSync(join(packageRoot, "docs", "database-libraries.md"), "utf8");
 
 /** The programs on the page, with the names of the packages that they import. */
-const blocks = [...page.matchAll(/^```js(?: (\S+))?\n(.*?)^```$/gms)].map(([, file, code = ""]) => ({ file, code }));
+const blocks = [...page.matchAll(/^```(?:js|prisma)(?: (\S+))?\n(.*?)^```$/gms)].map(([, file, code = ""]) => ({ file, code }));
 const shared = blocks.filter(({ file }) => file !== undefined);
 const recipes = blocks
   .filter(({ file }) => file === undefined)
@@ -50,6 +51,10 @@ describe.skipIf(missing !== undefined)("a program of the page about other librar
     await writeFile(join(dir, "package.json"), '{ "type": "module" }');
     for (const { file = "", code } of shared) await writeFile(join(dir, file), code);
     await writeFile(join(dir, "recipe.js"), code);
+    if (name.includes("prisma")) {
+      const { generate } = await import(pathToFileURL(join(libraries, "prisma-generate.js")).href);
+      await generate(dir);
+    }
     const env = { ...process.env, PRIMARY: url(cluster.primary), REPLICA: url(cluster.replicas[0] as PostgresServer) };
     const { stdout } = await promisify(execFile)(process.execPath, [join(dir, "recipe.js")], { env, timeout: 60_000 });
     expect(stdout).toBe(promised(code));
