@@ -82,7 +82,7 @@ export function outermostFrame(session: Session): Frame {
   return { session, reads: "default", ambiguousToReplicas: false, ignoreWrites: false, onWrite: "primary", transaction: undefined };
 }
 
-/** The surrounding transaction, while it is open. Code that outlives the transaction's export function runs outside of it. */
+/** The surrounding transaction, while it is open. Code that outlives the transaction's function runs outside of it. */
 export function openTransaction(frame: Frame): OpenTransaction | undefined {
   return frame.transaction?.open ? frame.transaction : undefined;
 }
@@ -96,17 +96,18 @@ const blockRoute = { replica: false, reason: "block" } as const;
 const stickyRoute = { replica: false, reason: "sticky" } as const;
 const replicaRoute = { replica: true, reason: "ok" } as const;
 
+/** All load balancers share it. Before Node 24, each such storage makes every promise of the process slower, and is never collected. */
+const storage = new AsyncLocalStorage<ReadonlyMap<Frames, Frame>>();
+
 /** Carries the frame along asynchronous calls. One per load balancer. */
 export class Frames {
-  readonly #storage = new AsyncLocalStorage<Frame>();
-
   /** The surrounding frame. Outside of all blocks, a new frame for each use. */
   get current(): Frame {
-    return this.#storage.getStore() ?? outermostFrame(new Session());
+    return storage.getStore()?.get(this) ?? outermostFrame(new Session());
   }
 
   run<T>(frame: Frame, fn: () => Promise<T>): Promise<T> {
-    return this.#storage.run(frame, fn);
+    return storage.run(new Map(storage.getStore()).set(this, frame), fn);
   }
 
   /** Whether a read goes to a replica. If not, `reason` says why. */

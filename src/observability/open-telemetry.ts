@@ -112,6 +112,7 @@ class OpenTelemetryTracer implements Tracer, AsyncDisposable {
     const closed = this.#provider.shutdown().catch(() => {});
     await Promise.race([closed, this.#clock.sleep(closeMs, stop.signal).catch(() => {})]);
     stop.abort();
+    this.#current.disable();
   }
 
   /** Undefined if the current span has ended: what still runs then does not belong to the call any more. */

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { Frames, outermostFrame, Session } from "../../../src/db/session.ts";
+
+const newFrame = () => outermostFrame(new Session());
+
+test("blocks of two load balancers nest without seeing each other", async () => {
+  const [one, other] = [new Frames(), new Frames()];
+  const [outer, inner] = [newFrame(), newFrame()];
+  await one.run(outer, async () => {
+    expect(other.current).not.toBe(outer);
+    await other.run(inner, async () => {
+      expect(one.current).toBe(outer);
+      expect(other.current).toBe(inner);
+    });
+    expect(other.current).not.toBe(inner);
+  });
+});
+
+test("further load balancers add nothing to the promises of the process", async () => {
+  // Older versions of Node copy the value of each storage to each new promise.
+  const carried = () => new Frames().run(newFrame(), async () => Object.getOwnPropertySymbols(Promise.resolve()).length);
+  const first = await carried();
+  expect(await carried()).toBe(first);
+});
