@@ -1,6 +1,7 @@
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 import { type ChangedFile, inParts, readChangedFile } from "./changed-file.ts";
+import { type CountedFile, countedFiles } from "./counted-files.ts";
 import { type ComparableVersion, type DifferenceOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
 import { DifferenceBudget, type DifferenceLimits, type Verdict } from "./difference-limits.ts";
 import { patchHeader } from "./patch-header.ts";
@@ -12,13 +13,14 @@ export interface FileDifference extends Verdict {
   readonly patch: Patch;
 }
 
+type ListedFile = ChangedFile & Partial<CountedFile>;
+
 const kept: Verdict = { isCollapsed: false, isTooLarge: false, isOverflow: false };
-const found = ["--find-renames=30%"];
 
 /**
  * Compares two trees, file by file. A file that became a link, or the reverse, comes as two: one deleted, one added. Files that differ only in
- * ignored white space come last, with an empty patch. The first file past the limits has `isOverflow`, and is the last one unless all paths are
- * wanted. Errors: `git_failed`.
+ * ignored white space come last, with the numbers of their changed lines and an empty patch. The first file past the limits has `isOverflow`, and
+ * is the last one unless all paths are wanted. Errors: `git_failed`.
  */
 export async function* fileDifferences(
   version: ComparableVersion,
@@ -30,7 +32,7 @@ export async function* fileDifferences(
   const command = { revisions: [trees.oldTree, trees.newTree], ...(paths?.length ? { paths } : {}) };
   const format = version.objectFormat;
   const most = limits.stopAt && !limits.allPaths ? limits.stopAt.files + 1 : Number.POSITIVE_INFINITY;
-  const flags = ["--patch", "--full-index", ...found, ...patchFlags(options)];
+  const flags = ["--patch", "--full-index", "--find-renames=30%", ...patchFlags(options)];
   if (!ignoredSpace) {
     const read = async function* (stream: ByteStream) {
       const files = await readFiles(stream, format, most);
@@ -40,11 +42,8 @@ export async function* fileDifferences(
     return;
   }
   // Newer versions of git do not name the files that differ only in white space, unless they are asked without that option.
-  const files: ChangedFile[] = [];
-  const readAll = async function* (stream: ByteStream) {
-    yield await readFiles(stream, format, Number.POSITIVE_INFINITY);
-  };
-  for await (const some of readDiffTree(version, { ...command, flags: ["-z", "--raw", ...found] }, readAll, signal)) files.push(...some);
+  const counted = await countedFiles(version, trees, { most: Number.POSITIVE_INFINITY, paths: paths ?? [] }, signal);
+  const files = counted.files.flatMap((file) => inParts(file, format));
   yield* readDiffTree(version, { ...command, flags }, (stream) => withPatches(files, stream, limits), signal);
 }
 
@@ -60,10 +59,10 @@ async function readFiles(stream: ByteStream, format: ObjectFormat, most: number)
 }
 
 /** Gives each file its patch. Git writes patches in the order of `files` and leaves out those that would be empty. */
-async function* withPatches(files: readonly ChangedFile[], stream: ByteStream, limits: DifferenceLimits): AsyncGenerator<FileDifference> {
+async function* withPatches(files: readonly ListedFile[], stream: ByteStream, limits: DifferenceLimits): AsyncGenerator<FileDifference> {
   const patches = new PatchReader(stream);
   const budget = new DifferenceBudget(limits);
-  const unchanged: ChangedFile[] = [];
+  const unchanged: ListedFile[] = [];
   for (const file of files) {
     if ((await patches.header()) !== patchHeader(file)) {
       unchanged.push(file);
@@ -75,5 +74,8 @@ async function* withPatches(files: readonly ChangedFile[], stream: ByteStream, l
     yield { file, patch: isKept ? patch : { ...patch, content: emptyPatch.content }, ...verdict };
     if (verdict.isOverflow && !limits.allPaths) return;
   }
-  for (const file of unchanged) yield { file, patch: emptyPatch, ...kept };
+  for (const file of unchanged) {
+    const { linesAdded = 0, linesRemoved = 0 } = file;
+    yield { file, patch: { ...emptyPatch, linesAdded, linesRemoved }, ...kept };
+  }
 }

@@ -8,6 +8,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
+import { checkExcluded } from "./check-excluded.ts";
 import { cutRefPage, takeRefPage } from "./ref-page.ts";
 
 const maxExcluded = 4096;
@@ -18,9 +19,7 @@ export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "sto
     const name = targetRepository(request.repository, deps.storageNames);
     const excluded = request.excludePatterns.map((pattern) => pattern.toString("latin1"));
     if (excluded.length > maxExcluded) throw new CodedError("invalid_argument", "too many exclude_patterns", { limit: maxExcluded });
-    if (excluded.some((pattern) => !pattern.startsWith("refs/heads/"))) {
-      throw new CodedError("invalid_argument", "exclude_patterns must start with refs/heads/");
-    }
+    checkExcluded(excluded, "refs/heads/");
     const { signal } = call;
 
     await using version = await openForRead(deps, name, call);

@@ -7,6 +7,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { checkExcluded } from "./check-excluded.ts";
 import { checkSort } from "./check-sort.ts";
 import { cutRefPage } from "./ref-page.ts";
 
@@ -34,7 +35,7 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const { ignoreCase } = request;
     checkSort(request.sortBy);
     const patterns = checkPatterns(request.patterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
-    const excluded = checkExcluded(request.excludePatterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
+    const excluded = excludedPatterns(request.excludePatterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
     await using version = await openForRead(deps, name, call);
     const pointingAt = checkOids(request.pointingAtOids, oidLength(version.objectFormat));
     const pointsThere = ({ oid, peeled }: RefEntry) => pointingAt.has(oid) || (peeled !== undefined && pointingAt.has(peeled));
@@ -58,11 +59,9 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
   };
 }
 
-function checkExcluded(patterns: readonly Buffer[]): readonly ByteString[] {
+function excludedPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
   const checked = patterns.length === 0 ? [] : checkPatterns(patterns);
-  if (checked.some((pattern) => !pattern.startsWith("refs/"))) {
-    throw new CodedError("invalid_argument", "exclude_patterns must start with refs/");
-  }
+  checkExcluded(checked, "refs/");
   return checked;
 }
 

@@ -1,16 +1,29 @@
-import type { ByteString } from "../../base/index.ts";
+import { z } from "zod";
+import { type ByteString, toByteString } from "../../base/index.ts";
+
+const tokenShape = z.object({ ref_name: z.string().min(1) });
 
 /**
- * Converts a ref name to a page token. A token is text, but a ref name is bytes. A name that is not UTF-8 becomes a
- * colon and hexadecimal digits; no ref name contains a colon.
+ * Converts a ref name to a page token, which is JSON in base64 as Gitaly's. JSON holds text, but a ref name is bytes. A name that is not UTF-8
+ * becomes a colon and hexadecimal digits; no ref name contains a colon.
  */
 export function pageToken(name: ByteString): string {
   const bytes = Buffer.from(name, "latin1");
   const text = bytes.toString("utf8");
-  return Buffer.from(text, "utf8").equals(bytes) ? text : `:${bytes.toString("hex")}`;
+  const written = toByteString(text) === name ? text : `:${bytes.toString("hex")}`;
+  return Buffer.from(JSON.stringify({ ref_name: written })).toString("base64");
 }
 
-/** Converts a page token back to the ref name. */
+/** Converts a page token back to the ref name. Clients may also send the name itself. */
 export function pageTokenName(token: string): ByteString {
-  return token.startsWith(":") ? Buffer.from(token.slice(1), "hex").toString("latin1") : Buffer.from(token, "utf8").toString("latin1");
+  const written = nameIn(token) ?? token;
+  return written.startsWith(":") ? Buffer.from(written.slice(1), "hex").toString("latin1") : toByteString(written);
+}
+
+function nameIn(token: string): string | undefined {
+  try {
+    return tokenShape.parse(JSON.parse(Buffer.from(token, "base64").toString("utf8"))).ref_name;
+  } catch {
+    return undefined;
+  }
 }

@@ -54,7 +54,7 @@ onEachKindOfNode((node) => {
   test("files that differ only in ignored white space come last, without a patch", async () => {
     const all = await files({ whitespaceChanges: "WHITESPACE_CHANGES_IGNORE" });
     expect(all.map(({ path }) => path)).toHaveLength((await files()).length);
-    expect(all.at(-1)).toMatchObject({ path: "spaces.txt", patch: "", linesAdded: 0 });
+    expect(all.at(-1)).toMatchObject({ path: "spaces.txt", patch: "", linesAdded: 1 });
     expect(all.slice(0, -1).map(({ patch }) => patch)).toEqual(await stock("-b"));
   });
 

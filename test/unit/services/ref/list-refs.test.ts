@@ -62,7 +62,16 @@ test("a listing leaves out what exclude_patterns match, which must be full names
   const excluding = (...patterns: string[]) => ({ excludePatterns: patterns.map((pattern) => Buffer.from(pattern)) });
   const { names } = await list(fixtureWithRefs(), excluding("refs/tags", "refs/heads/x/*"));
   expect(names).toEqual(["refs/heads/main", "refs/heads/\xc4hh"]);
-  expect(await failureOf(list(fixtureWithRefs(), excluding("heads/main")))).toMatchObject({ code: "invalid_argument" });
+  for (const pattern of ["heads/main", "refs/heads/\0"]) {
+    expect(await failureOf(list(fixtureWithRefs(), excluding(pattern)))).toMatchObject({ code: "invalid_argument" });
+  }
+});
+
+test("a cursor has the form of Gitaly's, and the plain name of a ref serves as well", async () => {
+  const page = (pageToken: string) => list(fixtureWithRefs(), { paginationParams: { pageToken, limit: 1 } });
+  const cursor = btoa('{"ref_name":"refs/heads/main"}');
+  expect(await page("")).toMatchObject({ cursor });
+  for (const token of [cursor, "refs/heads/main"]) expect(await page(token)).toMatchObject({ names: ["refs/heads/x/y"] });
 });
 
 test("descending order is the reverse", async () => {
