@@ -47,6 +47,10 @@ test("a node that asks for passwords shows strangers nothing, and lets their bro
   expect((await ask(guarded, "/", { headers: ada })).body).toContain('href="/app.git/-/"');
 });
 
+test.each(["app", "other"])("bad credentials are refused whatever a search for %s would find", async (search) => {
+  expect(await ask(guarded, `/?search=${search}`, { headers: { authorization: "x" } })).toMatchObject({ status: 401 });
+});
+
 test("a repository is created only by a form that the node made for this browser", async () => {
   const page = await ask(open, "/-/new");
   const cookie = String(page.headers["set-cookie"]?.[0]);

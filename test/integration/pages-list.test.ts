@@ -16,7 +16,8 @@ beforeAll(async () => {
   const webhook = await listenHttp((request, response) => {
     void json(request).then((question) => {
       const { repository, user } = question as { repository: string; user?: string };
-      response.end(JSON.stringify({ version: 1, result: repository !== secret || user === "ada" ? "allow" : "refuse" }));
+      const refusal = user === "eve" ? "authenticate" : "refuse";
+      response.end(JSON.stringify({ version: 1, result: repository !== secret || user === "ada" ? "allow" : refusal }));
     });
   });
   const env = { GITALY_HTTP_AUTH: "webhook", GITALY_HTTP_WEBHOOK_URL: webhook.url, GITALY_HTTP_WEBHOOK_SECRET: "a secret of the webhook" };
@@ -34,7 +35,7 @@ async function list(path: string, user?: string) {
   return { html, names, next: /rel="next" href="(.*?)"/.exec(html)?.[1]?.replaceAll("&amp;", "&") };
 }
 
-test.each([undefined, "bob"])("the pages of the list name no repository that the user %s may not read", async (user) => {
+test.each([undefined, "bob", "eve"])("the pages of the list name no repository that the user %s may not read", async (user) => {
   const first = await list("/", user);
   const second = await list(first.next ?? "", user);
   expect([...first.names, ...second.names]).toEqual(open);

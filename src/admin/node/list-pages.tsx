@@ -25,13 +25,15 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
   const storageName = storageOf(query, deps.storageNames);
   const prefix = query.get("search") ?? "";
   const after = query.get("after") ?? "";
+  // This refuses a wrong password before the search, so that the refusal says nothing about what the search finds.
+  const mayReadExample = await request.may("read", { storageName, relativePath: "demo/app.git" });
   const found = await visibleRepositories(request, { storageName, prefix, after, count: pageSize }, deps).catch((error: unknown) => {
     if (!CodedError.is(error, "database_unavailable")) throw error;
     return undefined;
   });
   if (!found) return await withoutDatabase();
-  const isEmpty = found.shown.length === 0 && prefix === "" && after === "";
-  if (isEmpty && isStranger && !(await request.may("read", { storageName, relativePath: "demo/app.git" }))) throw passwordNeeded();
+  const isEmpty = found.shown.length === 0 && found.end === "last" && prefix === "" && after === "";
+  if (isEmpty && isStranger && !mayReadExample) throw passwordNeeded();
   const last = found.shown.at(-1);
   const token = formToken(request, deps.random);
   return await documentAnswer(

@@ -1,3 +1,4 @@
+import { CodedError } from "../../base/index.ts";
 import { ahead } from "../../content/index.ts";
 import type { RepositoryInfo } from "../../repository/index.ts";
 import type { WebRequest } from "../../web/index.ts";
@@ -20,7 +21,7 @@ interface Wanted {
 }
 
 const portion = 200;
-/** A page ends after this time. A limit on the number of repositories would let callers count their way to hidden names. */
+/** After this time, no further portion is read. */
 const maxSearchMs = 800;
 
 /** Finds the next repositories that the caller may read. Errors: `database_unavailable`, those of `WebRequest.may`. */
@@ -36,7 +37,12 @@ export async function visibleRepositories(
   do {
     const found = await repositories.value.list({ storageName, prefix, after: last, limit: portion }, request.signal);
     const check = async (info: RepositoryInfo) => {
-      return { info, isVisible: await request.may("read", { storageName, relativePath: info.path, id: info.repoId }) };
+      const isVisible = await request.may("read", { storageName, relativePath: info.path, id: info.repoId }).catch((error: unknown) => {
+        // A webhook may want another password for this repository alone.
+        if (!CodedError.is(error, "unauthenticated")) throw error;
+        return false;
+      });
+      return { info, isVisible };
     };
     for await (const { info, isVisible } of ahead(found, check)) {
       if (isVisible && shown.length === count) return { shown, end: "full", hidesSome };
