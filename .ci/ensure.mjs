@@ -40,6 +40,7 @@ if (modifiedMs(stamp) < Math.max(...sources)) {
     entryPoints: { main: "dist/cmd/gitaly/main.js", "process-main": "dist/src/server/processes/process-main.js" },
     outdir: "dist/command",
     bundle: true,
+    sourcemap: true,
     splitting: true,
     packages: "external",
     format: "esm",

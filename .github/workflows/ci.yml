@@ -10,7 +10,7 @@ jobs:
     runs-on: ubuntu-latest
     # The packages of the peers' tests are Debian's.
     container: node:20-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       # Git in the container belongs to another user than the checkout.

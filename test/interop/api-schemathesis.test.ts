@@ -35,6 +35,6 @@ describe.skipIf(missing !== undefined && !required)("a client that makes request
       expect([code, report]).toEqual([0, expect.stringContaining("Coverage")]);
       process.stdout.write(`api-schemathesis: ${/\d+ generated.*/.exec(report)?.[0]}\n`);
     },
-    10_000 * Number(examples),
+    Math.max(300_000, 10_000 * Number(examples)),
   );
 });

@@ -128,5 +128,6 @@ export function readingCalls(repository: object, facts: HistoryFacts): readonly 
 export function contains(actual: unknown, expected: unknown): boolean {
   if (Buffer.isBuffer(actual)) return actual.toString("base64") === expected;
   if (typeof expected !== "object" || expected === null) return actual === expected;
-  return Object.entries(expected).every(([key, value]) => contains((actual as Record<string, unknown> | undefined)?.[key], value));
+  if (typeof actual !== "object" || actual === null) return false;
+  return Object.entries(expected).every(([key, value]) => contains((actual as Record<string, unknown>)[key], value));
 }

@@ -34,7 +34,7 @@ export class HeldGit {
     return pid !== "" && existsSync(`/proc/${pid}`);
   }
 
-  /** Lets the run go on that waits. */
+  /** Lets the waiting run continue. */
   async release(): Promise<void> {
     await writeFile(join(this.#dir, "go"), "\n");
   }
