@@ -7,9 +7,11 @@ export function isKnown({ headers }: Pick<WebRequest, "headers">, etag: string):
 }
 
 /** Says that the client's answer is still right. A browser replaces the headers that it has kept, so `headers` are those of that answer. */
-export function notModified(etag: string, headers: WebAnswer["headers"]): WebAnswer {
+export function notModified(etag: string, headers: Readonly<Record<string, string>>): WebAnswer {
+  // With a type, clients might try to parse the missing body.
+  const { "Content-Type": _type, ...repeated } = headers;
   // Text would get a length, which clients could take for that of the answer they have.
-  return { status: 304, headers: { ...headers, ETag: etag }, body: nothing() };
+  return { status: 304, headers: { ...repeated, ETag: etag }, body: nothing() };
 }
 
 async function* nothing(): AsyncGenerator<Uint8Array> {}
