@@ -117,6 +117,8 @@ const conflictsPerReplica = 3;
 // Reads do not wait for the end of a failover.
 const firstBackoffMs = 100;
 const maxReadAttempts = 3;
+// A primary that stops closes its other connections within this time. A read that is repeated earlier may lose one of them too.
+const closingMs = 250;
 
 /** Tries servers in turn. The class of an error decides whether another server may be tried. */
 export class Executor {
@@ -272,7 +274,7 @@ export class Executor {
   ): Promise<T> {
     const { clock, hosts, retries } = this.#deps;
     const endMs = startedMs + this.#options.primaryDeadlineMs;
-    let repeatedAtOnce = false;
+    let repeated = false;
     let maybeDone = false;
     for (let tries = 1, last = failed; ; tries++, last = undefined) {
       const host = last ? last.host : hosts.snapshot.primary?.host;
@@ -287,9 +289,10 @@ export class Executor {
       const kind = host ? this.#note(host, failure, signal) : "connect_failed";
       if (signal.aborted) throw failure;
       const lost = kind === "lost" || isClientTimeout(failure);
-      // The connection of a read may have been dead for long. Repeat the read once without a wait.
-      if (kind === "lost" && plan.idempotent && plan.reading && !repeatedAtOnce && retries.spend()) {
-        repeatedAtOnce = true;
+      // The connection of a read may have been dead for long. Repeat the read once.
+      if (kind === "lost" && plan.idempotent && plan.reading && !repeated && retries.spend()) {
+        repeated = true;
+        if (plan.patient) await clock.sleep(closingMs, signal);
         continue;
       }
       // After this, no failure proves that nothing was written.

@@ -324,3 +324,13 @@ describe("without usable replicas", () => {
     expect(await registry.expose()).toContain('dblb_shed_total{reason="retry"} 1');
   });
 });
+
+test("a read through the pool is not repeated on a connection that a stopping primary is about to close", async () => {
+  const { clock, read } = scene();
+  const attempt = async (host: Host) => {
+    if (clock.monotonic() < 200) throw serverError("57P01", "FATAL");
+    if (clock.monotonic() < 1000) throw refused(host);
+    return host.name;
+  };
+  expect(await clock.until(read(attempt, ofPool()))).toBe("p");
+});
