@@ -37,8 +37,6 @@ export default defineConfig(({ mode }) => {
       pool: "forks" as const,
       // The files share a process and its modules, which saves most of their time. So no test may leave state behind.
       isolate: false,
-      // Without this, each project compiles the same sources again.
-      experimental: { fsModuleCache: mode === "short" },
       // Left alone, the runner leaves one core idle, which is half of a small machine.
       maxWorkers: alone ? 1 : "100%",
       sequence: { groupOrder: alone ? 1 : 0 },
