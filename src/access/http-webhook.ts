@@ -4,9 +4,9 @@ import { z } from "zod";
 import { type Clock, CodedError, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { Attempts } from "./http-attempts.ts";
+import type { HttpPost } from "./http-client.ts";
 import type { Credentials } from "./http-credentials.ts";
 import type { HttpGuard, HttpQuestion, Visitor } from "./http-guard.ts";
-import type { HttpPost } from "./post-json.ts";
 import { webhookSignature } from "./webhook-signature.ts";
 
 export interface WebhookOptions {

@@ -1,11 +1,11 @@
 export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
 export { grpcToken, secretInFile } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
+export { type HttpAnswer, type HttpDownload, type HttpGet, type HttpPost, type HttpRoute, httpGet, postJson } from "./http-client.ts";
 export { readCredentials } from "./http-credentials.ts";
 export type { Operation, Visitor } from "./http-guard.ts";
 export { readPasswords } from "./http-password-file.ts";
 export { relayHeader } from "./http-relay-credentials.ts";
 export { RepositoryTokens } from "./http-repository-tokens.ts";
 export type { HttpAuth } from "./open-http-guard.ts";
-export { type HttpAnswer, type HttpPost, type HttpRoute, postJson } from "./post-json.ts";
 export { webhookSignature } from "./webhook-signature.ts";

@@ -1,12 +1,12 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import { type Clock, CodedError, type Random } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import type { HttpPost } from "./http-client.ts";
 import { nameBeside } from "./http-credentials.ts";
 import type { HttpGuard } from "./http-guard.ts";
 import { PasswordFile } from "./http-password-file.ts";
 import { Passwords } from "./http-passwords.ts";
 import { Webhook, type WebhookOptions } from "./http-webhook.ts";
-import type { HttpPost } from "./post-json.ts";
 
 /** How the node finds out who may do what. */
 export type HttpAuth =

@@ -38,35 +38,35 @@ const socketScheme = "http+unix://";
 export class GitlabClient {
   readonly #options: GitlabOptions;
   readonly #deps: GitlabClientDeps;
-  readonly #root: string;
-  readonly #route: HttpRoute;
 
   constructor(options: GitlabOptions, deps: GitlabClientDeps) {
-    const { url, relativeUrlRoot, ca } = options;
-    const isSocket = url.startsWith(socketScheme);
     this.#options = options;
     this.#deps = deps;
-    this.#root = (isSocket ? `http://unix/${relativeUrlRoot.replace(/^\//, "")}` : url).replace(/\/$/, "");
-    this.#route = {
-      ...(ca === undefined ? {} : { ca }),
-      ...(isSocket ? { socketPath: decodeURIComponent(url.slice(socketScheme.length)) } : {}),
-    };
   }
 
   /** Sends `question` to a path below the internal API. Errors: `deadline_exceeded`, those of the network, the signal's reason. */
   async ask(path: string, question: Readonly<Record<string, unknown>>, signal: AbortSignal): Promise<GitlabAnswer> {
     const { clock, post } = this.#deps;
-    const { secret, user, password, readTimeoutMs } = this.#options;
-    const headers = {
-      Accept: "application/json",
-      "Gitlab-Shell-Api-Request": apiToken(secret, clock.now()),
-      ...(user && password ? { Authorization: `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}` } : {}),
-    };
-    using deadline = startDeadline(clock, readTimeoutMs, signal);
-    const url = new URL(`${this.#root}${apiPath}${path}`);
-    const { status, body } = await post(url, JSON.stringify(question), headers, deadline.signal, this.#route);
+    const { url, headers, route } = gitlabRequest(this.#options, path, clock.now());
+    using deadline = startDeadline(clock, this.#options.readTimeoutMs, signal);
+    const { status, body } = await post(url, JSON.stringify(question), { ...headers, Accept: "application/json" }, deadline.signal, route);
     return { status, json: parseJson(body) };
   }
+}
+
+/** Where a request for a path below the internal API goes, and the headers that admit it. */
+export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password }: GitlabOptions, path: string, nowMs: number) {
+  const isSocket = url.startsWith(socketScheme);
+  const root = (isSocket ? `http://unix/${relativeUrlRoot.replace(/^\//, "")}` : url).replace(/\/$/, "");
+  const route: HttpRoute = {
+    ...(ca === undefined ? {} : { ca }),
+    ...(isSocket ? { socketPath: decodeURIComponent(url.slice(socketScheme.length)) } : {}),
+  };
+  const headers = {
+    "Gitlab-Shell-Api-Request": apiToken(secret, nowMs),
+    ...(user && password ? { Authorization: `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}` } : {}),
+  };
+  return { url: new URL(`${root}${apiPath}${path}`), headers, route };
 }
 
 /** Reads an answer with status 200 or 300. Errors: `protocol_error`. */

@@ -1,3 +1,5 @@
+export type { GitlabOptions } from "./gitlab-client.ts";
+export { GitlabLargeFiles } from "./gitlab-large-files.ts";
 export type { ShownObjects, ToldRefusal } from "./hooked-push.ts";
 export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { type Notice, type NoticeShelf, parseNotice, type ReadNotice } from "./notices.ts";

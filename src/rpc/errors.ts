@@ -135,6 +135,8 @@ export function decisiveError(error: unknown): CodedError | undefined {
   for (let at = error, depth = 0; at instanceof Error && depth < 8; at = at.cause, depth++) {
     if (CodedError.is(at)) chain.push(at);
   }
+  // Both have the same status, and the outer error explains why git failed.
+  if (chain.at(-1)?.code === "git_failed" && chain.at(-2)?.code === "failed_precondition") chain.pop();
   return chain.find(({ code }) => code === "outcome_unknown") ?? chain.find(({ code }) => !weak.has(code)) ?? chain.at(-1);
 }
 

@@ -39,7 +39,7 @@ import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 import { openListeners, settleGrpcPort, wantedAddress } from "./listeners/listeners.ts";
 import { MemberViews } from "./membership/member-view.ts";
 import { NodeStatus } from "./node-status.ts";
-import { openLargeFile } from "./open-large-files.ts";
+import { largeFileFinder } from "./open-large-files.ts";
 import { forkNode } from "./processes/node-process.ts";
 import { firstProcessConfig, furtherProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
@@ -169,7 +169,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     tokens: new RepositoryTokens(config.httpAccess.tokenKeys, clock),
     audit,
     repositories,
-    openLargeFile: (name, sha256, signal) => openLargeFile(late.largeFiles, name, sha256, signal),
+    openLargeFile: await largeFileFinder(config, late.largeFiles, clock),
     smartHttp: createSmartHttp(repositories, { limits, audit }),
     admitSshUser: (...question) => late.httpAccess.value.admitSshUser(...question),
     asksForPasswords: () => late.httpAccess.value.isGuarded,

@@ -4,7 +4,7 @@ import { rootCertificates } from "node:tls";
 import { postJson } from "../access/index.ts";
 import { CodedError, errnoOf } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import { Hooks, type HooksDeps, type HooksOptions } from "../hooks/index.ts";
+import { type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
 import { systemAuthorities } from "../network/index.ts";
 
 /** Opens the hooks of a node. Errors: `bad_config` if a file that GitLab's settings name cannot be read. */
@@ -30,7 +30,8 @@ async function isDirectory(path: string): Promise<boolean> {
   return found?.isDirectory() === true;
 }
 
-async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<HooksOptions["gitlab"]> {
+/** Reads the files that GitLab's settings name. Errors: `bad_config`. */
+export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<GitlabOptions> {
   const { secret, secretFile, caFile, caPath } = config;
   const inPath =
     caPath === undefined ? [] : (await tryTo("gitlab.http-settings.ca_path", caPath, readNames)).map((name) => join(caPath, name));

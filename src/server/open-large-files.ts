@@ -1,10 +1,14 @@
 import { join } from "node:path";
-import { CodedError, type Late, type RepositoryName } from "../base/index.ts";
+import { httpGet } from "../access/index.ts";
+import { type Clock, CodedError, type Late, type RepositoryName } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { LargeFile } from "../content/index.ts";
+import { GitlabLargeFiles } from "../hooks/index.ts";
 import { LargeFileService, type OpenLargeFile, type OpenShelf } from "../lfs/index.ts";
+import type { ServicesDeps } from "../services/index.ts";
 import { disposeAsync } from "./close-stack.ts";
 import type { NodeParts } from "./node-parts.ts";
+import { gitlabOptions } from "./open-hooks.ts";
 
 /** Opens what serves git-lfs, once it is known where the repositories are. */
 export function openLargeFiles(
@@ -16,8 +20,20 @@ export function openLargeFiles(
   return closing.use("large files", new LargeFileService(options, { openShelf, clock, random, logger }), disposeAsync);
 }
 
-/** Opens the content of a large file for archives. Undefined if the repository has no such file. */
-export async function openLargeFile(
+/** Finds the large files for archives: among the repository's own, then at GitLab. Errors: `bad_config`. */
+export async function largeFileFinder(
+  config: Pick<Config, "gitlab">,
+  service: Late<LargeFileService>,
+  clock: Clock,
+): Promise<ServicesDeps["openLargeFile"]> {
+  const gitlab = config.gitlab && new GitlabLargeFiles(await gitlabOptions(config.gitlab), { get: httpGet, clock });
+  return async ({ glRepository, ...name }, sha256, signal) => {
+    const own = await openOwn(service, name, sha256, signal);
+    return own || glRepository === "" ? own : await gitlab?.open(glRepository, sha256, signal);
+  };
+}
+
+async function openOwn(
   service: Late<LargeFileService>,
   name: RepositoryName,
   sha256: string,

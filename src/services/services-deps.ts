@@ -90,7 +90,11 @@ export interface ServicesDeps {
   /** Set once the node has found its store. */
   readonly repositories: Late<Repositories>;
   /** Opens a file that a repository keeps with git-lfs, by the SHA-256 of its content. Undefined if there is none. */
-  openLargeFile(name: RepositoryName, sha256: string, signal: AbortSignal): Promise<LargeFile | undefined>;
+  openLargeFile(
+    name: RepositoryName & { readonly glRepository: string },
+    sha256: string,
+    signal: AbortSignal,
+  ): Promise<LargeFile | undefined>;
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;
   /** Git over connections that stay open, such as SSH. */

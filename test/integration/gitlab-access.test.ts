@@ -1,6 +1,8 @@
 import { execFileSync } from "node:child_process";
+import { createHash, randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import type { ServerResponse } from "node:http";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
@@ -15,6 +17,9 @@ import { TempRepo } from "../support/temp-repo.ts";
 
 const zero = "0".repeat(40);
 const secret = "0123456789abcdef";
+const large = randomBytes(300_000);
+const largeId = createHash("sha256").update(large).digest("hex");
+const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:${largeId}\nsize ${large.length}\n`;
 const allowed = {
   "/allowed": { body: { status: true, message: null } },
   "/pre_receive": { body: { reference_counter_increased: true } },
@@ -38,6 +43,8 @@ const servers: Record<string, ServerNode> = {};
 
 beforeAll(async () => {
   [nodes, gitlab, work] = await Promise.all([ServerFixture.open(), startGitlab(secret), TempRepo.create()]);
+  writeFileSync(join(work.dir, "large.bin"), pointer);
+  await work.git("add", "large.bin");
   oid = await work.commit("a.txt", "one\n");
   const name = (await git("-C", work.dir, "pack-objects", "-q", "--all", "one")).trim();
   pack = await readFile(join(work.dir, `one-${name}.pack`));
@@ -228,4 +235,20 @@ test.each(kinds)("GitLab restores backups and imports without being asked, %s", 
   await client.repository.fetchBundle(bundle(), { metadata: { user_id: "7" } });
   expect((await client.ref.refExists({ repository, ref: Buffer.from("refs/heads/restored") })).value).toBe(true);
   expect(gitlab.calls).toEqual([]);
+});
+
+test.each(kinds)("archives have the large files that GitLab keeps for the project, %s", async (kind) => {
+  const { repository } = await push(kind);
+  await using client = new GitalyClient({ addresses: [(servers[kind] as ServerNode).server.info.grpc] });
+  const archived = async (send: (response: ServerResponse) => void, glRepository = "project-3") => {
+    gitlab.largeFiles.set(`project-3 ${largeId}`, send);
+    const request = { repository: { ...repository, glRepository }, commitId: oid, prefix: "p", includeLfsBlobs: true };
+    const messages = await readAll(client.repository.getArchive({ ...request, format: "TAR" }));
+    return execFileSync("tar", ["-xO", "p/large.bin"], { input: Buffer.concat(messages.map(({ data }) => data as Buffer)) });
+  };
+  const withoutSize = (content: Buffer) => (response: ServerResponse) => response.writeHead(200).write(content, () => response.end());
+  expect((await archived((response) => response.end(large))).equals(large)).toBe(true);
+  expect((await archived(withoutSize(large))).equals(large)).toBe(true);
+  expect(String(await archived(withoutSize(large), "project-4"))).toBe(pointer);
+  await expect(archived(withoutSize(large.subarray(1)))).rejects.toThrow("another size than announced");
 });

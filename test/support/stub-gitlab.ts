@@ -16,18 +16,28 @@ export async function startGitlab(secret: string) {
     calls,
     /** What it answers, by path. */
     answers: {} as Record<string, { readonly status?: number; readonly body: object }>,
+    /** How it sends large files, by project and SHA-256 with a space between them. */
+    largeFiles: new Map<string, (response: ServerResponse) => void>(),
     /** What it does before it answers. */
     beforeAnswer: async (_call: GitlabCall): Promise<void> => {},
   };
   const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const path = (request.url ?? "").replace(/^\/gitlab\/api\/v4\/internal/, "");
-    const body = JSON.parse(Buffer.concat(await readAll<Buffer>(request)).toString());
+    const text = Buffer.concat(await readAll<Buffer>(request)).toString();
     const send = (status: number, json: object) =>
       response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(json));
     if (!isAdmitted(String(request.headers["gitlab-shell-api-request"]), secret)) {
       send(401, { message: "401 Unauthorized" });
       return;
     }
+    if (request.method === "GET" && path.startsWith("/lfs?")) {
+      const query = new URL(path, server.url).searchParams;
+      const sendFile = gitlab.largeFiles.get(`${query.get("gl_repository")} ${query.get("oid")}`);
+      if (sendFile) sendFile(response);
+      else send(404, { message: "404 Not found" });
+      return;
+    }
+    const body = JSON.parse(text);
     calls.push({ path, body });
     await gitlab.beforeAnswer({ path, body });
     const answer = gitlab.answers[path];

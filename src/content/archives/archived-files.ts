@@ -5,7 +5,8 @@ import type { TarHeader, TarReader } from "./tar-reader.ts";
 
 /** A file that git-lfs keeps outside of the repository. */
 export interface LargeFile {
-  readonly sizeBytes: number;
+  /** Undefined if only its pointer says it. */
+  readonly sizeBytes: number | undefined;
   readonly content: AsyncIterable<Uint8Array>;
 }
 
@@ -30,7 +31,10 @@ export async function* archivedFiles(tar: TarReader, openLargeFile: OpenLargeFil
     const content = await whole(tar.content());
     const pointer = parseLfsPointer(content);
     const large = pointer && (await openLargeFile(pointer.fileOid, signal));
-    yield large ? { header, sizeBytes: large.sizeBytes, content: exactly(large) } : { header, sizeBytes, content: once(content) };
+    if (large) {
+      const largeBytes = large.sizeBytes ?? Number(pointer.fileBytes);
+      yield { header, sizeBytes: largeBytes, content: exactly(large.content, largeBytes) };
+    } else yield { header, sizeBytes, content: once(content) };
   }
 }
 
@@ -39,11 +43,12 @@ async function* once(content: Buffer): AsyncGenerator<Buffer> {
 }
 
 /** The size stands before the content in an archive, so both must agree. */
-async function* exactly({ content, sizeBytes }: LargeFile): AsyncGenerator<Uint8Array> {
+async function* exactly(content: AsyncIterable<Uint8Array>, sizeBytes: number): AsyncGenerator<Uint8Array> {
   let received = 0;
   for await (const chunk of content) {
     received += chunk.length;
+    if (received > sizeBytes) break;
     yield chunk;
   }
-  if (received !== sizeBytes) throw new CodedError("corrupt", "a large file has another size than its store says", { sizeBytes, received });
+  if (received !== sizeBytes) throw new CodedError("corrupt", "a large file has another size than announced", { sizeBytes, received });
 }

@@ -15,6 +15,6 @@ export async function* bundle(
     yield* version.output({ command: "bundle", flags, withRefs: true, ...(patterns ? { input: patterns } : {}) }, signal);
   } catch (error) {
     if (!CodedError.is(error, "git_failed") || !/refusing to create empty bundle/i.test(String(error.fields["stderr"]))) throw error;
-    throw new CodedError("failed_precondition", "refusing to create empty bundle", {}, { cause: error });
+    throw new CodedError("failed_precondition", "create bundle: refusing to create empty bundle", {}, { cause: error });
   }
 }

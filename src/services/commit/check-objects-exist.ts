@@ -8,6 +8,7 @@ import type {
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { CallContext } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
+import { inStep } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { requestsOn } from "./requests-on.ts";
 
@@ -20,7 +21,7 @@ export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "sto
     async function* answers(): AsyncGenerator<RevisionExistence> {
       for await (const { request, version } of requestsOn(deps, requests, call)) {
         const revisions = request.revisions.map((revision) => revision.toString("latin1"));
-        checkRevisions(revisions, { withPaths: true });
+        inStep("invalid revision", () => checkRevisions(revisions, { withPaths: true }));
         yield* ahead(request.revisions, async (name) => ({ name, exists: await exists(version, name.toString("latin1"), call.signal) }));
       }
     }

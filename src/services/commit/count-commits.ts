@@ -3,6 +3,7 @@ import { checkRevisions, countCommits as count } from "../../content/index.ts";
 import type { CountCommitsRequest__Output } from "../../proto/gen/gitaly/CountCommitsRequest.ts";
 import type { CountCommitsResponse } from "../../proto/gen/gitaly/CountCommitsResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { findRevisions, timeLimits } from "./find-revisions.ts";
@@ -12,7 +13,7 @@ export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageN
   return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = revisionsOf(request);
-    checkRevisions(revisions);
+    inStep("invalid revision", () => checkRevisions(revisions));
     const path = request.path.toString("latin1");
     const filter = {
       ...timeLimits(request),

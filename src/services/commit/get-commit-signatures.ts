@@ -1,9 +1,9 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, toByteString } from "../../base/index.ts";
 import { readObjects, splitSignature } from "../../content/index.ts";
 import type { GetCommitSignaturesRequest__Output } from "../../proto/gen/gitaly/GetCommitSignaturesRequest.ts";
 import type { GetCommitSignaturesResponse } from "../../proto/gen/gitaly/GetCommitSignaturesResponse.ts";
-import { oidLength } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { checkObjectId } from "../object-id.ts";
 import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -18,9 +18,8 @@ export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "s
     const name = targetRepository(request.repository, deps.storageNames);
     const { commitIds } = request;
     if (commitIds.length === 0) throw new CodedError("invalid_argument", "empty CommitIds");
-    for (const oid of commitIds) checkOid(oid);
     await using version = await openForRead(deps, name, call);
-    if (commitIds.some((oid) => oid.length !== oidLength(version.objectFormat))) throw badOid();
+    for (const oid of commitIds) checkObjectId(toByteString(oid), version.objectFormat);
     for await (const { object } of readObjects(version, commitIds, { as: "commit" }, call.signal)) {
       const found = object && splitSignature(object.content, version.objectFormat);
       if (!found) continue;
@@ -30,12 +29,4 @@ export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "s
       for (const signedText of pieces(Buffer.from(found.signedText, "latin1"))) yield { signedText };
     }
   };
-}
-
-function checkOid(oid: string): void {
-  if (!/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(oid)) throw badOid();
-}
-
-function badOid(): CodedError {
-  return new CodedError("invalid_argument", "invalid object ID: commit_ids must be full object ids");
 }

@@ -83,7 +83,7 @@ async function findTree(
 
 async function cutPage(
   listed: AsyncIterable<readonly PathEntry[]>,
-  { limit }: PaginationParameter__Output,
+  { limit, pageToken }: PaginationParameter__Output,
   token: TreePageToken | undefined,
   tree: { readonly below: ByteString; readonly treeOid: string },
 ): Promise<{ parts: readonly (readonly PathEntry[])[]; nextCursor: string }> {
@@ -93,7 +93,7 @@ async function cutPage(
     const { after } = token;
     start = entries.findIndex(({ oid, path }) => ("oid" in after ? oid === after.oid : tree.below + path === after.path)) + 1;
     // Clients of Gitaly know this code.
-    if (start === 0) throw new CodedError("internal", "could not find starting OID");
+    if (start === 0) throw new CodedError("internal", `could not find starting OID: ${pageToken.slice(0, 200)}`);
   }
   if (limit === 0) return { parts: [], nextCursor: "" };
   const end = limit < 0 ? entries.length : start + limit;

@@ -3,6 +3,7 @@ import { checkRevisions, walkCommits } from "../../content/index.ts";
 import type { ListCommitsRequest__Output } from "../../proto/gen/gitaly/ListCommitsRequest.ts";
 import type { ListCommitsResponse } from "../../proto/gen/gitaly/ListCommitsResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
@@ -14,7 +15,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = request.revisions.map(toByteString);
     if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
-    checkRevisions(revisions);
+    inStep("invalid revision", () => checkRevisions(revisions));
     const latin1 = (bytes: Buffer) => bytes.toString("latin1");
     const filter = {
       ...timeLimits(request),

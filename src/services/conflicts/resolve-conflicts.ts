@@ -1,4 +1,4 @@
-import { CodedError, displayText, parseJson, toByteString } from "../../base/index.ts";
+import { CodedError, parseJson, toByteString } from "../../base/index.ts";
 import { Draft, type Resolution, resolveConflicts as resolve, Unresolved } from "../../edits/index.ts";
 import type { ResolveConflictsRequest__Output } from "../../proto/gen/gitaly/ResolveConflictsRequest.ts";
 import type { ResolveConflictsRequestHeader__Output } from "../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
@@ -12,6 +12,7 @@ import { objectIdProblem } from "../object-id.ts";
 import { explainRefusal } from "../operation/explain-refusal.ts";
 import { fetchStart } from "../operation/fetch-start.ts";
 import { signatureOf } from "../operation/signature.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
@@ -101,6 +102,6 @@ function explain(error: unknown): unknown {
   const { code, message, fields } = error;
   if (code === "not_found") return new CodedError("internal", "NoMethodError: undefined method `resolve_lines' for nil:NilClass", fields);
   if (code !== "invalid_argument" && code !== "failed_precondition") return error;
-  const text = `resolve: parse conflict for ${JSON.stringify(displayText(String(fields["path"])))}: ${message}`;
+  const text = `resolve: parse conflict for ${quoted(String(fields["path"]))}: ${message}`;
   return new CodedError(code === "invalid_argument" ? code : "internal", text, fields);
 }

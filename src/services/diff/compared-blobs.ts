@@ -4,6 +4,7 @@ import type { ChangedPaths__Output } from "../../proto/gen/gitaly/ChangedPaths.t
 import type { DiffBlobsRequest__Output } from "../../proto/gen/gitaly/DiffBlobsRequest.ts";
 import { checkRevision, isZeroOid, oidLength } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
+import { objectIdProblem } from "../object-id.ts";
 import { statusNames } from "./status-names.ts";
 
 const fileMode = 0o100644;
@@ -101,12 +102,13 @@ async function findBlob(text: ByteString, side: "left" | "right", version: Repos
   const refuse = (problem: string) => new CodedError("invalid_argument", `getting ${side} blob info: ${problem}`, { revision: text });
   const { revision, path } = splitRevisionPath(text);
   if (path === undefined) {
-    if (revision.length !== oidLength(version.objectFormat) || !/^[0-9a-f]+$/.test(revision)) throw refuse("invalid object ID");
+    const problem = objectIdProblem(revision, version.objectFormat);
+    if (problem) throw refuse(`validating blob ID: ${problem}`);
     if (isZeroOid(revision)) return { oid: revision };
   }
   checkRevision(revision);
   const object = await version.describeObject(revision, path ? { as: "tree", path } : {}, signal);
-  if (!object) throw refuse("object not found");
+  if (!object) throw refuse("getting revision info: object not found");
   if (object.type !== "blob") throw refuse("revision is not blob");
   return { oid: object.oid, ...(path ? { path } : {}) };
 }

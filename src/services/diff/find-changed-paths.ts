@@ -8,6 +8,7 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { openForRead } from "../open-for-read.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { fileBytes } from "./file-bytes.ts";
 import { statusNames } from "./status-names.ts";
@@ -72,7 +73,7 @@ async function found(asked: AskedComparison, version: RepositoryVersion, signal:
   const oidOf = async ({ revision, role }: AskedRevision): Promise<string> => {
     const as = role.endsWith("tree") ? "tree" : "commit";
     const object = await version.describeObject(toByteString(revision), { as }, signal);
-    if (!object) throw new CodedError("not_found", `resolving ${role}: revision can not be found`, { revision: revision.slice(0, 200) });
+    if (!object) throw new CodedError("not_found", `resolving ${role}: revision can not be found: ${quoted(toByteString(revision))}`);
     return object.oid;
   };
   if ("trees" in asked) return { oldTree: await oidOf(asked.trees[0]), newTree: await oidOf(asked.trees[1]) };

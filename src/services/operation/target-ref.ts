@@ -3,6 +3,7 @@ import { compileRefPattern, selectRefs } from "../../content/index.ts";
 import { type RefUpdate, zeroOid } from "../../refs/index.ts";
 import { type PushRefOptions, pushRef, RefRefused, type RepositoryVersion, type RepositoryWrite } from "../../repository/index.ts";
 import { findCommit } from "../find-commit.ts";
+import { quoted } from "../quoted.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
 
 /** The commit that a revision names. Errors: `invalid_argument` with the text `problem`. */
@@ -21,12 +22,12 @@ export async function valueOfTarget(base: RepositoryVersion, ref: ByteString, ex
 /** Errors: `failed_precondition` if `ref` is symbolic, `invalid_argument` if it stands for another ref, as a pattern or as its directory. */
 export async function checkTargetRef(base: RepositoryVersion, ref: ByteString, clock: Clock, signal: AbortSignal): Promise<void> {
   if (base.symbolicRefs.has(ref)) {
-    throw new CodedError("failed_precondition", `target reference is symbolic: ${JSON.stringify(displayText(ref))}`);
+    throw new CodedError("failed_precondition", `target reference is symbolic: ${quoted(ref)}`);
   }
   const selection = { patterns: [compileRefPattern(ref)], excluded: [], ignoreCase: false };
   const [other] = (await selectRefs(base.refs, selection, clock, signal)).filter(({ name }) => name !== ref);
   if (!other) return;
-  const conflict = `conflicts with ${JSON.stringify(displayText(other.name))}`;
+  const conflict = `conflicts with ${quoted(other.name)}`;
   throw new CodedError("invalid_argument", `target reference is ambiguous: reference is ambiguous: ${conflict}`);
 }
 

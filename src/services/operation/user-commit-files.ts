@@ -11,6 +11,7 @@ import { CallerConsistency } from "../caller-consistency.ts";
 import { callerAs } from "../caller-of.ts";
 import { checkFilled } from "../check-filled.ts";
 import { hasBranches } from "../has-branches.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
 import { explainRefusal } from "./explain-refusal.ts";
@@ -84,6 +85,6 @@ async function openStart(deps: Deps, { repository, startRepository }: Header, si
 function ofFile({ code, problem, path, fields }: FileRefused): CodedError {
   if (!(problem in fileProblems)) return new CodedError("internal", `invalid path: '${displayText(path)}'`, fields);
   const [errorType, text] = fileProblems[problem as keyof typeof fileProblems];
-  const message = problem === "invalid path" ? `${text}${JSON.stringify(displayText(path))}` : text;
+  const message = problem === "invalid path" ? `${text}${quoted(path)}` : text;
   return new DetailedError(code, message, { type, message: { indexUpdate: { path: Buffer.from(path, "latin1"), errorType } } }, fields);
 }

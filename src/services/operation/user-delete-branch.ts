@@ -1,4 +1,4 @@
-import { CodedError, displayText } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
 import type { UserDeleteBranchRequest__Output } from "../../proto/gen/gitaly/UserDeleteBranchRequest.ts";
 import type { UserDeleteBranchResponse } from "../../proto/gen/gitaly/UserDeleteBranchResponse.ts";
 import { zeroOid } from "../../refs/index.ts";
@@ -6,6 +6,7 @@ import { pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerAs } from "../caller-of.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
 import { explainRefusal } from "./explain-refusal.ts";
@@ -32,7 +33,7 @@ export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     const expected = await expectedOldOid(write.base, request.expectedOldOid, call.signal);
     const ref = `refs/heads/${branch}`;
     const current = refs.get(ref);
-    if (!current) throw new CodedError("failed_precondition", `branch not found: ${JSON.stringify(displayText(branch))}`);
+    if (!current) throw new CodedError("failed_precondition", `branch not found: ${quoted(branch)}`);
     const update = { ref, oldOid: expected ?? current.oid, newOid: zeroOid(objectFormat) };
     await pushRef(write, update, [], call.signal).catch((error: unknown) => {
       throw explainRefusal(error, words, user.glId);

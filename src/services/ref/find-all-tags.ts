@@ -1,3 +1,4 @@
+import { CodedError } from "../../base/index.ts";
 import { type RefOrder, sortRefs } from "../../content/index.ts";
 import type { FindAllTagsRequest__Output } from "../../proto/gen/gitaly/FindAllTagsRequest.ts";
 import type { FindAllTagsResponse } from "../../proto/gen/gitaly/FindAllTagsResponse.ts";
@@ -9,7 +10,6 @@ import { chunkedAsync } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { checkSort } from "./check-sort.ts";
 import { readTags } from "./read-tags.ts";
 import { cutRefPage, takeRefPage } from "./ref-page.ts";
 
@@ -26,6 +26,13 @@ export function findAllTags(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const page = await pageOf(version, request, call.signal);
     for await (const tags of chunkedAsync(readTags(version, page, call.signal), sizeOf)) yield { tags };
   };
+}
+
+/** Refuses an order that the .proto file does not define: the decoder keeps its number. */
+function checkSort(sortBy: FindAllTagsRequest__Output["sortBy"]): void {
+  for (const part of ["key", "direction"] as const) {
+    if (typeof sortBy?.[part] === "number") throw new CodedError("invalid_argument", `unsupported sorting ${part}: ${sortBy[part]}`);
+  }
 }
 
 async function pageOf(

@@ -1,10 +1,11 @@
-import { type ByteString, CodedError, displayText } from "../../base/index.ts";
+import { type ByteString, CodedError } from "../../base/index.ts";
 import { compileRefPattern, selectRefs } from "../../content/index.ts";
 import type { FindBranchRequest__Output } from "../../proto/gen/gitaly/FindBranchRequest.ts";
 import type { FindBranchResponse } from "../../proto/gen/gitaly/FindBranchResponse.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { openForRead } from "../open-for-read.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 
@@ -38,5 +39,5 @@ async function refusePattern(
   if (!pattern.isGlob) return;
   const [match] = await selectRefs(refs, { patterns: [pattern], excluded: [], ignoreCase: false }, clock, signal);
   if (!match) return;
-  throw new CodedError("invalid_argument", "target reference is ambiguous: reference is ambiguous", { match: displayText(match.name) });
+  throw new CodedError("invalid_argument", `target reference is ambiguous: reference is ambiguous: conflicts with ${quoted(match.name)}`);
 }

@@ -5,11 +5,12 @@ import type { FindLocalBranchesResponse } from "../../proto/gen/gitaly/FindLocal
 import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkExcluded } from "./check-excluded.ts";
-import { cutRefPage, takeRefPage } from "./ref-page.ts";
+import { cutRefPage, pageStep, takeRefPage } from "./ref-page.ts";
 
 const maxExcluded = 4096;
 
@@ -38,11 +39,13 @@ async function pageOf(
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {
   const isByName = sortBy === "NAME";
-  if (isByName && excluded.length === 0) return takeRefPage(version.refs.withPrefix("refs/heads/"), paginationParams);
+  const take = (refs: Iterable<RefEntry>) => inStep(pageStep, () => takeRefPage(refs, paginationParams));
+  if (isByName && excluded.length === 0) return take(version.refs.withPrefix("refs/heads/"));
   const branches = compileRefPattern("refs/heads/");
   const selection = { patterns: [branches], excluded: excluded.map((pattern) => compileRefPattern(pattern)), ignoreCase: false };
   const selected = await selectRefs(version.refs, selection, clock, signal);
-  if (isByName) return takeRefPage(selected, paginationParams);
+  if (isByName) return take(selected);
   const byDate = { by: "committer", descending: sortBy === "UPDATED_DESC" } as const;
-  return cutRefPage(await sortRefs(selected, byDate, version, signal), paginationParams, undefined).page;
+  const sorted = await sortRefs(selected, byDate, version, signal);
+  return inStep(pageStep, () => cutRefPage(sorted, paginationParams, undefined).page);
 }

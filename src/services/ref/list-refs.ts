@@ -5,11 +5,11 @@ import type { ListRefsResponse, _gitaly_ListRefsResponse_Reference as Reference 
 import { oidLength, type RefEntry } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
+import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkExcluded } from "./check-excluded.ts";
-import { checkSort } from "./check-sort.ts";
-import { cutRefPage } from "./ref-page.ts";
+import { cutRefPage, pageStep } from "./ref-page.ts";
 
 const maxPatterns = 4096;
 const maxGlobs = 64;
@@ -34,7 +34,7 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const name = targetRepository(request.repository, deps.storageNames);
     const { ignoreCase } = request;
     checkSort(request.sortBy);
-    const patterns = checkPatterns(request.patterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
+    const patterns = includedPatterns(request.patterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
     const excluded = excludedPatterns(request.excludePatterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
     await using version = await openForRead(deps, name, call);
     const pointingAt = checkOids(request.pointingAtOids, oidLength(version.objectFormat));
@@ -45,7 +45,7 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const descending = request.sortBy?.direction === "DESCENDING";
     const sorted = await sortRefs(selected, { by, descending }, version, call.signal);
     const nameOrder = by === "name" ? { descending, ignoreCase } : undefined;
-    const { page, nextCursor } = cutRefPage(sorted, request.paginationParams, nameOrder);
+    const { page, nextCursor } = inStep(pageStep, () => cutRefPage(sorted, request.paginationParams, nameOrder));
     const head = request.head && (page.length > 0 || !request.paginationParams) ? version.refs.get(version.head) : undefined;
     const listed = head ? [{ ...head, name: "HEAD" }, ...page] : page;
 
@@ -59,19 +59,29 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
   };
 }
 
+/** Refuses an order that the .proto file does not define: the decoder keeps its number. */
+function checkSort(sortBy: SortBy | null): void {
+  if (typeof sortBy?.key === "number") throw new CodedError("invalid_argument", `sorting key "${sortBy.key}" is not supported`);
+  if (typeof sortBy?.direction === "number") throw new CodedError("invalid_argument", "sorting direction is not supported");
+}
+
+function includedPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
+  if (patterns.length === 0) throw new CodedError("invalid_argument", "patterns must have at least one entry");
+  if (patterns.some((pattern) => pattern.length === 0)) throw new CodedError("invalid_argument", "a pattern is empty");
+  return checkPatterns(patterns);
+}
+
 function excludedPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
-  const checked = patterns.length === 0 ? [] : checkPatterns(patterns);
+  const checked = checkPatterns(patterns);
   checkExcluded(checked, "refs/");
   return checked;
 }
 
 function checkPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
-  if (patterns.length === 0) throw new CodedError("invalid_argument", "patterns must have at least one entry");
   if (patterns.length > maxPatterns) throw new CodedError("invalid_argument", "too many patterns", { limit: maxPatterns });
   if (patterns.some((pattern) => pattern.length > maxPatternBytes)) {
     throw new CodedError("invalid_argument", "a pattern is too long", { limitBytes: maxPatternBytes });
   }
-  if (patterns.some((pattern) => pattern.length === 0)) throw new CodedError("invalid_argument", "a pattern is empty");
   const unique = [...new Set(patterns.map((pattern) => pattern.toString("latin1")))];
   if (unique.filter((pattern) => /[*?[\\]/.test(pattern)).length > maxGlobs) {
     throw new CodedError("invalid_argument", "too many patterns are globs", { limit: maxGlobs });

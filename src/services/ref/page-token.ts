@@ -1,6 +1,8 @@
 import { z } from "zod";
-import { type ByteString, toByteString } from "../../base/index.ts";
+import { type ByteString, CodedError, toByteString } from "../../base/index.ts";
 
+/** The longest name of a ref fits in any encoding. */
+const maxTokenLength = 65_536;
 const tokenShape = z.object({ ref_name: z.string().min(1) });
 
 /**
@@ -14,13 +16,14 @@ export function pageToken(name: ByteString): string {
   return Buffer.from(JSON.stringify({ ref_name: written })).toString("base64");
 }
 
-/** Converts a page token back to the ref name. Clients may also send the name itself. */
+/** Converts a page token back to the ref name. Clients may also send the name itself. Errors: `invalid_argument`. */
 export function pageTokenName(token: string): ByteString {
   const written = nameIn(token) ?? token;
   return written.startsWith(":") ? Buffer.from(written.slice(1), "hex").toString("latin1") : toByteString(written);
 }
 
 function nameIn(token: string): string | undefined {
+  if (token.length > maxTokenLength) throw new CodedError("invalid_argument", "the page token is too long", { maxTokenLength });
   try {
     return tokenShape.parse(JSON.parse(Buffer.from(token, "base64").toString("utf8"))).ref_name;
   } catch {

@@ -15,6 +15,9 @@ export interface RefPage {
   readonly nextCursor: string;
 }
 
+/** With these words, ListRefs and FindLocalBranches begin an error about a page token. */
+export const pageStep = "invalid page token: sending lines";
+
 /**
  * Cuts a page from sorted refs: `limit` of them, or all if that is negative. `byName` says how they are sorted if that is by name. Then a page
  * can also follow a ref that was deleted since the last page. Errors: `invalid_argument` if the token names no place in the listing.
@@ -27,7 +30,7 @@ export function cutRefPage(
   if (!pagination) return { page: refs, nextCursor: "" };
   const { pageToken: token, limit } = pagination;
   // Gitaly looks for the token only while it still wants refs.
-  if (limit === 0 && token !== "") throw new CodedError("invalid_argument", "invalid page token: could not find page token");
+  if (limit === 0 && token !== "") throw new CodedError("invalid_argument", "could not find page token");
   const start = token === "" ? 0 : startAfter(refs, pageTokenName(token), byName);
   const end = limit < 0 ? refs.length : Math.min(start + limit, refs.length);
   const last = limit === 0 ? undefined : refs[end - 1];
@@ -51,7 +54,7 @@ export function takeRefPage(refs: Iterable<RefEntry>, pagination: PaginationPara
 function startAfter(refs: readonly RefEntry[], name: ByteString, byName: NameOrder | undefined): number {
   const found = refs.findIndex((ref) => ref.name === name);
   if (found >= 0) return found + 1;
-  if (!byName) throw new CodedError("invalid_argument", "invalid page token: could not find page token");
+  if (!byName) throw new CodedError("invalid_argument", "could not find page token");
   const key = byName.ignoreCase ? foldCase : (any: ByteString) => any;
   const next = refs.findIndex((ref) => (byName.descending ? key(ref.name) < key(name) : key(ref.name) > key(name)));
   return next === -1 ? refs.length : next;

@@ -1,9 +1,9 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, toByteString } from "../../base/index.ts";
 import { refsContaining } from "../../content/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
-import { oidLength } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
+import { checkObjectId } from "../object-id.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -23,9 +23,8 @@ export async function* refsWithCommit(
 ): AsyncGenerator<Buffer[]> {
   const name = targetRepository(request.repository, deps.storageNames);
   const { commitId, limit } = request;
-  if (!/^[0-9a-f]*$/.test(commitId)) throw new CodedError("invalid_argument", "invalid object ID: not hexadecimal");
   await using version = await openForRead(deps, name, call);
-  if (commitId.length !== oidLength(version.objectFormat)) throw new CodedError("invalid_argument", "invalid object ID: wrong length");
+  checkObjectId(toByteString(commitId), version.objectFormat);
   const commit = await version.describeObject(commitId, { as: "commit" }, call.signal);
   if (!commit) throw new CodedError("not_found", "no such commit");
   const refs = await refsContaining(version, [...version.refs.withPrefix(prefix)], commit.oid, call.signal);

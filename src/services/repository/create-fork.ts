@@ -5,6 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
+import { creating } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CreateFork: creates a repository with the branches and tags of another one. */
@@ -15,10 +16,12 @@ export function createFork(deps: Pick<ServicesDeps, "repositories" | "clock" | "
     const source = targetRepository(request.sourceRepository, deps.storageNames);
     const branch = request.revision.toString("latin1");
     if (branch !== "" && !branch.startsWith("refs/heads/")) {
-      throw new CodedError("invalid_argument", "revision must be a branch, as refs/heads/NAME", { revision: branch.slice(0, 200) });
+      throw new CodedError("invalid_argument", "creating fork: reference is not a branch; name one as refs/heads/NAME", {
+        revision: branch.slice(0, 200),
+      });
     }
     const options = { ...(branch === "" ? {} : { branch }), ...expiryOf(call, deps.clock) };
-    await deps.repositories.value.fork(source, target, options, call.signal, callerOf(call)).catch((error: unknown) => {
+    await creating("fork", deps.repositories.value.fork(source, target, options, call.signal, callerOf(call))).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
       // The caller named two repositories.
       throw new CodedError("repository_not_found", "the repository to fork was not found", { relativePath: source.relativePath });

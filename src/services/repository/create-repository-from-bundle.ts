@@ -5,6 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerFor } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
+import { creating } from "../named-step.ts";
 import { openBody } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -17,7 +18,7 @@ export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositorie
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
     const wish = { bundle: body, ...expiryOf(call, deps.clock) };
-    await createFromBundle(deps.repositories.value, name, wish, call.signal, callerFor(call, first.repository));
+    await creating("repository", createFromBundle(deps.repositories.value, name, wish, call.signal, callerFor(call, first.repository)));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -8,6 +8,7 @@ import { branchHead } from "../branch-head.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
+import { creating } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** The decoder keeps numbers that the .proto file does not define, so the key may be a number. */
@@ -26,14 +27,10 @@ export function createRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     const name = targetRepository(request.repository, deps.storageNames);
     const head = branchHead(request.defaultBranch);
     const objectFormat = objectFormats[request.objectFormat];
-    if (!objectFormat) throw new CodedError("invalid_argument", "unknown object format", { objectFormat: request.objectFormat });
+    if (!objectFormat) throw new CodedError("invalid_argument", `unknown object format: "${request.objectFormat}"`);
     const headChosen = request.defaultBranch.length > 0;
-    await deps.repositories.value.create(
-      name,
-      { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) },
-      call.signal,
-      callerOf(call),
-    );
+    const options = { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) };
+    await creating("repository", deps.repositories.value.create(name, options, call.signal, callerOf(call)));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -6,7 +6,9 @@ import type { GetArchiveResponse } from "../../proto/gen/gitaly/GetArchiveRespon
 import { checkRevision } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 
@@ -26,14 +28,15 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     const path = cleanPath(request.path.toString("latin1"));
     const exclude = request.exclude.map((one) => cleanPath(one.toString("latin1")));
     const revision = toByteString(request.commitId);
-    checkRevision(revision);
+    inStep("invalid commitId", () => checkRevision(revision));
     if (!format) throw new CodedError("invalid_argument", "invalid format");
     await using version = await openForRead(deps, name, call);
     const chosen = await choose(version, revision, { path, exclude, elide: request.elidePath }, call.signal);
+    const project = { ...name, glRepository: request.repository?.glRepository ?? "" };
     const options = {
       ...{ format, prefix: `${toByteString(request.prefix)}/`, path: chosen.path, exclude: chosen.exclude },
       ...(request.includeLfsBlobs
-        ? { openLargeFile: (sha256: string, signal: AbortSignal) => deps.openLargeFile(name, sha256, signal) }
+        ? { openLargeFile: (sha256: string, signal: AbortSignal) => deps.openLargeFile(project, sha256, signal) }
         : {}),
     };
     yield* dataMessages(archive(version, chosen.oid, options, call.signal));
@@ -71,7 +74,9 @@ async function choose(
   }
   if (!elide || isRoot) return { oid: root.oid, path: isRoot ? undefined : path, exclude };
   const stray = exclude.find((one) => !one.startsWith(`${path}/`));
-  if (stray !== undefined) throw new CodedError("invalid_argument", "invalid exclude: it is not below the path", { path: stray });
+  if (stray !== undefined) {
+    throw new CodedError("invalid_argument", `invalid exclude: ${quoted(stray)} is not a subdirectory of ${quoted(path)}`);
+  }
   if (found.type !== "tree") throw new CodedError("failed_precondition", "path is not a directory", { path });
   return { oid: found.oid, path: undefined, exclude: exclude.map((one) => one.slice(path.length + 1)) };
 }

@@ -12,6 +12,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { fileBytes } from "../diff/file-bytes.ts";
 import { openForRead } from "../open-for-read.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const operations = {
@@ -29,7 +30,7 @@ export function getRawChanges(deps: Pick<ServicesDeps, "repositories" | "storage
     const name = targetRepository(request.repository, deps.storageNames);
     const from = toByteString(request.fromRevision);
     const to = toByteString(request.toRevision);
-    for (const revision of [from, to]) checkRevision(revision);
+    for (const revision of [from, to]) if (revision !== "") checkRevision(revision);
     await using version = await openForRead(deps, name, call);
     const oldTree = await findTree(version, from, "from", call.signal);
     const newTree = await findTree(version, to, "to", call.signal);
@@ -43,8 +44,8 @@ export function getRawChanges(deps: Pick<ServicesDeps, "repositories" | "storage
 /** Errors: `invalid_argument` if the revision names no commit or tree. */
 async function findTree(version: RepositoryVersion, revision: ByteString, field: "from" | "to", signal: AbortSignal): Promise<string> {
   if (isZeroOid(revision)) return treeOid(new Uint8Array(), version.objectFormat);
-  const tree = await version.describeObject(revision, { as: "tree" }, signal);
-  if (!tree) throw new CodedError("invalid_argument", `invalid '${field}' revision`, { revision: revision.slice(0, 200) });
+  const tree = revision !== "" && (await version.describeObject(revision, { as: "tree" }, signal));
+  if (!tree) throw new CodedError("invalid_argument", `invalid '${field}' revision: ${quoted(revision)}`);
   return tree.oid;
 }
 

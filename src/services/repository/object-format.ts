@@ -3,6 +3,7 @@ import type { ObjectFormatRequest__Output } from "../../proto/gen/gitaly/ObjectF
 import type { ObjectFormatResponse } from "../../proto/gen/gitaly/ObjectFormatResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { openForRead } from "../open-for-read.ts";
+import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const formats = { sha1: "OBJECT_FORMAT_SHA1", sha256: "OBJECT_FORMAT_SHA256" } as const;
@@ -14,7 +15,7 @@ export function objectFormat(deps: Pick<ServicesDeps, "repositories" | "storageN
     await using version = await openForRead(deps, name, call).catch((error: unknown) => {
       // Other calls say FAILED_PRECONDITION, and this one what Gitaly says.
       if (!CodedError.is(error, "failed_precondition") || error.fields["objectFormat"] === undefined) throw error;
-      throw new CodedError("internal", "detecting object hash: unknown object format", error.fields);
+      throw new CodedError("internal", `detecting object hash: unknown object format: ${quoted(String(error.fields["objectFormat"]))}`);
     });
     return { format: formats[version.objectFormat] };
   };

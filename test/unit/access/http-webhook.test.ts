@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { HttpAnswer } from "../../../src/access/http-client.ts";
 import type { HttpQuestion } from "../../../src/access/http-guard.ts";
 import { Webhook, type WebhookOptions } from "../../../src/access/http-webhook.ts";
-import type { HttpAnswer } from "../../../src/access/post-json.ts";
 import { neverAborted, systemRandom } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/sim-clock.ts";

@@ -46,6 +46,6 @@ onEachKindOfNode((node) => {
     const failure = node.failure(method, { repository, paginationParams: { pageToken } });
     expect(await failure).toMatchObject({ code: status.INVALID_ARGUMENT, message });
     const unknownOrder = await node.failure(method, { repository, sortBy: { key: 77 } });
-    expect(unknownOrder).toMatchObject({ code: status.INVALID_ARGUMENT, message: 'sorting key "77" is not supported' });
+    expect(unknownOrder).toMatchObject({ code: status.INVALID_ARGUMENT, message: "unsupported sorting key: 77" });
   });
 });

@@ -72,7 +72,7 @@ test("an unknown object format is refused, and not replaced by another one", asy
   const asked = { ...request("a.git"), objectFormat: 7 as unknown as "OBJECT_FORMAT_UNSPECIFIED" };
   await expect(createRepository(fixture.deps)(asked, fixture.call())).rejects.toMatchObject({
     code: "invalid_argument",
-    message: "unknown object format",
+    message: 'unknown object format: "7"',
   });
   expect(fixture.repositories.size).toBe(0);
 });
