@@ -1,5 +1,6 @@
 import type { HttpAuth } from "../access/index.ts";
 import type { DiscoveryOptions, GivenLoadBalancerOptions, RoleEndpointOptions, SwitchSettings } from "../db/index.ts";
+import type { SignerOptions } from "../git/index.ts";
 import type { CallLimitsOptions } from "../limits/index.ts";
 import type { TlsOptions } from "../network/index.ts";
 import type { TracingOptions } from "../observability/index.ts";
@@ -166,7 +167,7 @@ export interface Config {
     /** Undefined means any size. */
     readonly maxFileBytes: number | undefined;
   };
-  readonly git: {
+  readonly git: SignerOptions & {
     readonly binPath: string;
     /** The largest pack of a push. */
     readonly maxPackBytes: number;

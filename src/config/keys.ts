@@ -1,5 +1,5 @@
 import { databaseKeys } from "./database-keys.ts";
-import { gitSettings } from "./git-settings.ts";
+import { gitKeys } from "./git-keys.ts";
 import { heatKeys } from "./heat-keys.ts";
 import { hookKeys } from "./hook-keys.ts";
 import { hourMs, type KeySpec, key } from "./key-spec.ts";
@@ -298,17 +298,7 @@ export const keys = {
   ),
   "lfs.max_file_bytes": key("size", size, "The largest file that git-lfs may upload.", undefined, { unset: "any size" }),
 
-  "git.bin_path": key("string", text(), "The git program, 2.39 or newer.", "git"),
-  "git.max_push_bytes": key("size", size, "The largest pack that a push may bring, as it is sent.", "32GiB"),
-  "git.max_object_bytes": key("size", size, "The largest file or other object that a push may bring, unpacked.", undefined, {
-    unset: "any size",
-  }),
-  "git.config": key(
-    "tables",
-    gitSettings,
-    "Settings of git, each a table with `key` and `value`. The node follows `receive.maxInputSize`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
-    [],
-  ),
+  ...gitKeys,
 
   "http.auth": key(
     "string",

@@ -9,6 +9,10 @@ export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Con
     maxPackBytes: Math.min(value("git.max_push_bytes"), maxPackBytes || Number.POSITIVE_INFINITY),
     maxNewObjectBytes: value("git.max_object_bytes"),
     fsck,
+    signingKey: value("git.signing_key"),
+    rotatedSigningKeys: value("git.rotated_signing_keys"),
+    committerName: value("git.committer_name"),
+    committerEmail: value("git.committer_email"),
   };
 }
 

@@ -1,5 +1,6 @@
 import { CodedError } from "../base/index.ts";
-import type { NewObject } from "../git/index.ts";
+import type { NewObject, Signer } from "../git/index.ts";
+import type { ObjectFormat } from "../refs/index.ts";
 import { type Signature, signatureLine } from "./signature.ts";
 
 /** What a commit says. */
@@ -23,4 +24,20 @@ export function commitObject({ tree, parents, author, committer, message }: Comm
     `committer ${signatureLine(committer)}`,
   ];
   return { type: "commit", content: Buffer.concat([Buffer.from(`${lines.join("\n")}\n\n`, "latin1"), message]) };
+}
+
+/** The parts of a commit that the node may sign. */
+export interface SignableParts extends CommitParts {
+  /** Signs the commit and may replace its committer. Default: the commit is not signed. */
+  readonly signer?: Signer | undefined;
+}
+
+/** Makes a commit and lets its signer sign it, as `git commit-tree -S` does. Errors: those of `commitObject` and `Signer.sign`. */
+export async function signedCommit({ signer, ...parts }: SignableParts, format: ObjectFormat, signal: AbortSignal): Promise<NewObject> {
+  const plain = commitObject({ ...parts, committer: { ...parts.committer, ...signer?.committer } });
+  const signature = await signer?.sign(plain.content, signal);
+  if (signature === undefined) return plain;
+  const header = `${format === "sha1" ? "gpgsig" : "gpgsig-sha256"} ${signature.trimEnd().replaceAll("\n", "\n ")}\n`;
+  const end = plain.content.length - parts.message.length - 1;
+  return { type: "commit", content: Buffer.concat([plain.content.subarray(0, end), Buffer.from(header), plain.content.subarray(end)]) };
 }

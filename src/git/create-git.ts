@@ -32,8 +32,9 @@ import { checkSeverities, fsckFlags, type Severity } from "./push/fsck-flags.ts"
 import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
+import { openSigner, type SignerOptions } from "./signing/signer.ts";
 
-export interface GitOptions extends ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
+export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
   /** The git program: a path, or a name to search for in PATH. Default: `git`. */
   readonly binPath: string;
   /** Pooled `cat-file` processes. Default: 32. */
@@ -74,7 +75,7 @@ export interface GitDeps {
   readonly tracer?: Tracer | undefined;
 }
 
-/** Checks the git program and gets ready to run it. Disposing ends every child. Errors: `bad_config` if git is missing or too old. */
+/** Checks the git program and gets ready to run it. Disposing ends every child. Errors: `bad_config` if git is missing or too old, or a signing key is unusable. */
 export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Promise<Git> {
   const all: GitOptions = { ...defaultGitOptions, ...options };
   const logger = deps.logger.child({ part: "git" });
@@ -86,6 +87,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const fsckConfig = Object.fromEntries(Object.entries(all.fsck.storedObjects).map(([name, severity]) => [`fsck.${name}`, severity]));
     const gate = new ProcessGate({ ...all, fsckConfig }, { clock, metrics, spawner, program, tracer: deps.tracer });
     const version = await readGitVersion(gate, all.binPath, neverAborted);
+    const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);
     const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
     const uploadPack = new UploadPack(all, { gate, logger });
     await checkSeverities(gate, [all.fsck.pushedObjects, all.fsck.storedObjects], neverAborted);
@@ -96,6 +98,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const agent = `git/${version}`;
     return {
       version,
+      signer,
       get running() {
         return gate.running;
       },

@@ -12,6 +12,7 @@ import type { WholePack } from "./push/join-packs.ts";
 import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
 import type { RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+import type { Signer } from "./signing/signer.ts";
 
 /** A push whose objects are checked. Its refs move if the store accepts them. */
 export interface CheckedPush {
@@ -205,6 +206,7 @@ export interface Git extends AsyncDisposable {
   readonly version: string;
   /** The children that work for calls now. */
   readonly running: number;
+  readonly signer: Signer;
 
   /** What a server says first: its refs and what it can do. Made from the view's refs without a child. */
   advertise(view: RepositoryView, service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array>;

@@ -44,3 +44,4 @@ export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/m
 export { mayHaveMoved } from "./push/push-report.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { ObjectSnapshot, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+export type { Signer, SignerOptions } from "./signing/signer.ts";

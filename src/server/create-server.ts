@@ -149,13 +149,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const status = new NodeStatus();
   const views = new MemberViews(name);
   const repositories = new Late<Repositories>();
-  const late = {
-    largeFiles: new Late<LargeFileService>(),
-    httpAccess: new Late<HttpAccess>(),
-    publicObjects: new Late<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
-    warmer: new Late<Warmer>(),
-    database: new Late<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
-  };
+  const late = lateParts();
   const limits = new CallLimits(config.limits, parts);
   const audit = openAuditLog(config, name, { ...parts, closing });
   const standalone = config.storages.length > 0;
@@ -169,6 +163,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     tokens: new RepositoryTokens(config.httpAccess.tokenKeys, clock),
     audit,
     repositories,
+    signer: git.signer,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),
     smartHttp: createSmartHttp(repositories, { limits, audit }),
     admitSshUser: (...question) => late.httpAccess.value.admitSshUser(...question),
@@ -199,6 +194,17 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   node = new RunningNode(config, standalone ? startStandalone : startClustered, nodeParts);
   metrics.gauge("gitaly_ready", "1 while the node is ready, as `/-/ready` says", [], (gauge) => gauge.set(status.trouble === "" ? 1 : 0));
   return node;
+}
+
+/** Places for the parts that a node creates while it already listens. */
+function lateParts() {
+  return {
+    largeFiles: new Late<LargeFileService>(),
+    httpAccess: new Late<HttpAccess>(),
+    publicObjects: new Late<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
+    warmer: new Late<Warmer>(),
+    database: new Late<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
+  };
 }
 
 /** Drains a node, and the further processes if it is the first of several. Returns what says how far that is. */

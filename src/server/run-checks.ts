@@ -63,7 +63,7 @@ function checkStorage(storage: StorageDirectory): CheckResult {
 }
 
 async function checkGit(config: Config): Promise<string> {
-  await using git = await createGit({ binPath: config.git.binPath, spawner: "direct" }, parts);
+  await using git = await createGit({ ...config.git, spawner: "direct" }, parts);
   return `version ${git.version}`;
 }
 

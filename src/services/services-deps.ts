@@ -2,6 +2,7 @@ import type { Operation, RepositoryTokens, Visitor } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import type { Clock, Late, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFile } from "../content/index.ts";
+import type { Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { Conversations, Repositories, SmartHttp } from "../repository/index.ts";
@@ -107,6 +108,8 @@ export interface ServicesDeps {
   readonly tokens: RepositoryTokens;
   /** Default: nobody wants to know who did what. */
   readonly audit?: AuditLog | undefined;
+  /** Default: the node signs no commits. */
+  readonly signer?: Signer | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly node: NodeFacts;

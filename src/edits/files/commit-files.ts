@@ -1,14 +1,14 @@
 import type { ByteString } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../repository/index.ts";
-import { commitObject } from "../commit-object.ts";
+import { type SignableParts, signedCommit } from "../commit-object.ts";
 import { missingHistory } from "../missing-history.ts";
 import { checkSignature, type Signature } from "../signature.ts";
 import { applyChange, cleanChange, emptyBlob, type FileChange } from "./file-change.ts";
 import { TreeDraft } from "./tree-draft.ts";
 
 /** A commit that changes files. */
-export interface FilesCommit {
+export interface FilesCommit extends Pick<SignableParts, "signer"> {
   /** The full name of the branch that gets it. */
   readonly ref: ByteString;
   /** The value that the branch must have: zeros if it must not exist. */
@@ -26,10 +26,10 @@ export interface FilesCommit {
 
 /**
  * Makes a commit of changed files and moves a branch to it, as a push would. Only the trees of changed files are read and made anew. Returns the id
- * of the commit. Errors: `FileRefused`, those of `checkSignature`, `commitObject` and `pushRef`.
+ * of the commit. Errors: `FileRefused`, those of `checkSignature`, `signedCommit` and `pushRef`.
  */
 export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, signal: AbortSignal): Promise<string> {
-  const { parent, source, author, committer, message } = commit;
+  const { parent, source, author, committer, message, signer } = commit;
   const { objectFormat } = write.base;
   const changes = commit.changes.map(cleanChange);
   const start = source ?? write.base;
@@ -43,7 +43,8 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const { oid: tree, trees } = await draft.finish(signal);
   checkSignature(committer);
   checkSignature(author);
-  const made = commitObject({ tree, parents: parent === undefined ? [] : [parent], author, committer, message });
+  const parents = parent === undefined ? [] : [parent];
+  const made = await signedCommit({ tree, parents, author, committer, message, signer }, objectFormat, signal);
   const newOid = objectIdOf(made, objectFormat);
   const objects = new Map<string, NewObject | LargeObject>([...trees, [newOid, made]]);
   for (const change of changes) {

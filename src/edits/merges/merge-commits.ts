@@ -1,10 +1,10 @@
-import { type CommitParts, commitObject } from "../commit-object.ts";
+import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import { cleanTree } from "./merge-conflict.ts";
 import { mergeHistories } from "./merge-trees.ts";
 
 /** What a merge brings together, and what its commit says. */
-export interface CommitsToMerge extends Omit<CommitParts, "tree" | "parents"> {
+export interface CommitsToMerge extends Omit<SignableParts, "tree" | "parents"> {
   readonly ours: string;
   readonly theirs: string;
   /** Whether the new commit has only `ours` as its parent. Default false. */
@@ -15,5 +15,5 @@ export interface CommitsToMerge extends Omit<CommitParts, "tree" | "parents"> {
 export async function mergeCommits(draft: Draft, merge: CommitsToMerge, signal: AbortSignal): Promise<string> {
   const { ours, theirs, squash = false } = merge;
   const tree = cleanTree(await mergeHistories(draft, { ours, theirs }, signal));
-  return await draft.add(commitObject({ ...merge, tree, parents: squash ? [ours] : [ours, theirs] }));
+  return await draft.add(await signedCommit({ ...merge, tree, parents: squash ? [ours] : [ours, theirs] }, draft.objectFormat, signal));
 }

@@ -1,11 +1,11 @@
 import { CodedError } from "../../base/index.ts";
-import { type CommitParts, commitObject } from "../commit-object.ts";
+import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft, DraftedCommit } from "../draft.ts";
 import { cleanTree } from "./merge-conflict.ts";
 import { mergeTrees } from "./merge-trees.ts";
 
 /** A commit to pick or to revert. */
-export interface CommitToPick extends Omit<CommitParts, "tree" | "parents"> {
+export interface CommitToPick extends Omit<SignableParts, "tree" | "parents"> {
   readonly picked: DraftedCommit;
   /** The parent of the new commit. */
   readonly onto: string;
@@ -44,16 +44,21 @@ export async function applyChange(
 export async function pickCommit(draft: Draft, pick: CommitToPick, signal: AbortSignal): Promise<string | undefined> {
   const { oid, headers } = pick.picked;
   if (headers.first("parent") === undefined) throw new CodedError("failed_precondition", "the commit has no parent", { oid });
-  return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal));
+  return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal), signal);
 }
 
 /** Makes a commit that undoes the changes of another one. Undefined if nothing is left to undo. Errors: those of `applyChange`. */
 export async function revertCommit(draft: Draft, pick: CommitToPick, signal: AbortSignal): Promise<string | undefined> {
-  return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal, { isReverted: true }));
+  return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal, { isReverted: true }), signal);
 }
 
-async function commitChange(draft: Draft, pick: CommitToPick, { tree, isEmpty }: AppliedChange): Promise<string | undefined> {
-  return isEmpty ? undefined : await draft.add(commitObject({ ...pick, tree, parents: [pick.onto] }));
+async function commitChange(
+  draft: Draft,
+  pick: CommitToPick,
+  { tree, isEmpty }: AppliedChange,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  return isEmpty ? undefined : await draft.add(await signedCommit({ ...pick, tree, parents: [pick.onto] }, draft.objectFormat, signal));
 }
 
 async function treeOf(draft: Draft, oid: string, signal: AbortSignal): Promise<string> {

@@ -1,7 +1,7 @@
 import { isAbsolute } from "node:path";
 import { type ByteString, CodedError } from "../../base/index.ts";
 
-/** The commands that a node may run. All but `bzip2` are git's. */
+/** The commands that a node may run. They are git's, unless their rule names a program. */
 export type GitCommand =
   | "apply"
   | "archive"
@@ -16,6 +16,8 @@ export type GitCommand =
   | "format-patch"
   | "fsck"
   | "gc"
+  | "gpg"
+  | "gpg-agent"
   | "grep"
   | "index-pack"
   | "log"
@@ -28,6 +30,7 @@ export type GitCommand =
   | "patch-id"
   | "read-tree"
   | "rev-list"
+  | "ssh-keygen"
   | "symbolic-ref"
   | "update-ref"
   | "upload-archive"
@@ -65,6 +68,33 @@ const objectFlags = ["--in-commit-order", "--filter-provided-objects", /^--filte
 /** For new objects that become durable in a pack, or not at all. */
 const draftConfig = { "core.fsync": "none", "core.looseCompression": "0" };
 
+/** Gpg asks nobody and starts no program. Gitaly gives a signature the date of its commit, which may be older than the key. */
+export const gpgFlags = [
+  "--batch",
+  "--quiet",
+  "--no-options",
+  "--no-autostart",
+  "--pinentry-mode=error",
+  "--trust-model=always",
+  "--ignore-time-conflict",
+];
+
+/**
+ * The agent becomes the child of a shell, which prints a line when the agent listens. The shell waits until the agent ends or the node is gone.
+ * Its wait for the subshell reaps an agent that has ended. Then it kills its process group.
+ */
+export const agentFlags = [
+  "--no-detach",
+  "--disable-scdaemon",
+  "--daemon",
+  "--",
+  "/bin/sh",
+  "-c",
+  "trap : CHLD; echo; read _; (:); kill -9 0",
+];
+
+const gpgHome = /^--homedir=\/[^\0]+$/;
+
 const rules: Readonly<Record<GitCommand, CommandRule>> = {
   version: { flags: [] },
   archive: {
@@ -74,6 +104,20 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   },
   apply: { flags: ["--cached", /^--build-fake-ancestor=\/[^\0]+$/], config: draftConfig },
   bzip2: { flags: ["--stdout"], program: "bzip2", isFilter: true },
+  gpg: {
+    flags: [
+      ...[gpgHome, ...gpgFlags, "--import", "--export", "--with-colons", "--list-keys", "--armor", "--detach-sign"],
+      ...["--status-fd=1", "--verify", /^\/[^\0]+$/, "-"],
+    ],
+    program: "gpg",
+    isFilter: true,
+  },
+  "gpg-agent": { flags: [gpgHome, ...agentFlags], program: "gpg-agent", isFilter: true },
+  "ssh-keygen": {
+    flags: ["-y", "-P", "", "-Ysign", "-Yverify", "-ngit", "-Inode", /^-[fs]\/[^\0]+$/],
+    program: "ssh-keygen",
+    isFilter: true,
+  },
   bundle: { flags: ["create", "-", "--single-worktree", "--all", "--quiet", "--ignore-missing", "--stdin"] },
   blame: {
     flags: ["--porcelain", /^-L[0-9]+,[0-9]+$/, /^--ignore-rev=[0-9a-f]{40,64}$/],

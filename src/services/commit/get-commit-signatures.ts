@@ -13,7 +13,7 @@ import { parseCommit } from "./parse-commit.ts";
  * GetCommitSignatures: for each signed commit, a message with its signature, then the text that was signed, in pieces. People have the names
  * that stand in the commit, because those are signed.
  */
-export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "signer">) {
   return async function* (request: GetCommitSignaturesRequest__Output, call: CallContext): AsyncGenerator<GetCommitSignaturesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const { commitIds } = request;
@@ -25,8 +25,10 @@ export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "s
       if (!found) continue;
       const { author, committer } = parseCommit(object.oid, object.content);
       const signature = Buffer.from(found.signature, "latin1");
-      yield { commitId: object.oid, signature, signer: "SIGNER_USER", author: author ?? null, committer: committer ?? null };
-      for (const signedText of pieces(Buffer.from(found.signedText, "latin1"))) yield { signedText };
+      const text = Buffer.from(found.signedText, "latin1");
+      const signer = (await deps.signer?.hasSigned(text, found.signature, call.signal)) ? "SIGNER_SYSTEM" : "SIGNER_USER";
+      yield { commitId: object.oid, signature, signer, author: author ?? null, committer: committer ?? null };
+      for (const signedText of pieces(text)) yield { signedText };
     }
   };
 }

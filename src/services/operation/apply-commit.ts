@@ -33,11 +33,11 @@ export interface ApplyRules {
 }
 
 /** The fields that both requests have. */
-type Request = Omit<UserRevertRequest__Output, "sign">;
+type Request = UserRevertRequest__Output;
 
 /** Picks or reverts a commit on a branch, which is created if it does not exist. */
 export async function applyCommit(
-  deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">,
+  deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">,
   request: Request,
   call: CallContext,
   rules: ApplyRules,
@@ -54,7 +54,8 @@ export async function applyCommit(
   const committer = signatureOf(user, request.timestamp, deps.clock);
   const picked = await draft.readCommit(request.commit.id, signal);
   if (!picked) throw new CodedError("not_found", rules.missing(request.commit.id));
-  const made = await rules.make(draft, { picked, onto, committer, message }, signal).catch((error: unknown) => {
+  const signer = request.sign ? deps.signer : undefined;
+  const made = await rules.make(draft, { picked, onto, committer, message, signer }, signal).catch((error: unknown) => {
     throw explainChange(error, rules);
   });
   if (made === undefined) throw nothingLeft(rules);

@@ -19,7 +19,7 @@ import { readFileChanges } from "./read-file-changes.ts";
 import { signatureOf } from "./signature.ts";
 import { startOfCommit } from "./start-of-commit.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
 type Header = UserCommitFilesRequestHeader__Output;
 
 const type = "gitaly.UserCommitFilesError";
@@ -65,7 +65,8 @@ export function userCommitFiles(deps: Deps) {
     };
     const oldOid = (await expectedOldOid(base, header.expectedOldOid, signal, { mayBeZero: true })) ?? tip;
     const ref = `refs/heads/${header.branchName.toString("latin1")}`;
-    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage };
+    const signer = header.sign ? deps.signer : undefined;
+    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
       throw error instanceof FileRefused ? ofFile(error) : explainRefusal(error, words, header.user.glId);
     });

@@ -13,7 +13,7 @@ import { explainRefusal } from "./explain-refusal.ts";
 import { nextMessage } from "./next-message.ts";
 import { signatureOf } from "./signature.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
 
 const type = "gitaly.UserMergeBranchError";
 const words = { type, gitlab: "", hook: "", others: "target update: ", isBare: true, hasUpdate: true };
@@ -39,7 +39,8 @@ export function userMergeBranch(deps: Deps) {
     await using draft = await Draft.begin(write.base);
     const theirs = await write.base.describeObject(request.commitId, { as: "commit" }, signal);
     if (!theirs) throw new CodedError("internal", `merge: no commit ${JSON.stringify(request.commitId.slice(0, 200))}`);
-    const merge = { ours, theirs: theirs.oid, message, author: committer, committer, squash };
+    const signer = request.sign ? deps.signer : undefined;
+    const merge = { ours, theirs: theirs.oid, message, author: committer, committer, squash, signer };
     const commitId = await mergeCommits(draft, merge, signal).catch((error: unknown) => {
       throw explainMerge(error, [ours, theirs.oid]);
     });

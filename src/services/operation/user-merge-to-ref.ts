@@ -13,7 +13,7 @@ import { checkTargetRef, findSource, moveTargetRef, valueOfTarget } from "./targ
 const problem = "Invalid merge source";
 
 /** UserMergeToRef: puts the merge of two commits at a ref below `refs/merge-requests`, whatever it had. No hooks run. */
-export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
   return async (request: UserMergeToRefRequest__Output, call: CallContext): Promise<UserMergeToRefResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
@@ -31,7 +31,9 @@ export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const oldOid = await valueOfTarget(base, ref, request.expectedOldOid, signal);
     await checkTargetRef(base, ref, deps.clock, signal);
     await using draft = await Draft.begin(base);
-    const commitId = await mergeCommits(draft, { ours, theirs, message, author: committer, committer }, signal).catch((error: unknown) => {
+    const signer = request.sign ? deps.signer : undefined;
+    const merge = { ours, theirs, message, author: committer, committer, signer };
+    const commitId = await mergeCommits(draft, merge, signal).catch((error: unknown) => {
       if (!(error instanceof MergeConflict || CodedError.is(error, "git_failed"))) throw error;
       const what = `source_sha ${theirs} and target_sha ${ours} at ${displayText(ref)}`;
       throw new CodedError("failed_precondition", `Failed to create merge commit for ${what}`, error.fields);

@@ -15,7 +15,7 @@ const type = "gitaly.UserSquashError";
 const newline = 0x0a;
 
 /** UserSquash: makes one commit of all that others have changed. No ref leads to it, so it stays only until the repository is pruned. */
-export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
   return async (request: UserSquashRequest__Output, call: CallContext): Promise<UserSquashResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
@@ -38,6 +38,7 @@ export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "
       ...{ ours, theirs, squash: true },
       author: signatureOf(author, timestamp, deps.clock),
       committer: signatureOf(user, timestamp, deps.clock),
+      signer: request.sign ? deps.signer : undefined,
       message: commitMessage.at(-1) === newline ? commitMessage : Buffer.concat([commitMessage, Buffer.from("\n")]),
     };
     await using draft = await Draft.begin(write.base);

@@ -39,6 +39,7 @@ test("limits of pushes and severities of fsck come from Gitaly's [[git.config]] 
   const git = (toml: string) => load(toml).git;
   expect(git("")).toEqual({
     binPath: "git",
+    rotatedSigningKeys: [],
     maxPackBytes: 32 * 2 ** 30,
     maxNewObjectBytes: undefined,
     fsck: { pushedObjects: {}, storedObjects: {} },

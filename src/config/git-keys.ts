@@ -1,0 +1,45 @@
+import { gitSettings } from "./git-settings.ts";
+import { key } from "./key-spec.ts";
+import { list, size, text } from "./values.ts";
+
+/** The keys of `[git]`. */
+export const gitKeys = {
+  "git.bin_path": key("string", text(), "The git program, 2.39 or newer.", "git"),
+  "git.max_push_bytes": key("size", size, "The largest pack that a push may bring, as it is sent.", "32GiB"),
+  "git.max_object_bytes": key("size", size, "The largest file or other object that a push may bring, unpacked.", undefined, {
+    unset: "any size",
+  }),
+  "git.config": key(
+    "tables",
+    gitSettings,
+    "Settings of git, each a table with `key` and `value`. The node follows `receive.maxInputSize`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
+    [],
+  ),
+  "git.signing_key": key(
+    "string",
+    text(),
+    "File with the OpenSSH or OpenPGP private key, without a passphrase, that signs the commits of calls with `sign`.",
+    undefined,
+    { unset: "no commit is signed" },
+  ),
+  "git.rotated_signing_keys": key(
+    "list",
+    list(text()),
+    "Files with earlier signing keys, whose signatures still count as the server's.",
+    [],
+  ),
+  "git.committer_name": key(
+    "string",
+    text(),
+    "The committer's name in calls with `sign`. It counts only with `git.committer_email`.",
+    undefined,
+    { unset: "the user of the call" },
+  ),
+  "git.committer_email": key(
+    "string",
+    text(),
+    "The committer's email address in calls with `sign`. It counts only with `git.committer_name`.",
+    undefined,
+    { unset: "the user of the call" },
+  ),
+} as const;

@@ -1,0 +1,70 @@
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { type ByteString, CodedError, errnoOf, toByteString } from "../../base/index.ts";
+import { KeyDirectory, type KeyDirectoryDeps } from "./key-directory.ts";
+import { openPgpKey } from "./openpgp-key.ts";
+import type { SigningKey } from "./signing-key.ts";
+import { openSshKey } from "./ssh-key.ts";
+
+export interface SignerOptions {
+  /** The file of the key that signs. Default: none. */
+  readonly signingKey?: string | undefined;
+  /** The files of keys that signed earlier. Default: none. */
+  readonly rotatedSigningKeys?: readonly string[] | undefined;
+  /** The committer of commits that a caller wants signed. It counts only with `committerEmail`. Default: the caller's user. */
+  readonly committerName?: string | undefined;
+  readonly committerEmail?: string | undefined;
+}
+
+/** Signs commits for the node and recognises the node's signatures. */
+export interface Signer {
+  readonly committer: { readonly name: ByteString; readonly email: ByteString } | undefined;
+  /** Returns undefined if the node has no key. Errors: those of `SigningKey.sign`. */
+  sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString | undefined>;
+  /** Whether the current key or a rotated one made `signature` for `text`. Errors: those of `sign`. */
+  hasSigned(text: Uint8Array, signature: ByteString, signal: AbortSignal): Promise<boolean>;
+}
+
+/** Reads the keys and tries the current one. `dir` is for private files. Errors: `bad_config`. */
+export async function openSigner(
+  options: SignerOptions & { readonly dir: string },
+  deps: KeyDirectoryDeps,
+  opening: AbortSignal,
+): Promise<Signer> {
+  const { signingKey, rotatedSigningKeys = [], committerName: name, committerEmail: email } = options;
+  const keys: SigningKey[] = [];
+  const add = async (path: string, setting: "git.signing_key" | "git.rotated_signing_keys") => {
+    try {
+      const content = await readFile(path, { encoding: "latin1", signal: opening });
+      const open = content.startsWith("-----BEGIN OPENSSH") ? openSshKey : openPgpKey;
+      const key = await open(content, new KeyDirectory({ path: resolve(options.dir, `key-${keys.length}`) }, deps), opening);
+      if (setting === "git.signing_key") await key.sign(Buffer.from("trial"), opening);
+      keys.push(key);
+      return key;
+    } catch (error) {
+      throw unusableKey(error, setting, path);
+    }
+  };
+  const current = signingKey === undefined ? undefined : await add(signingKey, "git.signing_key");
+  for (const path of rotatedSigningKeys) await add(path, "git.rotated_signing_keys");
+  return {
+    committer: name && email ? { name: toByteString(name), email: toByteString(email) } : undefined,
+    sign: async (text, signal) => await current?.sign(text, signal),
+    hasSigned: async (text, signature, signal) => {
+      for (const key of keys) if (await key.hasSigned(text, signature, signal)) return true;
+      return false;
+    },
+  };
+}
+
+function unusableKey(cause: unknown, key: string, path: string): CodedError {
+  if (!(cause instanceof CodedError)) {
+    return new CodedError("bad_config", "the signing key cannot be read", { key, path, problem: errnoOf(cause) }, { cause });
+  }
+  const fields = { key, path, ...cause.fields };
+  return cause.fields["problem"] === "ENOENT"
+    ? new CodedError("bad_config", "the signing key needs a program that is not installed", fields, { cause })
+    : new CodedError("bad_config", "the signing key is not a usable OpenSSH or OpenPGP private key without a passphrase", fields, {
+        cause,
+      });
+}
