@@ -13,7 +13,8 @@ export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageN
   return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = revisionsOf(request);
-    inStep("invalid revision", () => checkRevisions(revisions));
+    if (request.revisions.length > 0) inStep("invalid revision", () => checkRevisions(revisions));
+    else checkRevisions(revisions);
     const path = request.path.toString("latin1");
     const filter = {
       ...timeLimits(request),

@@ -9,6 +9,7 @@ import { CallerConsistency } from "../caller-consistency.ts";
 import { callerAs } from "../caller-of.ts";
 import { checkFilled } from "../check-filled.ts";
 import { objectIdProblem } from "../object-id.ts";
+import { defaultBranch } from "../ref/default-branch.ts";
 import { bodyAfterFirst } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { explainRefusal, refusedByHook } from "./explain-refusal.ts";
@@ -32,7 +33,7 @@ export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock"
     const { base } = write;
     const ref = `refs/heads/${header.targetBranch.toString("latin1")}`;
     const tip = base.refs.get(ref)?.oid;
-    const onto = tip ?? base.refs.get(base.head)?.oid;
+    const onto = tip ?? base.refs.get(defaultBranch(base) ?? base.head)?.oid;
     if (onto === undefined) throw new CodedError("internal", "no default branch");
     const oldOid = (await expectedValue(base, header.expectedOldOid, signal)) ?? tip ?? zeroOid(base.objectFormat);
     await using draft = await Draft.begin(base);

@@ -42,6 +42,15 @@ onEachKindOfNode((node) => {
     return { base, repository, mailsOf, stock };
   };
 
+  test("a new branch begins at the first branch if that of HEAD does not exist", async () => {
+    await using work = await TempRepo.create();
+    const { mailsOf, stock } = await scene(work);
+    const repository = await node.create({ defaultBranch: bytes("unborn") });
+    await work.git("push", "-q", node.urlOf(repository), "main:first");
+    const mails = await mailsOf(await work.commit("b", "new\n"));
+    expect(await apply(repository, mails)).toMatchObject({ commitId: await stock(mails), branchCreated: true });
+  });
+
   test("patches become the commits that git am makes of them", async () => {
     await using work = await TempRepo.create();
     const { repository, mailsOf, stock } = await scene(work);
