@@ -69,7 +69,7 @@ export class LoadBalancer implements AsyncDisposable {
   readonly #tokens: PositionTokens | undefined;
   readonly #router: Router;
   readonly #metrics: DbMetrics;
-  readonly #frames = new Frames();
+  readonly #frames: Frames;
   readonly #newConnections: NewConnections;
   readonly #destroyed = sharedAbortController();
   readonly #calls = new RunningCalls();
@@ -81,6 +81,7 @@ export class LoadBalancer implements AsyncDisposable {
     const { expirationMs, store } = options.sticking;
     this.name = options.name;
     this.switches = deps.switches;
+    this.#frames = new Frames(options);
     this.#clock = clock;
     this.#random = deps.random;
     this.#hosts = hosts;

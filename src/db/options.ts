@@ -35,6 +35,11 @@ export interface LoadBalancerOptions extends HostOptions, Omit<HostMonitorOption
   readonly sticking: SharedStickingOptions;
   /** Kind of this process, for switches that depend on it. Default "web". */
   readonly processRole: ProcessRole;
+  /**
+   * Whether work that a session or block leaves running still belongs to it after its end. A program that waits for all such work can turn this
+   * off. Before Node 24, all its promises are then faster while no session or block runs. Default true.
+   */
+  readonly followsLateWork: boolean;
   /** Initial values of the switches. `switches.set` changes them at run time. Several load balancers may share one `Switches`. */
   readonly switches: SwitchSettings | Switches;
 }
@@ -61,6 +66,7 @@ export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> = 
   overload: defaultOverloadOptions,
   sticking: { ...defaultStickingOptions, expirationMs: 30_000, audience: "" },
   processRole: "web",
+  followsLateWork: true,
   switches: {},
   ...defaultHostOptions,
   ...defaultHostMonitorOptions,

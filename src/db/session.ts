@@ -96,18 +96,35 @@ const blockRoute = { replica: false, reason: "block" } as const;
 const stickyRoute = { replica: false, reason: "sticky" } as const;
 const replicaRoute = { replica: true, reason: "ok" } as const;
 
-/** All load balancers share it. Before Node 24, each such storage makes every promise of the process slower, and is never collected. */
-const storage = new AsyncLocalStorage<ReadonlyMap<Frames, Frame>>();
+/** Load balancers share it. Before Node 24, a storage makes every promise of the process slower until it is disabled. */
+const lastingStorage = new AsyncLocalStorage<ReadonlyMap<Frames, Frame>>();
 
 /** Carries the frame along asynchronous calls. One per load balancer. */
 export class Frames {
+  readonly #storage: typeof lastingStorage;
+  #running = 0;
+
+  constructor({ followsLateWork } = { followsLateWork: true }) {
+    this.#storage = followsLateWork ? lastingStorage : new AsyncLocalStorage();
+  }
+
   /** The surrounding frame. Outside of all blocks, a new frame for each use. */
   get current(): Frame {
-    return storage.getStore()?.get(this) ?? outermostFrame(new Session());
+    return this.#storage.getStore()?.get(this) ?? outermostFrame(new Session());
   }
 
   run<T>(frame: Frame, fn: () => Promise<T>): Promise<T> {
-    return storage.run(new Map(storage.getStore()).set(this, frame), fn);
+    const frames = new Map(this.#storage.getStore()).set(this, frame);
+    return this.#storage === lastingStorage ? lastingStorage.run(frames, fn) : this.#runAndDisable(frames, fn);
+  }
+
+  async #runAndDisable<T>(frames: ReadonlyMap<Frames, Frame>, fn: () => Promise<T>): Promise<T> {
+    this.#running++;
+    try {
+      return await this.#storage.run(frames, fn);
+    } finally {
+      if (--this.#running === 0) this.#storage.disable();
+    }
   }
 
   /** Whether a read goes to a replica. If not, `reason` says why. */

@@ -103,6 +103,7 @@ async function open(
     ...balancer,
     ...(await serversOf(place, { ...parts, closing }, signal)),
     switches,
+    followsLateWork: false,
     overload: { ...balancer.overload, ...(fleetWide ? { sharedBy: liveNodes } : {}) },
     sticking: { ...balancer.sticking, ...(await stickingOptions(settings, { ...parts, closing, switches })) },
   };

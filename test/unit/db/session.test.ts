@@ -22,3 +22,18 @@ test("further load balancers add nothing to the promises of the process", async 
   const first = await carried();
   expect(await carried()).toBe(first);
 });
+
+test("a frame that does not follow late work stays for its block, and leaves the promises of the process alone afterwards", async () => {
+  const frames = new Frames({ followsLateWork: false });
+  const carried = () => Object.getOwnPropertySymbols(Promise.resolve()).length;
+  const before = carried();
+  const keepsFrame = (turns: number, frame = newFrame()) =>
+    frames.run(frame, async () => {
+      for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
+      return frames.current === frame;
+    });
+  expect(await Promise.all([keepsFrame(1), keepsFrame(3)])).toEqual([true, true]);
+  await expect(frames.run(newFrame(), () => Promise.reject(new Error("failed")))).rejects.toThrow("failed");
+  expect(await keepsFrame(1)).toBe(true);
+  expect(carried()).toBe(before);
+});
