@@ -10,6 +10,7 @@ import { defunctGit, eventually, processesMentioning } from "../support/git-fixt
 import { scriptedGit } from "../support/git-fixture-scripted.ts";
 import { startGit } from "../support/git-fixture-start.ts";
 import { GitHttpFront } from "../support/git-http-front.ts";
+import { runGit } from "../support/stock-git.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 
 let git: Git;
@@ -105,6 +106,22 @@ test.each([0, 2])("shallow clones, deepening and shallow fetches work with proto
   expect(await client.git("rev-list", "--count", "origin/main")).toBe("6");
   expect(front.errors).toEqual([]);
   expect(processesMentioning(fixture.dir)).toEqual([]);
+});
+
+test.each([0, 2])("a clone ends at a date or before a tag with protocol version %d", async (version) => {
+  await using fixture = await GitFixture.create();
+  await using source = await TempRepo.create();
+  for (const year of ["2021", "2022", "2023"]) {
+    await runGit(["commit", "--allow-empty", "-m", year], { cwd: source.dir, env: { GIT_COMMITTER_DATE: `${year}-06-01T00:00:00Z` } });
+  }
+  await source.git("tag", "old", "HEAD~2");
+  await fixture.takeFrom(source);
+  await using front = await GitHttpFront.start(git, fixture);
+  for (const flag of ["--shallow-since=2022-01-01", "--shallow-exclude=old"]) {
+    await using client = await TempRepo.create({ init: false });
+    await client.git("-c", `protocol.version=${version}`, "clone", "-q", flag, front.url, ".");
+    expect(await client.git("log", "--format=%s")).toBe("2023\n2022");
+  }
 });
 
 test("a depth of zero is refused with git's reason", async () => {
