@@ -107,7 +107,7 @@ export class Draft implements AsyncDisposable {
 
   /** What `pushRef` needs to take over a commit of the draft. See `pack`. */
   async toPush(oid: string, parents: readonly string[], signal: AbortSignal): Promise<DraftedPack> {
-    const few = this.#hasFetched ? undefined : await newObjects(oid, await this.#objects.oids(), (command) => this.output(command, signal));
+    const few = this.#hasFetched ? undefined : await newObjects(oid, this.#objects);
     if (few) return { others: makePack(few, this.objectFormat), known: "links" };
     const tips = this.#hasFetched ? knownTips(this.base) : parents;
     const input = [oid, ...Array.from(tips, (one) => `^${one}`), ""].join("\n");

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -79,6 +80,8 @@ export class ManyFiles implements AsyncDisposable {
       await git("-C", work, "push", "--quiet", "origin", "main");
     });
     rmSync(work, { recursive: true });
+    // Otherwise the node's next fsync waits until the disk has all of this.
+    execFileSync("sync");
     return ms;
   }
 

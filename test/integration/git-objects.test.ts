@@ -134,15 +134,17 @@ test("a process that died is replaced without the caller noticing", async () => 
   expect(objects.map((object) => object?.oid)).toEqual([f.oids[2], f.oids[1], f.oids[0]]);
 });
 
-test("a small object that was just read is not asked of git again, but each repository has its own", async () => {
+test("a small object that was just read or described is not asked of git again, but each repository has its own", async () => {
   await using f = await filled();
   await using other = await GitFixture.create({ objectFormat: "sha1" });
   const [tip = ""] = f.oids.slice(-1);
   const first = await git.readObject(f.fixture.view(), "main", { as: "commit" }, neverAborted);
+  const tree = await git.describeObject(f.fixture.view(), "main", { as: "tree" }, neverAborted);
   const [line = ""] = processesMentioning(f.fixture.dir);
   process.kill(Number.parseInt(line, 10), "SIGSTOP");
   try {
     expect(await git.readObject(f.fixture.view(), tip, { as: "commit" }, neverAborted)).toEqual(first);
+    expect(await git.describeObject(f.fixture.view(), tip, { as: "tree" }, neverAborted)).toEqual(tree);
   } finally {
     process.kill(Number.parseInt(line, 10), "SIGCONT");
   }

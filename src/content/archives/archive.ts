@@ -1,5 +1,5 @@
 import { createGzip } from "node:zlib";
-import { type ByteString, CodedError, through } from "../../base/index.ts";
+import { type ByteString, CodedError, linkSignals, sharedAbortController, through } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { ByteStream } from "../byte-stream.ts";
 import { type ArchivedFile, archivedFiles, type OpenLargeFile } from "./archived-files.ts";
@@ -40,13 +40,17 @@ export async function* archive(
     return;
   }
   const stream = new ByteStream(plain);
+  // After a failure, a large file may be open that nobody will read.
+  const ended = sharedAbortController();
+  using reading = linkSignals(signal, ended.signal);
   try {
     const tar = new TarReader(stream);
-    const files = archivedFiles(tar, openLargeFile, signal);
+    const files = archivedFiles(tar, openLargeFile, reading.signal);
     yield* format === "zip" ? writeZip(files, () => tar.comment) : compressed(version, writeTar(tarred(files)), format, signal);
     // Git's own end tells whether that was all.
     while (await stream.next());
   } finally {
+    ended.abort(new CodedError("cancelled", "the archive has ended"));
     await stream.close();
   }
 }

@@ -1,12 +1,16 @@
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
-import { deflate } from "node:zlib";
+import { constants, deflate, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import { type NewObject, objectIdOf } from "../push/make-pack.ts";
 
 const compress = promisify(deflate);
+const objectsPerTurn = 32;
+
 /** New objects that belong to no repository yet. Commands that get `objectDir` find them beside a repository's own, and add to them. Disposing removes them. */
 export class ObjectDraft implements AsyncDisposable {
   readonly objectDir: string;
@@ -36,17 +40,45 @@ export class ObjectDraft implements AsyncDisposable {
     return oid;
   }
 
-  /** The ids of all objects that have a file of their own. */
-  async oids(): Promise<readonly string[]> {
-    const folders = (await readdir(this.objectDir)).filter((name) => /^[0-9a-f]{2}$/.test(name));
-    const oids = await Promise.all(
-      folders.map(async (folder) => (await readdir(join(this.objectDir, folder))).map((name) => folder + name)),
-    );
-    return oids.flat();
+  /** Reads all objects that have a file of their own, by their ids. Undefined if they exceed the limits. */
+  async readAll({
+    maxObjects,
+    maxBytes,
+  }: {
+    readonly maxObjects: number;
+    readonly maxBytes: number;
+  }): Promise<Map<string, NewObject> | undefined> {
+    const objects = new Map<string, NewObject>();
+    let leftBytes = maxBytes;
+    for (const folder of await readdir(this.objectDir)) {
+      if (!/^[0-9a-f]{2}$/.test(folder)) continue;
+      for (const name of readdirSync(join(this.objectDir, folder))) {
+        const object = objects.size < maxObjects ? readLoose(join(this.objectDir, folder, name), leftBytes) : undefined;
+        if (!object) return undefined;
+        objects.set(folder + name, object);
+        leftBytes -= object.content.length;
+        // The files are new, so reads do not wait for the disk and need no thread. Other calls get their turn in between.
+        if (objects.size % objectsPerTurn === 0) await setImmediate();
+      }
+    }
+    return objects;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     // Nobody waits for this. What is left goes with the directory above.
     void rm(this.objectDir, { recursive: true, force: true }).catch(() => {});
+  }
+}
+
+/** Undefined if the object has more than `maxBytes`. */
+function readLoose(file: string, maxBytes: number): NewObject | undefined {
+  const { size } = statSync(file);
+  if (size > maxBytes) return undefined;
+  try {
+    const bytes = inflateSync(readFileSync(file), { maxOutputLength: maxBytes, chunkSize: size + constants.Z_MIN_CHUNK });
+    return { type: bytes.toString("latin1", 0, bytes.indexOf(" ")) as NewObject["type"], content: bytes.subarray(bytes.indexOf(0) + 1) };
+  } catch (error) {
+    if (errnoOf(error) === "ERR_BUFFER_TOO_LARGE") return undefined;
+    throw error;
   }
 }

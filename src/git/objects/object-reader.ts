@@ -38,7 +38,7 @@ export class ObjectReader {
         if (small && lasting) catfile.keep(name, small);
         if (small && small.sizeBytes <= this.#options.maxObjectBytes) return small;
       }
-      const info = await catfile.info(name, signal);
+      const info = await infoOf(catfile, name, lasting, signal);
       if (!info) return undefined;
       if (info.sizeBytes > this.#options.maxObjectBytes) {
         throw new CodedError("limit_exceeded", "object is too large", { oid: info.oid, sizeBytes: info.sizeBytes });
@@ -71,10 +71,7 @@ export class ObjectReader {
 
   /** The object without its content, of any size. Errors: those of `read`. */
   async describe(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    return await this.#find(view, revision, wish, signal, async (catfile, name) => {
-      const kept = catfile.kept(name);
-      return kept ? { oid: kept.oid, type: kept.type, sizeBytes: kept.sizeBytes } : await catfile.info(name, signal);
-    });
+    return await this.#find(view, revision, wish, signal, (catfile, name, lasting) => infoOf(catfile, name, lasting, signal));
   }
 
   /** Calls `look` with a name for `cat-file`. `lasting` says that the name will never mean another object. */
@@ -105,6 +102,10 @@ export class ObjectReader {
       throw new CodedError("corrupt", "git does not find an object that a ref or another object names", { oid: missing });
     });
   }
+}
+
+function infoOf(catfile: Catfile, name: string, lasting: boolean, signal: AbortSignal): Promise<ObjectInfo | undefined> {
+  return lasting ? catfile.lastingInfo(name, signal) : catfile.info(name, signal);
 }
 
 /**

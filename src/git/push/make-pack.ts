@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
-import { constants, createDeflate, deflate, deflateSync } from "node:zlib";
+import { constants, createDeflate, deflate, deflateSync, type ZlibOptions } from "node:zlib";
 import { CodedError, through } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 
@@ -22,8 +22,6 @@ const compress = promisify(deflate);
 const typeNumbers = { commit: 1, tree: 2, blob: 3, tag: 4 } as const;
 const headerBytes = 12;
 const packVersion = 2;
-/** Most of a tree is hashes, which no compression makes smaller. */
-const deflateOptions = { commit: {}, tree: { level: constants.Z_NO_COMPRESSION }, blob: {}, tag: {} } as const;
 /** Small entries leave together. */
 const chunkBytes = 64 * 1024;
 
@@ -41,6 +39,7 @@ export async function* makePack(
   format: ObjectFormat,
   others?: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array, void, undefined> {
+  if (others && objects.length === 0) return yield* others;
   const hash = createHash(format);
   let waiting: Uint8Array[] = [];
   let waitingBytes = 0;
@@ -67,15 +66,23 @@ async function* parts(
   for (const object of objects) {
     if ("content" in object) {
       const { type, content } = object;
+      const options = deflateOptions(object);
       // A thread of the pool costs more than a small object, but a large one would stop the node meanwhile.
-      const compressed =
-        content.length < chunkBytes ? deflateSync(content, deflateOptions[type]) : await compress(content, deflateOptions[type]);
+      const compressed = content.length < chunkBytes ? deflateSync(content, options) : await compress(content, options);
       yield Buffer.concat([entryHeader(type, content.length), compressed]);
     } else {
       yield entryHeader(object.type, object.sizeBytes);
       yield* through(object.read(), createDeflate());
     }
   }
+}
+
+/** By default zlib takes a quarter of a megabyte for each object, which costs more than to compress a small one. */
+function deflateOptions({ type, content: { length } }: NewObject): ZlibOptions {
+  const windowBits = Math.min(constants.Z_MAX_WINDOWBITS, Math.ceil(Math.log2(length + 512)));
+  // Most of a tree is hashes, which no compression makes smaller.
+  const level = type === "tree" ? constants.Z_NO_COMPRESSION : constants.Z_DEFAULT_COMPRESSION;
+  return { level, windowBits, memLevel: windowBits - 7, chunkSize: Math.min(length + constants.Z_MIN_CHUNK, chunkBytes) };
 }
 
 /** A pack without its checksum, with a header that announces more objects. */
