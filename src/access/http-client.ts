@@ -34,7 +34,7 @@ export interface HttpDownload {
 }
 
 /** Asks for an answer of any size. Follows no redirect. Closes the connection if `signal` aborts. */
-export type HttpGet = (url: URL, headers: Readonly<Record<string, string>>, signal: AbortSignal, route?: HttpRoute) => HttpDownload;
+export type StartDownload = (url: URL, headers: Readonly<Record<string, string>>, signal: AbortSignal, route?: HttpRoute) => HttpDownload;
 
 const maxAnswerBytes = 65_536;
 
@@ -44,7 +44,7 @@ export const postJson: HttpPost = async (url, body, headers, signal, route) => {
   return { status: response.statusCode ?? 0, body: await abortable(readBody(response), signal) };
 };
 
-export const httpGet: HttpGet = (url, headers, signal, route) => {
+export const startDownload: StartDownload = (url, headers, signal, route) => {
   const { response, close } = send(url, { method: "GET", headers }, signal, route);
   const answer = response.then((body) => {
     const length = body.headers["content-length"];

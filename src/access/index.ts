@@ -1,7 +1,15 @@
 export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
 export { grpcToken, secretInFile } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
-export { type HttpAnswer, type HttpDownload, type HttpGet, type HttpPost, type HttpRoute, httpGet, postJson } from "./http-client.ts";
+export {
+  type HttpAnswer,
+  type HttpDownload,
+  type HttpPost,
+  type HttpRoute,
+  postJson,
+  type StartDownload,
+  startDownload,
+} from "./http-client.ts";
 export { readCredentials } from "./http-credentials.ts";
 export type { Operation, Visitor } from "./http-guard.ts";
 export { readPasswords } from "./http-password-file.ts";

@@ -31,14 +31,14 @@ export const gitKeys = {
   "git.committer_name": key(
     "string",
     text(),
-    "The committer's name in calls with `sign`. It counts only with `git.committer_email`.",
+    "The committer's name in calls with `sign`. It is used only together with `git.committer_email`.",
     undefined,
     { unset: "the user of the call" },
   ),
   "git.committer_email": key(
     "string",
     text(),
-    "The committer's email address in calls with `sign`. It counts only with `git.committer_name`.",
+    "The committer's email address in calls with `sign`. It is used only together with `git.committer_name`.",
     undefined,
     { unset: "the user of the call" },
   ),

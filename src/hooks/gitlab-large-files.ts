@@ -1,9 +1,9 @@
-import type { HttpDownload, HttpGet } from "../access/index.ts";
+import type { HttpDownload, StartDownload } from "../access/index.ts";
 import { abortable, type Clock, CodedError, startDeadline } from "../base/index.ts";
 import { type GitlabOptions, gitlabRequest } from "./gitlab-client.ts";
 
 export interface GitlabLargeFilesDeps {
-  readonly get: HttpGet;
+  readonly get: StartDownload;
   readonly clock: Clock;
 }
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { httpGet } from "../access/index.ts";
+import { startDownload } from "../access/index.ts";
 import { type Clock, CodedError, type Late, type RepositoryName } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { LargeFile } from "../content/index.ts";
@@ -26,7 +26,7 @@ export async function largeFileFinder(
   service: Late<LargeFileService>,
   clock: Clock,
 ): Promise<ServicesDeps["openLargeFile"]> {
-  const gitlab = config.gitlab && new GitlabLargeFiles(await gitlabOptions(config.gitlab), { get: httpGet, clock });
+  const gitlab = config.gitlab && new GitlabLargeFiles(await gitlabOptions(config.gitlab), { get: startDownload, clock });
   return async ({ glRepository, ...name }, sha256, signal) => {
     const own = await openOwn(service, name, sha256, signal);
     return own || glRepository === "" ? own : await gitlab?.open(glRepository, sha256, signal);

@@ -29,13 +29,14 @@ export async function* benchApi(options: { directories: number; rounds: number; 
   const commits = await pairwise(options.rounds, commit, () => scene.commitByClone(scene.newFiles(`new${made++}`)));
   yield { name: "commit of 100 files", unit: "ms", peerName: "shallow clone, commit, push", aim: "<= 50 ms, ratio <= 0.1", ...commits };
 
-  yield {
-    name: "read of a file, on the server",
-    unit: "ms",
-    peerName: "git cat-file",
-    aim: "<= 1 ms",
-    ...(await reads(scene, options.reads)),
+  let next = 0;
+  const paths = {
+    "read of one file, on the server": () => "d0/f1",
+    "  another file each time": () => `d${++next % options.directories}/f${Math.floor(next / options.directories) % 100}`,
   };
+  for (const [name, path] of Object.entries(paths)) {
+    yield { name, unit: "ms", peerName: "git cat-file", aim: "<= 1 ms", ...(await reads(scene, path, options.reads)) };
+  }
 
   await makeBranches(scene, options);
   const merges = await pairwise(
@@ -47,8 +48,12 @@ export async function* benchApi(options: { directories: number; rounds: number; 
 }
 
 /** The mean time that the node counts for a read, and the median time of stock git. */
-async function reads({ url, http, source }: ManyFiles, count: number): Promise<Pick<Figure, "ours" | "peer" | "ratio">> {
-  const read = async () => await (await fetch(`${url}/-/api/raw/main/d0/f1`)).arrayBuffer();
+async function reads(
+  { url, http, source }: ManyFiles,
+  path: () => string,
+  count: number,
+): Promise<Pick<Figure, "ours" | "peer" | "ratio">> {
+  const read = async () => await (await fetch(`${url}/-/api/raw/main/${path()}`)).arrayBuffer();
   const counted = async () => {
     const metrics = await (await fetch(`http://${http}/metrics`)).text();
     const value = (name: string) =>

@@ -57,7 +57,13 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   forks: () => benchForks({ mib: 1024, rounds: 20 }),
   many: () => benchManyRepositories({ few: 100, many: 100_000, rounds: 15 }),
   packs: () => benchPacks({ packs: 64, warmUp: 500, rounds: 6, pushes: 5, calls: 800 }),
-  calls: () => onStore((env) => benchCalls({ warmUp: 5000, rounds: 9, calls: 1500, callers: [1, 16], packs: Number(values.packs) }, env)),
+  calls: () =>
+    onStore((env) =>
+      benchCalls(
+        { warmUp: 5000, rounds: 9, calls: values.store === "radosgw" ? 300 : 1500, callers: [1, 16], packs: Number(values.packs) },
+        env,
+      ),
+    ),
   creates: () => onStore((env) => benchCreates({ repositories: 1500, callers: [1, 16] }, env)),
   rpc: () => benchRpc({ commits: 1000, calls: 200, warmUpMs: 5000, only: values.method }),
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),

@@ -144,11 +144,22 @@ test("a small object that was just read or described is not asked of git again, 
   process.kill(Number.parseInt(line, 10), "SIGSTOP");
   try {
     expect(await git.readObject(f.fixture.view(), tip, { as: "commit" }, neverAborted)).toEqual(first);
-    expect(await git.describeObject(f.fixture.view(), tip, { as: "tree" }, neverAborted)).toEqual(tree);
+    expect(await git.describeObject(f.fixture.view(), "main", { as: "tree" }, neverAborted)).toEqual(tree);
   } finally {
     process.kill(Number.parseInt(line, 10), "SIGCONT");
   }
   expect(await git.readObject(other.view(), tip, { as: "commit" }, neverAborted)).toBeUndefined();
+});
+
+test("an object that was described by its id is missing once it is pruned", async () => {
+  await using fixture = await GitFixture.create();
+  await using work = await TempRepo.create();
+  await writeFile(join(work.dir, "loose"), "no ref reaches this");
+  const oid = await work.git("hash-object", "-w", "loose");
+  const view = { ...fixture.view(), objects: async () => ({ objectDir: join(work.dir, ".git/objects") }) };
+  expect(await git.describeObject(view, oid, {}, neverAborted)).toMatchObject({ type: "blob" });
+  await work.git("prune");
+  expect(await git.describeObject(view, oid, {}, neverAborted)).toBeUndefined();
 });
 
 test("a reader that leaves does not disturb the others", async () => {

@@ -250,5 +250,5 @@ test.each(kinds)("archives have the large files that GitLab keeps for the projec
   expect((await archived((response) => response.end(large))).equals(large)).toBe(true);
   expect((await archived(withoutSize(large))).equals(large)).toBe(true);
   expect(String(await archived(withoutSize(large), "project-4"))).toBe(pointer);
-  await expect(archived(withoutSize(large.subarray(1)))).rejects.toThrow("another size than announced");
+  await expect(archived(withoutSize(large.subarray(1)))).rejects.toThrow("does not have the announced size");
 });

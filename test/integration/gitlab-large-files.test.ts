@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { expect, test } from "vitest";
-import { httpGet } from "../../src/access/index.ts";
+import { startDownload } from "../../src/access/index.ts";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
 import { GitlabLargeFiles } from "../../src/hooks/index.ts";
 import { readAll } from "../support/read-all.ts";
@@ -17,7 +17,7 @@ async function failure(send: (response: ServerResponse) => void, change: Partial
     closed = once(response, "close");
     send(response);
   });
-  const files = new GitlabLargeFiles({ ...settings, url: gitlab.url, ...change }, { get: httpGet, clock: systemClock });
+  const files = new GitlabLargeFiles({ ...settings, url: gitlab.url, ...change }, { get: startDownload, clock: systemClock });
   const read = files.open("project-1", "abc", signal).then((file) => file && readAll(file.content));
   const error = await read.catch((reason: unknown) => reason);
   await closed;

@@ -27,7 +27,14 @@ beforeAll(async () => {
     await once(agent.stdout, "data");
     for (const name of ["old", "new", "locked"]) {
       const passphrase = name === "locked" ? "a passphrase" : "";
-      execFileSync("ssh-keygen", ["-q", "-ted25519", "-a1", "-N", passphrase, "-f", at(`${name}.ssh`)]);
+      execFileSync("ssh-keygen", [
+        "-q",
+        ...(name === "old" ? ["-tecdsa", "-mPEM"] : ["-ted25519", "-a1"]),
+        "-N",
+        passphrase,
+        "-f",
+        at(`${name}.ssh`),
+      ]);
       const gpg = (...args: string[]) =>
         execFileSync("gpg", [home, "--batch", "--pinentry-mode=loopback", "--passphrase", passphrase, ...args], { stdio: "pipe" });
       gpg("--quick-generate-key", name, "ed25519");

@@ -5,7 +5,7 @@ import type { TarHeader, TarReader } from "./tar-reader.ts";
 
 /** A file that git-lfs keeps outside of the repository. */
 export interface LargeFile {
-  /** Undefined if only its pointer says it. */
+  /** Undefined if the source gives no size. */
   readonly sizeBytes: number | undefined;
   readonly content: AsyncIterable<Uint8Array>;
 }
@@ -50,5 +50,5 @@ async function* exactly(content: AsyncIterable<Uint8Array>, sizeBytes: number): 
     if (received > sizeBytes) break;
     yield chunk;
   }
-  if (received !== sizeBytes) throw new CodedError("corrupt", "a large file has another size than announced", { sizeBytes, received });
+  if (received !== sizeBytes) throw new CodedError("corrupt", "a large file does not have the announced size", { sizeBytes, received });
 }

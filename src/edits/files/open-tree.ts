@@ -10,7 +10,7 @@ export class OpenTree {
   readonly #stored: StoredTree;
   /** The entries that were looked at or changed. Undefined means that there is no such entry. */
   readonly #own = new Map<ByteString, TreeEntry | OpenTree | undefined>();
-  /** The numbers of the stored entries for which `#own` stands. */
+  /** The indexes of the stored entries that `#own` replaces. */
   readonly #taken: number[] = [];
   #size: number;
   /** The id of the tree. Undefined once something in it has changed. */

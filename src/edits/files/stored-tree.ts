@@ -14,25 +14,26 @@ export function sortKey({ name, mode }: TreeEntry): ByteString {
 
 /** The content of a tree object. A binary search finds an entry, so the others are never decoded. */
 export class StoredTree {
-  readonly #content: Uint8Array;
+  #content: Uint8Array;
   readonly #oidLength: number;
   /** Where each entry begins, and then where the last one ends. */
-  readonly #starts: readonly number[];
+  #starts: readonly number[];
 
   constructor(content: Uint8Array, oidLength: number) {
-    const starts = entryStarts(content, oidLength);
-    // Other programs have written modes with a zero before them, which git refuses in new trees.
-    const isPadded = starts.some((at) => content[at] === zero);
-    this.#content = isPadded ? treeContent([...parseTree(content, oidLength)]) : content;
-    this.#starts = isPadded ? entryStarts(this.#content, oidLength) : starts;
     this.#oidLength = oidLength;
+    this.#content = content;
+    this.#starts = entryStarts(content, oidLength);
+    if (this.#isRegular()) return;
+    const entries = new Map(Array.from(parseTree(content, oidLength), (entry) => [entry.name, entry]));
+    this.#content = treeContent([...entries.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)));
+    this.#starts = entryStarts(this.#content, oidLength);
   }
 
   get size(): number {
     return this.#starts.length - 1;
   }
 
-  /** The number of the file or directory with this name. */
+  /** The index of the file or directory with this name. */
   find(name: ByteString): number | undefined {
     for (const key of [name, `${name}/`]) {
       const index = this.countBefore(key);
@@ -57,24 +58,47 @@ export class StoredTree {
     return entry;
   }
 
-  /** The bytes of the entries from `from` up to and without `to`. */
+  /** The bytes of the entries from `from` up to but not including `to`. */
   slice(from: number, to: number): Uint8Array {
     return this.#content.subarray(this.#starts[from], this.#starts[to]);
   }
 
+  /** Other programs have written entries out of order, twice, or with a zero before the mode. Git refuses that in new trees. */
+  #isRegular(): boolean {
+    for (let index = 0; index < this.size; index++) {
+      if (this.#content[this.#starts[index] as number] === zero) return false;
+      if (index > 0 && !this.#followsInOrder(index)) return false;
+    }
+    return true;
+  }
+
+  #followsInOrder(index: number): boolean {
+    const content = this.#content;
+    let before = this.#nameStart(index - 1);
+    let own = this.#nameStart(index);
+    for (; content[own] !== 0 && content[before] === content[own]; own++) before++;
+    return (content[before] || this.#afterName(index - 1)) < (content[own] || this.#afterName(index));
+  }
+
   /** Negative if the entry comes before `key`. */
   #compare(index: number, key: ByteString): number {
-    const content = this.#content;
-    let name = this.#starts[index] as number;
-    const isTree = content[name] === firstOfTree;
-    const nameEnd = (this.#starts[index + 1] as number) - this.#oidLength / 2 - 1;
-    while (name < nameEnd && content[name++] !== space);
-    const length = nameEnd - name + (isTree ? 1 : 0);
-    for (let at = 0; at < length && at < key.length; at++) {
-      const difference = (name + at === nameEnd ? slash : (content[name + at] as number)) - key.charCodeAt(at);
-      if (difference !== 0) return difference;
+    const name = this.#nameStart(index);
+    for (let at = 0; ; at++) {
+      const byte = this.#content[name + at];
+      const difference = (byte || this.#afterName(index)) - (at < key.length ? key.charCodeAt(at) : 0);
+      if (difference !== 0 || !byte) return difference;
     }
-    return length - key.length;
+  }
+
+  #nameStart(index: number): number {
+    let at = this.#starts[index] as number;
+    while (this.#content[at] !== 0 && this.#content[at++] !== space);
+    return at;
+  }
+
+  /** The byte that git compares where the name has ended. */
+  #afterName(index: number): number {
+    return this.#content[this.#starts[index] as number] === firstOfTree ? slash : 0;
   }
 }
 

@@ -28,7 +28,7 @@ export class Catfile implements AsyncDisposable {
    * that it has open when their files are gone.
    */
   readonly #kept = new LRUCache<string, GitObject>({ maxSize: 2 * 1024 * 1024, sizeCalculation: ({ content }) => 512 + content.length });
-  /** The same for objects whose content nobody has asked for under that name. */
+  /** Types and sizes of objects that were described a short time ago. */
   readonly #described = new LRUCache<string, ObjectInfo>({ maxSize: 512 * 1024, sizeCalculation: (_info, name) => 256 + name.length });
   readonly #child: GitChild;
   readonly #waiting: Waiting[] = [];
@@ -74,10 +74,10 @@ export class Catfile implements AsyncDisposable {
     return (await this.#ask("info", [name], signal))[0];
   }
 
-  /** As `info`, for a name that begins with a full object id. The answer is kept. */
+  /** As `info`, for a name that begins with a full object id. The answer is kept, so the object may have been pruned since. */
   async lastingInfo(name: string, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    const known = this.#kept.get(name) ?? this.#described.get(name);
-    if (known) return { oid: known.oid, type: known.type, sizeBytes: known.sizeBytes };
+    const known = this.#described.get(name);
+    if (known) return known;
     const info = await this.info(name, signal);
     // Whoever describes an object often reads it next, by its id.
     if (info) this.#described.set(name, info).set(info.oid, info);

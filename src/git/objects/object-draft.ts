@@ -1,7 +1,6 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 import { constants, deflate, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
@@ -9,7 +8,8 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { type NewObject, objectIdOf } from "../push/make-pack.ts";
 
 const compress = promisify(deflate);
-const objectsPerTurn = 32;
+/** Other calls get their turn after the objects of so many folders. */
+const foldersPerTurn = 8;
 
 /** New objects that belong to no repository yet. Commands that get `objectDir` find them beside a repository's own, and add to them. Disposing removes them. */
 export class ObjectDraft implements AsyncDisposable {
@@ -41,24 +41,19 @@ export class ObjectDraft implements AsyncDisposable {
   }
 
   /** Reads all objects that have a file of their own, by their ids. Undefined if they exceed the limits. */
-  async readAll({
-    maxObjects,
-    maxBytes,
-  }: {
-    readonly maxObjects: number;
-    readonly maxBytes: number;
-  }): Promise<Map<string, NewObject> | undefined> {
+  async readAll(limits: { readonly maxObjects: number; readonly maxBytes: number }): Promise<Map<string, NewObject> | undefined> {
     const objects = new Map<string, NewObject>();
-    let leftBytes = maxBytes;
-    for (const folder of await readdir(this.objectDir)) {
-      if (!/^[0-9a-f]{2}$/.test(folder)) continue;
-      for (const name of readdirSync(join(this.objectDir, folder))) {
-        const object = objects.size < maxObjects ? readLoose(join(this.objectDir, folder, name), leftBytes) : undefined;
+    let leftBytes = limits.maxBytes;
+    const folders = (await readdir(this.objectDir)).filter((name) => /^[0-9a-f]{2}$/.test(name));
+    const oidsIn = async (folder: string) => (await readdir(join(this.objectDir, folder))).map((name) => folder + name);
+    while (folders.length > 0) {
+      const oids = (await Promise.all(folders.splice(0, foldersPerTurn).map(oidsIn))).flat();
+      if (objects.size + oids.length > limits.maxObjects) return undefined;
+      for (const oid of oids) {
+        const object = readLoose(join(this.objectDir, oid.slice(0, 2), oid.slice(2)), leftBytes);
         if (!object) return undefined;
-        objects.set(folder + name, object);
+        objects.set(oid, object);
         leftBytes -= object.content.length;
-        // The files are new, so reads do not wait for the disk and need no thread. Other calls get their turn in between.
-        if (objects.size % objectsPerTurn === 0) await setImmediate();
       }
     }
     return objects;
@@ -70,7 +65,7 @@ export class ObjectDraft implements AsyncDisposable {
   }
 }
 
-/** Undefined if the object has more than `maxBytes`. */
+/** Undefined if the object has more than `maxBytes`. The file is new, so the read does not wait for the disk and needs no thread. */
 function readLoose(file: string, maxBytes: number): NewObject | undefined {
   const { size } = statSync(file);
   if (size > maxBytes) return undefined;

@@ -29,7 +29,7 @@ export class ObjectReader {
    * `invalid_argument`, `limit_exceeded`, `git_failed`.
    */
   async read(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {
-    return await this.#find(view, revision, wish, signal, async (catfile, name, lasting) => {
+    return await this.#find(view, revision, wish, signal, async (catfile, name, { lasting }) => {
       const kept = catfile.kept(name);
       if (kept) return kept;
       if (!wish.path && (wish.as === "tree" || wish.as === "commit")) {
@@ -38,7 +38,7 @@ export class ObjectReader {
         if (small && lasting) catfile.keep(name, small);
         if (small && small.sizeBytes <= this.#options.maxObjectBytes) return small;
       }
-      const info = await infoOf(catfile, name, lasting, signal);
+      const info = await (lasting ? catfile.lastingInfo(name, signal) : catfile.info(name, signal));
       if (!info) return undefined;
       if (info.sizeBytes > this.#options.maxObjectBytes) {
         throw new CodedError("limit_exceeded", "object is too large", { oid: info.oid, sizeBytes: info.sizeBytes });
@@ -71,7 +71,12 @@ export class ObjectReader {
 
   /** The object without its content, of any size. Errors: those of `read`. */
   async describe(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    return await this.#find(view, revision, wish, signal, (catfile, name, lasting) => infoOf(catfile, name, lasting, signal));
+    return await this.#find(view, revision, wish, signal, async (catfile, name, { fromRef }) => {
+      const kept = catfile.kept(name);
+      if (kept) return { oid: kept.oid, type: kept.type, sizeBytes: kept.sizeBytes };
+      // No prune removes what a ref reaches.
+      return await (fromRef ? catfile.lastingInfo(name, signal) : catfile.info(name, signal));
+    });
   }
 
   /** Calls `look` with a name for `cat-file`. `lasting` says that the name will never mean another object. */
@@ -80,32 +85,29 @@ export class ObjectReader {
     revision: ByteString,
     { as = "any", path = "" }: ObjectWish,
     signal: AbortSignal,
-    look: (catfile: Catfile, name: string, lasting: boolean) => Promise<T | undefined>,
+    look: (catfile: Catfile, name: string, facts: { readonly lasting: boolean; readonly fromRef: boolean }) => Promise<T | undefined>,
   ): Promise<T | undefined> {
     const resolved = resolveRevision(view, revision);
     if (!resolved) return undefined;
     const suffix = as === "any" ? resolved.suffix : `${resolved.suffix}^{${as}}`;
     const root = resolved.oid + suffix;
+    const { fromRef } = resolved;
     const lasting = resolved.oid.length === oidLength(view.objectFormat);
     return await this.#pool.with(view, signal, async (catfile) => {
       const name = path === "" ? root : `${root}:${path}`;
-      const found = path === "" || isPlainPath(path) ? await look(catfile, name, lasting) : undefined;
+      const found = path === "" || isPlainPath(path) ? await look(catfile, name, { lasting, fromRef }) : undefined;
       if (found !== undefined) return found;
       if (path !== "" && (await catfile.info(root, signal))) {
         const oid = await followPath(catfile, `${root}^{tree}`, path, signal);
-        return oid === undefined ? undefined : await look(catfile, oid, true);
+        return oid === undefined ? undefined : await look(catfile, oid, { lasting: true, fromRef });
       }
       const { shallowOids } = await objectsOf(view, signal);
       const missing = await missingObject(catfile, { ...resolved, suffix }, shallowOids ?? noOids, signal);
       // Only the caller names this id, so no object is missing.
-      if (missing === undefined || (missing === resolved.oid && !resolved.fromRef)) return undefined;
+      if (missing === undefined || (missing === resolved.oid && !fromRef)) return undefined;
       throw new CodedError("corrupt", "git does not find an object that a ref or another object names", { oid: missing });
     });
   }
-}
-
-function infoOf(catfile: Catfile, name: string, lasting: boolean, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-  return lasting ? catfile.lastingInfo(name, signal) : catfile.info(name, signal);
 }
 
 /**

@@ -68,7 +68,7 @@ const objectFlags = ["--in-commit-order", "--filter-provided-objects", /^--filte
 /** For new objects that become durable in a pack, or not at all. */
 const draftConfig = { "core.fsync": "none", "core.looseCompression": "0" };
 
-/** Gpg asks nobody and starts no program. Gitaly gives a signature the date of its commit, which may be older than the key. */
+/** Gpg never prompts and starts no program. Gitaly gives a signature the date of its commit, which may be older than the key. */
 export const gpgFlags = [
   "--batch",
   "--quiet",

@@ -77,7 +77,7 @@ async function* parts(
   }
 }
 
-/** By default zlib takes a quarter of a megabyte for each object, which costs more than to compress a small one. */
+/** By default zlib takes a quarter of a megabyte for each object, which costs more than compressing a small one. */
 function deflateOptions({ type, content: { length } }: NewObject): ZlibOptions {
   const windowBits = Math.min(constants.Z_MAX_WINDOWBITS, Math.ceil(Math.log2(length + 512)));
   // Most of a tree is hashes, which no compression makes smaller.

@@ -19,6 +19,12 @@ export interface KeyUse {
   readonly signal: AbortSignal;
 }
 
+/** A key has two directories, so that a merge never waits for those who check signatures. */
+export interface KeyDirectories {
+  readonly signing: KeyDirectory;
+  readonly checking: KeyDirectory;
+}
+
 const maxWaiting = 512;
 const deadlineMs = 30_000;
 /** The path of a socket has about 100 bytes at most, and gpg-agent needs 20 of them for its names. */

@@ -1,12 +1,12 @@
 import type { ByteString } from "../../base/index.ts";
 import { agentFlags, gpgFlags } from "../processes/command-table.ts";
-import { type KeyDirectory, type KeyUse, outputOf, programFailed, verdictOf } from "./key-directory.ts";
+import { type KeyDirectories, type KeyUse, outputOf, programFailed, verdictOf } from "./key-directory.ts";
 import { namesKey, type SigningKey } from "./signing-key.ts";
 
 /** Opens an OpenPGP secret key, binary or armored. Errors: those of `SigningKey.sign`. */
-export async function openPgpKey(key: ByteString, directory: KeyDirectory, opening: AbortSignal): Promise<SigningKey> {
+export async function openPgpKey(key: ByteString, { signing, checking }: KeyDirectories, opening: AbortSignal): Promise<SigningKey> {
   const withKey = <T>(signal: AbortSignal, work: (use: KeyUse) => Promise<T>) =>
-    directory.with({}, signal, async (use) => {
+    signing.with({}, signal, async (use) => {
       await using _agent = await startAgent(use);
       await outputOf(use, "gpg", flagsOf(use, "--import"), Buffer.from(key, "latin1"));
       return await work(use);
@@ -20,7 +20,7 @@ export async function openPgpKey(key: ByteString, directory: KeyDirectory, openi
     sign: (text, signal) => withKey(signal, (use) => outputOf(use, "gpg", flagsOf(use, "--armor", "--detach-sign"), text)),
     hasSigned: async (text, signature, signal) => {
       if (!namesKey(signature, ids)) return false;
-      const verdict = await directory.with({ "pubring.gpg": publicKey, signature }, signal, (use) =>
+      const verdict = await checking.with({ "pubring.gpg": publicKey, signature }, signal, (use) =>
         verdictOf(use, "gpg", flagsOf(use, "--status-fd=1", "--verify", `${use.dir}/signature`, "-"), text),
       );
       return verdict?.includes("\n[GNUPG:] GOODSIG ") ?? false;

@@ -11,7 +11,7 @@ export interface SignerOptions {
   readonly signingKey?: string | undefined;
   /** The files of keys that signed earlier. Default: none. */
   readonly rotatedSigningKeys?: readonly string[] | undefined;
-  /** The committer of commits that a caller wants signed. It counts only with `committerEmail`. Default: the caller's user. */
+  /** The committer of commits that a caller wants signed. It is used only together with `committerEmail`. Default: the caller's user. */
   readonly committerName?: string | undefined;
   readonly committerEmail?: string | undefined;
 }
@@ -36,8 +36,9 @@ export async function openSigner(
   const add = async (path: string, setting: "git.signing_key" | "git.rotated_signing_keys") => {
     try {
       const content = await readFile(path, { encoding: "latin1", signal: opening });
-      const open = content.startsWith("-----BEGIN OPENSSH") ? openSshKey : openPgpKey;
-      const key = await open(content, new KeyDirectory({ path: resolve(options.dir, `key-${keys.length}`) }, deps), opening);
+      const open = /^\s*-----BEGIN (?!PGP)/.test(content) ? openSshKey : openPgpKey;
+      const directory = (use: string) => new KeyDirectory({ path: resolve(options.dir, `${use}-${keys.length}`) }, deps);
+      const key = await open(content, { signing: directory("key"), checking: directory("check") }, opening);
       if (setting === "git.signing_key") await key.sign(Buffer.from("trial"), opening);
       keys.push(key);
       return key;
@@ -48,7 +49,7 @@ export async function openSigner(
   const current = signingKey === undefined ? undefined : await add(signingKey, "git.signing_key");
   for (const path of rotatedSigningKeys) await add(path, "git.rotated_signing_keys");
   return {
-    committer: name && email ? { name: toByteString(name), email: toByteString(email) } : undefined,
+    committer: name?.trim() && email?.trim() ? { name: toByteString(name), email: toByteString(email) } : undefined,
     sign: async (text, signal) => await current?.sign(text, signal),
     hasSigned: async (text, signature, signal) => {
       for (const key of keys) if (await key.hasSigned(text, signature, signal)) return true;

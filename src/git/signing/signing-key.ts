@@ -8,7 +8,7 @@ export interface SigningKey {
   hasSigned(text: Uint8Array, signature: ByteString, signal: AbortSignal): Promise<boolean>;
 }
 
-/** Whether a signature contains one of `ids`. This proves nothing, but it spares a child for the signatures of other keys. */
+/** Whether a signature contains one of `ids`. This proves nothing, but it avoids a process for the signatures of other keys. */
 export function namesKey(signature: ByteString, ids: readonly Uint8Array[]): boolean {
   const lines = signature.split("\n").filter((line) => /^[A-Za-z0-9+/]+=*\s*$/.test(line));
   const bytes = Buffer.from(lines.join(""), "base64");

@@ -1,21 +1,23 @@
 import type { ByteString } from "../../base/index.ts";
-import { type KeyDirectory, outputOf, verdictOf } from "./key-directory.ts";
+import { type KeyDirectories, outputOf, verdictOf } from "./key-directory.ts";
 import { namesKey, type SigningKey } from "./signing-key.ts";
 
 /** Opens an OpenSSH private key. Errors: those of `SigningKey.sign`. */
-export async function openSshKey(content: ByteString, directory: KeyDirectory, opening: AbortSignal): Promise<SigningKey> {
+export async function openSshKey(content: ByteString, { signing, checking }: KeyDirectories, opening: AbortSignal): Promise<SigningKey> {
   // ssh-keygen refuses a key without its last line end.
-  const key = `${content.trimEnd()}\n`;
-  const publicKey = await directory.with({ key }, opening, (use) => outputOf(use, "ssh-keygen", ["-y", "-P", "", `-f${use.dir}/key`]));
+  const key = `${content.trim()}\n`;
+  const publicKey = await signing.with({ key }, opening, (use) => outputOf(use, "ssh-keygen", ["-y", "-P", "", `-f${use.dir}/key`]));
   const [type, encoded = ""] = publicKey.split(/\s/);
   const ids = [Buffer.from(encoded, "base64")];
   const signers = `node ${type} ${encoded}\n`;
   return {
     sign: (text, signal) =>
-      directory.with({ key }, signal, (use) => outputOf(use, "ssh-keygen", ["-Ysign", "-ngit", `-f${use.dir}/key`], text)),
+      signing.with({ key, "key.pub": publicKey }, signal, (use) =>
+        outputOf(use, "ssh-keygen", ["-Ysign", "-ngit", `-f${use.dir}/key`], text),
+      ),
     hasSigned: async (text, signature, signal) => {
       if (!namesKey(signature, ids)) return false;
-      const verdict = await directory.with({ signers, signature }, signal, (use) =>
+      const verdict = await checking.with({ signers, signature }, signal, (use) =>
         verdictOf(use, "ssh-keygen", ["-Yverify", "-ngit", "-Inode", `-f${use.dir}/signers`, `-s${use.dir}/signature`], text),
       );
       return verdict !== undefined;

@@ -75,3 +75,16 @@ test("a mode with a zero before it is written as git writes it today, and a dama
   tree.write("sha1", trees);
   expect(Buffer.from([...trees.values()][0]?.content ?? []).toString("latin1")).toMatch(/^40000 d/);
 });
+
+test("entries that another program wrote out of order or twice are found, and a deleted one is gone", () => {
+  fc.assert(
+    fc.property(fc.array(name, { minLength: 1, maxLength: 6 }), fc.boolean(), (names, isSorted) => {
+      const [gone = "", ...others] = new Set(names);
+      const entries = [gone, ...names].slice(isSorted ? 0 : 1).map((one) => file(one));
+      const tree = new OpenTree({ oid: oid(1), content: treeContent(isSorted ? inOrder(entries) : entries) });
+      expect(tree.get(gone)).toEqual(file(gone));
+      tree.delete(gone);
+      expect(written(tree)).toEqual(inOrder(others.map((one) => file(one))));
+    }),
+  );
+});

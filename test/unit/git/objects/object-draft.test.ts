@@ -15,3 +15,13 @@ test("a file that git has made for the same object stays as it is", async () => 
   await draft.add(object);
   expect(await readFile(file, "latin1")).toBe("by git");
 });
+
+test("all objects are read unless they are too many or too large, however well they compress", async () => {
+  await using dir = await tempDir();
+  await using draft = await ObjectDraft.create(dir.path, "sha1");
+  const objects = [0, 1].map((byte) => ({ type: "blob", content: Buffer.alloc(10_000, byte) }) as const);
+  const expected = new Map(await Promise.all(objects.map(async (object) => [await draft.add(object), object] as const)));
+  expect(await draft.readAll({ maxObjects: 2, maxBytes: 21_000 })).toEqual(expected);
+  expect(await draft.readAll({ maxObjects: 1, maxBytes: 21_000 })).toBeUndefined();
+  expect(await draft.readAll({ maxObjects: 2, maxBytes: 19_000 })).toBeUndefined();
+});
