@@ -25,9 +25,20 @@ export async function* benchApi(options: { directories: number; rounds: number; 
     const changes = scene.newFiles(`new${made++}`).map((file) => ({ action: "write", ...file }));
     return await timed(() => post("/commits", { branch: "main", message: "More", author, changes }));
   };
-  for (let i = 0; i < options.rounds; i++) await commit();
+  const times: number[] = [];
+  for (let i = 0; i < 10 * options.rounds; i++) times.push(await commit());
   const commits = await pairwise(options.rounds, commit, () => scene.commitByClone(scene.newFiles(`new${made++}`)));
   yield { name: "commit of 100 files", unit: "ms", peerName: "shallow clone, commit, push", aim: "<= 50 ms, ratio <= 0.1", ...commits };
+  const inRow = median(times);
+  yield {
+    name: "  one after the other",
+    unit: "ms",
+    ours: inRow,
+    peer: commits.peer,
+    peerName: "the same",
+    ratio: inRow / commits.peer,
+    aim: "<= 50 ms",
+  };
 
   let next = 0;
   const paths = {

@@ -33,7 +33,7 @@ import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
 // npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff.
-// clones, calls and creates take --store radosgw. Two run only by name:
+// clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
 const write = (line: string) => process.stdout.write(`${line}\n`);
@@ -57,18 +57,15 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   forks: () => benchForks({ mib: 1024, rounds: 20 }),
   many: () => benchManyRepositories({ few: 100, many: 100_000, rounds: 15 }),
   packs: () => benchPacks({ packs: 64, warmUp: 500, rounds: 6, pushes: 5, calls: 800 }),
-  calls: () =>
-    onStore((env) =>
-      benchCalls(
-        { warmUp: 5000, rounds: 9, calls: values.store === "radosgw" ? 300 : 1500, callers: [1, 16], packs: Number(values.packs) },
-        env,
-      ),
-    ),
-  creates: () => onStore((env) => benchCreates({ repositories: 1500, callers: [1, 16] }, env)),
+  calls: () => {
+    const options = { warmUp: 5000, rounds: 9, calls: values.store === "radosgw" ? 300 : 1000, callers: [1, 16] };
+    return onStore((env) => benchCalls({ ...options, packs: Number(values.packs), before: values.before }, env));
+  },
+  creates: () => onStore((env) => benchCreates({ repositories: 1000, callers: [1, 16], before: values.before }, env)),
   rpc: () => benchRpc({ commits: 1000, calls: 200, warmUpMs: 5000, only: values.method }),
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),
-  api: () => benchApi({ directories: 500, rounds: 5, reads: 2000, changes: 1000 }),
+  api: () => benchApi({ directories: 500, rounds: 5, reads: 5000, changes: 1000 }),
   pages: () => benchPages({ rounds: 15 }),
   db: () => benchDb(dbOptions, progress),
   gossip,
@@ -149,6 +146,7 @@ const { values, positionals: wanted } = parseArgs({
     seconds: { type: "string", default: "20" },
     processes: { type: "string", default: "1" },
     store: { type: "string", default: "directory" },
+    before: { type: "string" },
     addr: { type: "string" },
     pid: { type: "string" },
   },

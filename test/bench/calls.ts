@@ -7,8 +7,9 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { Client, credentials } from "@grpc/grpc-js";
 import { messageCodec } from "../../src/proto/index.ts";
-import { removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
+import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
 import { treeProcessorMs } from "../support/processor-time.ts";
+import { startEarlierNode } from "./earlier-node.ts";
 import { type Figure, median, timed } from "./figures.ts";
 import { BranchHistory } from "./load-commits.ts";
 import { RawRemote } from "./load-remote.ts";
@@ -22,6 +23,8 @@ export interface CallsOptions {
   readonly callers: readonly number[];
   /** Pushes to the repository. Nothing is compacted meanwhile. */
   readonly packs: number;
+  /** A checkout whose node is the peer. Default: grpc-js alone. */
+  readonly before?: string | undefined;
 }
 
 /** A method with its encoded request. */
@@ -37,34 +40,41 @@ interface Cost {
   readonly processorMs: number;
 }
 
-interface Target {
+interface Target extends AsyncDisposable {
   readonly client: Client;
   readonly pid: number;
 }
 
 const repository = { storageName: "default", relativePath: "bench/app.git" };
+const besideEcho = { peerName: "grpc-js alone", one: "none", many: ">= 0.8", processor: "<= 1.15 and what it reads" };
+const besideEarlier = { peerName: "before", one: ">= 1.8", many: ">= 2", processor: "none" };
 
 /** Small calls to a node beside the same calls to a server that has nothing to do: grpc-js alone, which answers with the same messages. */
 export async function* benchCalls(options: CallsOptions, env: Record<string, string> = {}): AsyncGenerator<Figure> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
   try {
     await using node = startGitaly(join(root, "node"), [], { ...env, GITALY_STORAGE_COMPACTIONS: "0" });
-    const { http, grpc, pid } = await node.ready();
-    const ours = { client: new Client(grpc, credentials.createInsecure()), pid };
-    await ask(ours.client, callOf("RepositoryService/CreateRepository", { repository }));
-    await pushCommits(`http://${http}/${repository.relativePath}`, options.packs);
+    await using ours = await withRepository(node, options.packs);
     const calls = [
       callOf("RepositoryService/RepositoryExists", { repository }),
       callOf("CommitService/FindCommit", { repository, revision: Buffer.from("main") }),
     ];
     const answers = await Promise.all(calls.map(async (call) => `${call.method}=${(await ask(ours.client, call)).toString("base64")}`));
-    await using echo = await startEcho(answers);
-    for (const call of calls) for (const { client } of [ours, echo]) await askOften(client, call, options.warmUp, 16);
-    for (const call of calls) for (const callers of options.callers) yield* compare(call, callers, ours, echo, options);
-    ours.client.close();
+    await using earlier = options.before === undefined ? undefined : startEarlierNode(options.before, join(root, "earlier"));
+    await using peer = await (earlier ? withRepository(earlier, options.packs) : startEcho(answers));
+    for (const call of calls) for (const { client } of [ours, peer]) await askOften(client, call, options.warmUp, 16);
+    for (const call of calls) for (const callers of options.callers) yield* compare(call, callers, ours, peer, options);
   } finally {
     await removeDataDirs(root);
   }
+}
+
+async function withRepository(node: GitalyProcess, packs: number): Promise<Target> {
+  const { http, grpc, pid } = await node.ready();
+  const client = new Client(grpc, credentials.createInsecure());
+  await ask(client, callOf("RepositoryService/CreateRepository", { repository }));
+  await pushCommits(`http://${http}/${repository.relativePath}`, packs);
+  return { client, pid, [Symbol.asyncDispose]: async () => client.close() };
 }
 
 function callOf(name: string, request: object): Call {
@@ -80,7 +90,7 @@ async function pushCommits(url: string, count: number): Promise<void> {
   }
 }
 
-async function startEcho(answers: readonly string[]): Promise<Target & AsyncDisposable> {
+async function startEcho(answers: readonly string[]): Promise<Target> {
   const script = fileURLToPath(new URL("echo-server.main.ts", import.meta.url));
   const child = spawn(process.execPath, ["--import", import.meta.resolve("tsx"), script, ...answers], {
     stdio: ["pipe", "pipe", "inherit"],
@@ -99,26 +109,27 @@ async function startEcho(answers: readonly string[]): Promise<Target & AsyncDisp
   };
 }
 
-async function* compare(call: Call, callers: number, ours: Target, echo: Target, options: CallsOptions): AsyncGenerator<Figure> {
-  const pairs: { readonly ours: Cost; readonly echo: Cost }[] = [];
+async function* compare(call: Call, callers: number, ours: Target, peer: Target, options: CallsOptions): AsyncGenerator<Figure> {
+  const pairs: { readonly ours: Cost; readonly peer: Cost }[] = [];
   for (let round = 0; round < options.rounds; round++) {
-    const first = await costOf(round % 2 === 0 ? ours : echo, call, callers, options.calls);
-    const second = await costOf(round % 2 === 0 ? echo : ours, call, callers, options.calls);
-    pairs.push(round % 2 === 0 ? { ours: first, echo: second } : { ours: second, echo: first });
+    const first = await costOf(round % 2 === 0 ? ours : peer, call, callers, options.calls);
+    const second = await costOf(round % 2 === 0 ? peer : ours, call, callers, options.calls);
+    pairs.push(round % 2 === 0 ? { ours: first, peer: second } : { ours: second, peer: first });
   }
   const title = call.method.replace(/.*\//, "");
+  const { peerName, ...aims } = options.before === undefined ? besideEcho : besideEarlier;
   for (const [name, unit, key, aim] of [
-    [`${title}, ${callers} at once`, "/s", "perSecond", callers > 1 ? ">= 0.8" : `>= ${title === "FindCommit" ? 1305 : 2214} /s`],
-    ["  processor time, each", "ms", "processorMs", "<= 1.15 and what it reads"],
+    [`${title}, ${callers} at once`, "/s", "perSecond", callers > 1 ? aims.many : aims.one],
+    ["  processor time, each", "ms", "processorMs", aims.processor],
   ] as const) {
     const middle = (of: (pair: (typeof pairs)[number]) => number) => median(pairs.map(of));
     yield {
       name,
       unit,
       ours: middle((pair) => pair.ours[key]),
-      peer: middle((pair) => pair.echo[key]),
-      peerName: "grpc-js alone",
-      ratio: middle((pair) => pair.ours[key] / pair.echo[key]),
+      peer: middle((pair) => pair.peer[key]),
+      peerName,
+      ratio: middle((pair) => pair.ours[key] / pair.peer[key]),
       aim,
     };
   }

@@ -8,7 +8,7 @@ export const blockBytes = 1024 * 1024;
 /** So many blocks are kept. */
 const maxBlocks = 64;
 /** So many blocks may be in memory that the garbage collector does not see. */
-const maxUnseen = 1.25 * maxBlocks;
+const maxUnseen = maxBlocks;
 
 /** Blocks of files that several clients read at about the same time, so that each block is read once. */
 export class FileBlocks {
