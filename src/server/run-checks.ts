@@ -63,7 +63,10 @@ function checkStorage(storage: StorageDirectory): CheckResult {
 }
 
 async function checkGit(config: Config): Promise<string> {
-  await using git = await createGit({ ...config.git, spawner: "direct" }, parts);
+  await using git = await createGit({ ...config.git, spawner: "direct" }, parts).catch((cause: unknown) => {
+    const { key, path } = CodedError.is(cause) ? cause.fields : {};
+    throw typeof key === "string" && typeof path === "string" ? new Error(`${key} = ${path}`, { cause }) : cause;
+  });
   return `version ${git.version}`;
 }
 

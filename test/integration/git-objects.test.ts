@@ -162,6 +162,12 @@ test("an object that was described by its id is missing once it is pruned", asyn
   expect(await git.describeObject(view, oid, {}, neverAborted)).toBeUndefined();
 });
 
+test("a missing path that git repeats over many chunks does not disturb other readers", async () => {
+  await using f = await filled();
+  const describe = (path: string) => git.describeObject(f.fixture.view(), "main", { as: "tree", path }, neverAborted);
+  expect(await Promise.all([describe("x".repeat(300_000)), describe("none")])).toEqual([undefined, undefined]);
+});
+
 test("a reader that leaves does not disturb the others", async () => {
   await using f = await filled();
   const view = f.fixture.view();

@@ -4,11 +4,13 @@ import { mkdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { agentFlags } from "../../src/git/processes/command-table.ts";
+import { runChecks } from "../../src/server/index.ts";
 import { eventually, processesMentioning } from "../support/git-fixture-processes.ts";
 import { startGit } from "../support/git-fixture-start.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";
 import { jane as user } from "../support/operation-user.ts";
 import { type PartedRepo, partedRepo } from "../support/parted-repo.ts";
+import { readAll } from "../support/read-all.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
 
 let fixture: ServerFixture;
@@ -151,4 +153,10 @@ test("only a node with a key needs its program", async () => {
     const message = expect.stringContaining("not installed");
     await expect(startGit({ rotatedSigningKeys: [at(name)] })).rejects.toMatchObject({ code: "bad_config", message, fields: { program } });
   }
+});
+
+test("the check before a start names the setting and the file of a bad key", async () => {
+  const toml = `[git]\nsigning_key = "${at("locked.ssh")}"\n[[storage]]\nname = "default"\npath = "${fixture.root}"\n`;
+  const results = await readAll(runChecks(fixture.config("checked", {}, {}, toml)));
+  expect(results).toContainEqual({ name: "git", ok: false, message: expect.stringContaining(`git.signing_key = ${at("locked.ssh")}`) });
 });

@@ -24,7 +24,8 @@ export class StoredTree {
     this.#content = content;
     this.#starts = entryStarts(content, oidLength);
     if (this.#isRegular()) return;
-    const entries = new Map(Array.from(parseTree(content, oidLength), (entry) => [entry.name, entry]));
+    const entries = new Map<ByteString, TreeEntry>();
+    for (const entry of parseTree(content, oidLength)) if (!entries.has(entry.name)) entries.set(entry.name, entry);
     this.#content = treeContent([...entries.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)));
     this.#starts = entryStarts(this.#content, oidLength);
   }

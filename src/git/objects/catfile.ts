@@ -8,6 +8,8 @@ interface Waiting {
   readonly withContent: boolean;
   /** The content of larger objects is thrown away, and the answer is undefined. */
   readonly maxBytes: number;
+  /** Git repeats a name that it does not find. */
+  readonly nameBytes: number;
   readonly resolve: (object: GitObject | ObjectInfo | undefined) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -125,7 +127,7 @@ export class Catfile implements AsyncDisposable {
       const take = (object: GitObject | ObjectInfo | undefined) => {
         if (answers.push(object) === names.length) resolve(answers);
       };
-      for (let i = 0; i < names.length; i++) this.#waiting.push({ withContent, maxBytes, resolve: take, reject });
+      for (const name of names) this.#waiting.push({ withContent, maxBytes, nameBytes: name.length, resolve: take, reject });
     });
     for (const name of names) this.#send(`${verb} ${name}\n`);
     // The answers are read even if the caller leaves, because the next ones follow them.
@@ -178,7 +180,9 @@ export class Catfile implements AsyncDisposable {
     this.#chunks = [buffer];
     const end = buffer.indexOf(0x0a, this.#at);
     if (end < 0) {
-      if (this.#bufferedBytes > maxHeaderBytes) throw new CodedError("git_failed", "cat-file sent a header that is too long");
+      if (this.#bufferedBytes > maxHeaderBytes + waiting.nameBytes) {
+        throw new CodedError("git_failed", "cat-file sent a header that is too long");
+      }
       return false;
     }
     const match = /^([0-9a-f]+) (commit|tree|blob|tag) ([0-9]+)$/.exec(buffer.toString("latin1", this.#at, end));

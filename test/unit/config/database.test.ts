@@ -108,7 +108,7 @@ function leaves(value: object, path = ""): string[] {
 test("whatever the load balancer can be told can be set, with the same defaults, but for what its code or the node decides", () => {
   const { balancer } = load("");
   const decided = [
-    ...["name", "replicas", "processRole", "overload.sharedBy", "sticking.audience"],
+    ...["name", "replicas", "processRole", "followsLateWork", "overload.sharedBy", "sticking.audience"],
     ...["pureFunctions", "cacheEntries", "cacheChars", "maxCachedChars", "maxParsedChars"],
     // They have their place in the switches.
     ...["useNewLoadBalancerQuery", "ignoreReplicationLagTime", "doubleReplicationLagTime", "switches"],

@@ -76,6 +76,10 @@ test("a mode with a zero before it is written as git writes it today, and a dama
   expect(Buffer.from([...trees.values()][0]?.content ?? []).toString("latin1")).toMatch(/^40000 d/);
 });
 
+test("of two entries with one name the first stays, which is the one that git reads", () => {
+  expect(written(new OpenTree({ oid: oid(1), content: treeContent([file("a", 1), file("a", 2)]) }))).toEqual([file("a", 1)]);
+});
+
 test("entries that another program wrote out of order or twice are found, and a deleted one is gone", () => {
   fc.assert(
     fc.property(fc.array(name, { minLength: 1, maxLength: 6 }), fc.boolean(), (names, isSorted) => {
