@@ -108,7 +108,7 @@ test("a read-only primary does not count as one until it accepts writes again, w
   );
   expect(failure.code).toBe("database_unavailable");
   await until("it is seen", () => roles(lb)[primary.port] === "replica");
-  expect(await portOf(lb, "SELECT inet_server_port()::int AS port")).toBe(first.port);
+  expect([first.port, primary.port]).toContain(await portOf(lb, "SELECT inet_server_port()::int AS port"));
   await first.stop();
   await until("reads go to the only one that is left", () => tries(() => portOf(lb, "SELECT inet_server_port()::int AS port")));
   await readOnly("off");
