@@ -27,7 +27,7 @@ export class OpenTree {
     return this.#size === 0;
   }
 
-  /** Whoever asks twice gets the same entry. */
+  /** A second call returns the same entry. */
   get(name: ByteString): TreeEntry | OpenTree | undefined {
     if (this.#own.has(name)) return this.#own.get(name);
     const index = this.#stored.find(name);
@@ -61,7 +61,7 @@ export class OpenTree {
     return this.oid;
   }
 
-  /** Puts `entries` between the stored ones that nobody has taken. */
+  /** Puts `entries` between the stored ones that stay. */
   #contentWith(entries: readonly TreeEntry[]): Uint8Array {
     const stored = this.#stored;
     const gaps = this.#taken.toSorted((a, b) => b - a);

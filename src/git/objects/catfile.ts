@@ -81,7 +81,7 @@ export class Catfile implements AsyncDisposable {
     const known = this.#described.get(name);
     if (known) return known;
     const info = await this.info(name, signal);
-    // Whoever describes an object often reads it next, by its id.
+    // Callers often read the object next, by its id.
     if (info) this.#described.set(name, info).set(info.oid, info);
     return info;
   }

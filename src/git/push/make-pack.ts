@@ -31,8 +31,8 @@ export function objectIdOf({ type, content }: NewObject, format: ObjectFormat): 
 }
 
 /**
- * Makes a pack of objects, and of those in the pack `others` if there is one. An object must not be in both. Errors: `git_failed` if `others` is no
- * pack; its own.
+ * Makes a pack of objects, and of those in the pack `others` if there is one. An object must not be in both. Without objects, `others` passes
+ * through unchanged. Errors: those of `others`, `git_failed` if it must be extended and is no pack.
  */
 export async function* makePack(
   objects: readonly (NewObject | LargeObject)[],

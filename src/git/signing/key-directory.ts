@@ -19,7 +19,7 @@ export interface KeyUse {
   readonly signal: AbortSignal;
 }
 
-/** A key has two directories, so that a merge never waits for those who check signatures. */
+/** A key has two directories, so that a merge never waits for checks of signatures. */
 export interface KeyDirectories {
   readonly signing: KeyDirectory;
   readonly checking: KeyDirectory;

@@ -3,7 +3,7 @@ import type { UserCommitFilesRequestHeader__Output } from "../../proto/gen/gital
 import { zeroOid } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { hasBranches } from "../has-branches.ts";
-import { objectIdProblem } from "../object-id.ts";
+import { checkObjectId } from "../object-id.ts";
 
 type Header = Pick<UserCommitFilesRequestHeader__Output, "branchName" | "force" | "startBranchName" | "startSha">;
 
@@ -41,8 +41,7 @@ async function findParent(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   if (startSha !== "") {
-    const problem = objectIdProblem(startSha, base.objectFormat);
-    if (problem !== undefined) throw new CodedError("invalid_argument", problem);
+    checkObjectId(startSha, base.objectFormat);
     for (const version of [base, start]) {
       const commit = await version?.describeObject(startSha, { as: "commit" }, signal);
       if (commit) return commit.oid;
