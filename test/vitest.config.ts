@@ -1,19 +1,43 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { packageRoot } from "../src/base/index.ts";
+import { SeedReporter } from "./support/reporter.ts";
+import { projectFiles } from "./support/source-files.ts";
 
 /**
- * `npm test` runs in the mode "short": these projects whole, and of the others the files that end in `.smoke.test.ts`, one path of each
- * kind. The mode "rest" runs what "short" leaves out. Without a mode everything runs.
+ * The modes:
+ * - "short" (`npm test`): the projects in `alwaysWhole`, and of the others the `.smoke.test.ts` files;
+ * - "rest": what "short" leaves out;
+ * - "soak": the projects in `soakOnly`, and every file that imports `sized`, at its full size.
+ * Without a mode, any file can be run by name.
  */
 const alwaysWhole = ["unit", "compliance"];
+const soakOnly = ["soak", "bench"];
+/** `npm run check` runs it. */
+const houseRules = "test/unit/tidy.test.ts";
+
+function sizedFilesOf(name: string): string[] {
+  return projectFiles
+    .filter((path) => path.startsWith(`test/${name}/`) && path.endsWith(".test.ts"))
+    .filter((path) => /^import \{.*\bsized\b.*\/soak\.ts";$/m.test(readFileSync(join(packageRoot, path), "utf8")));
+}
 
 function filesOf(name: string, mode: string): { readonly include: string[]; readonly exclude: string[] } {
   const all = `test/${name}/**/*.test.ts`;
   const short = alwaysWhole.includes(name) ? all : `test/${name}/**/*.smoke.test.ts`;
   const ofOtherProject = { compliance: ["test/compliance/gitaly/**"], interop: ["test/interop/gossip/**"] }[name] ?? [];
-  return {
-    include: [mode === "short" ? short : all],
-    exclude: ["**/node_modules/**", ...ofOtherProject, ...(mode === "rest" ? [short] : [])],
-  };
+  const exclude = ["**/node_modules/**", ...ofOtherProject];
+  switch (mode) {
+    case "short":
+      return { include: soakOnly.includes(name) ? [] : [short], exclude: [...exclude, houseRules] };
+    case "rest":
+      return { include: soakOnly.includes(name) ? [] : [all], exclude: [...exclude, short] };
+    case "soak":
+      return { include: soakOnly.includes(name) ? [all] : sizedFilesOf(name), exclude };
+    default:
+      return { include: [all], exclude };
+  }
 }
 
 interface ProjectOptions {
@@ -30,6 +54,7 @@ export default defineConfig(({ mode }) => {
       name,
       ...filesOf(name, mode),
       ...(setup === undefined ? {} : { globalSetup: setup }),
+      env: mode === "soak" ? { GITALY_TEST_SOAK: "1" } : {},
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       // The runner's own second is too short for a busy machine.
@@ -44,7 +69,7 @@ export default defineConfig(({ mode }) => {
   });
   return {
     test: {
-      reporters: process.env["CI"] ? ["default", "json"] : ["default"],
+      reporters: ["default", new SeedReporter(), ...(process.env["CI"] ? ["json"] : [])],
       outputFile: { json: process.env["VITEST_JSON"] ?? ".reports/vitest.json" },
       projects: [
         project("unit", { timeoutMs: 20_000 }),
@@ -57,6 +82,7 @@ export default defineConfig(({ mode }) => {
         project("interop/gossip", { timeoutMs: 300_000, alone: true }),
         project("bench", { timeoutMs: 120_000 }),
         project("e2e", { timeoutMs: 180_000 }),
+        project("soak", { timeoutMs: 1_800_000, alone: true }),
       ],
     },
   };

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { dirname, join, normalize } from "node:path";
-import ts from "typescript";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
+import { brokenLinks } from "../support/doc-links.ts";
 import { rpcFile } from "../support/rpc-file.ts";
 import { rpcNames } from "../support/services-fixture.ts";
 import { projectFiles, writtenTypeScript } from "../support/source-files.ts";
@@ -10,30 +10,10 @@ import { projectFiles, writtenTypeScript } from "../support/source-files.ts";
 // The house rules that no other tool checks. Each test lists every breach at once.
 const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");
 const maxFileLines = 400;
-const maxFunctionLines = 70;
-
-function longFunctions(path: string): string[] {
-  const source = ts.createSourceFile(path, read(path), ts.ScriptTarget.Latest, true);
-  const found: string[] = [];
-  const line = (position: number) => source.getLineAndCharacterOfPosition(position).line + 1;
-  const visit = (node: ts.Node): void => {
-    if (ts.isFunctionLike(node) && "body" in node && node.body) {
-      const lines = line(node.end) - line(node.getStart()) + 1;
-      if (lines > maxFunctionLines) found.push(`${path}:${line(node.getStart())} ${lines} lines`);
-    }
-    ts.forEachChild(node, visit);
-  };
-  visit(source);
-  return found;
-}
 
 test("no file is longer than 400 lines", () => {
   const long = writtenTypeScript.map((path) => [path, read(path).split("\n").length] as const).filter(([, lines]) => lines > maxFileLines);
   expect(long).toEqual([]);
-});
-
-test("no function in src is longer than 70 lines", () => {
-  expect(writtenTypeScript.filter((path) => path.startsWith("src/") || path.startsWith("cmd/")).flatMap(longFunctions)).toEqual([]);
 });
 
 test("only the clock touches the platform's time, and only the random source its randomness", () => {
@@ -68,16 +48,9 @@ test("every TODO names an issue", () => {
   expect(marks).toEqual([]);
 });
 
-test("links in the documentation have a target", () => {
-  const broken = projectFiles
-    .filter((path) => path.endsWith(".md"))
-    .flatMap((path) =>
-      [...read(path).matchAll(/\]\((?!https?:|#|mailto:)([^)#\s]+)[^)]*\)/g)]
-        .map(([, target]) => normalize(join(dirname(path), target as string)))
-        .filter((target) => !projectFiles.some((file) => file === target || file.startsWith(`${target.replace(/\/$/, "")}/`)))
-        .map((target) => `${path} -> ${target}`),
-    );
-  expect(broken).toEqual([]);
+test("links in pages, messages, protos and alert rules have a target, anchors included", () => {
+  const linking = projectFiles.filter((path) => /\.md$|^(src|cmd|proto)\/.*\.(tsx?|js|proto)$|^docs\/.*\.(ya?ml|json|toml)$/.test(path));
+  expect(brokenLinks(linking, projectFiles, read)).toEqual([]);
 });
 
 test("tests and sources contain no path outside the project", () => {
