@@ -24,3 +24,7 @@ test.skipIf(isMissing)("systemd accepts the unit of docs/deploy, and would not a
   expect(await complaints((unit) => unit)).toBe("");
   expect(await complaints((unit) => unit.replace("KillMode=mixed", "KillMod=mixed"))).toContain("KillMod");
 });
+
+test("the unit keeps the node running when the kernel kills one git process for memory", async () => {
+  expect(await readFile(join(packageRoot, "docs", "deploy", "systemd", "gitaly.service"), "utf8")).toMatch(/^OOMPolicy=continue$/m);
+});
