@@ -105,7 +105,8 @@ class Probe {
   async listOrder(): Promise<StoreHealth | undefined> {
     const prefix = `${this.#prefix}list/`;
     // In byte order. A locale or an order by directories would sort them differently.
-    const names = ["0", "A", "a-b", "a/b", "a0", "a_", "b"];
+    // No two may differ only in case: on a case-insensitive file system, the file `A` would block the directory `a`.
+    const names = ["0", "Z", "a-b", "a/b", "a0", "a_", "b"];
     await Promise.all([...names].reverse().map((name) => this.#put(this.#key(`list/${name}`), name)));
     const keys = async (maxKeys: number, after?: string) => {
       const request = { prefix, maxKeys, ...(after === undefined ? {} : { startAfter: prefix + after }) };
