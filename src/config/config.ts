@@ -132,6 +132,8 @@ export interface Config {
     readonly gcIntervalMs: number;
     /** Repositories that the node compacts at once. Undefined means a quarter of the processors. */
     readonly compactions: number | undefined;
+    /** The newest record format that the node writes. Undefined means the newest that every member reads. */
+    readonly maxRecordFormat?: number | undefined;
   };
   readonly database: {
     /** The primary. Undefined means the embedded database. */

@@ -171,6 +171,13 @@ export const keys = {
     "How often the nodes look together for garbage in the whole store. Costs about ten requests for each repository.",
     "24h",
   ),
+  "storage.max_record_format": key(
+    "integer",
+    integer(1, 1000),
+    "The newest record format that the node writes. Set it on every node to the format of the release that you may roll back to. Features that need a newer format fail.",
+    undefined,
+    { unset: "the newest format that every member reads" },
+  ),
   "storage.compactions": key(
     "integer",
     integer(0, 64),

@@ -80,6 +80,7 @@ function build(merged: Merged, cwd: string): LoadedConfig {
       pendingTimeoutMs: value("storage.pending_timeout"),
       gcIntervalMs: value("storage.gc_interval"),
       compactions: value("storage.compactions"),
+      maxRecordFormat: value("storage.max_record_format"),
     },
     database: databaseConfig(value),
     catalog: { reconcileIntervalMs: value("catalog.reconcile_interval") },

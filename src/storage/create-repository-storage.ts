@@ -39,6 +39,8 @@ import { type Verified, type VerifyRequest, verifyRepository } from "./verify.ts
 export interface RepositoryStorageOptions extends PublisherOptions, ProbeOptions, GenerationReaderOptions, CollectOptions {
   /** Memory for ref tables, in bytes. Default 268,435,456. */
   readonly refTableCacheBytes: number;
+  /** The newest record format to write, even if every node reads a newer one. It does not limit reads. */
+  readonly maxRecordFormat?: number | undefined;
 }
 
 /** The default of every option but the node's name. */
@@ -101,7 +103,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#reader = new GenerationReader(options, deps);
     const { recordFormat = newestRecordFormat } = options;
     const shared = deps.sharedRecordFormat ?? (() => recordFormat);
-    const encode: RecordEncoder = (draft) => encodeGeneration(draft, Math.min(recordFormat, shared()));
+    const encode: RecordEncoder = (draft) => encodeGeneration(draft, Math.min(recordFormat, shared()), options.maxRecordFormat);
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });

@@ -46,10 +46,16 @@ export type GenerationDraft = Omit<Generation, "digest">;
 
 /**
  * Encodes a record, and returns the generation as every reader will decode it. `sharedFormat` is the newest format that every live node
- * reads; fields that need a newer one are left out. Errors: `limit_exceeded`; `internal` if no reader would accept the record.
+ * reads, and `pinnedFormat` the newest that the operator allows; optional fields that need a newer one are left out.
+ * Errors: `failed_precondition` if a required field needs a newer one; `limit_exceeded`; `internal` if no reader would accept the record.
  */
-export function encodeGeneration(draft: GenerationDraft, sharedFormat: number): { bytes: Uint8Array; generation: Generation } {
+export function encodeGeneration(
+  draft: GenerationDraft,
+  sharedFormat: number,
+  pinnedFormat: number = newestRecordFormat,
+): { bytes: Uint8Array; generation: Generation } {
   const limits = generationLimits;
+  const writableFormat = Math.min(sharedFormat, pinnedFormat);
   const { headChosen, later, change, lastDrop, expiresAtMs, commitGraph, ancestors, symbolicRefs, ...known } = draft;
   if (symbolicRefs.size > maxSymbolicRefs) {
     throw new CodedError("limit_exceeded", "the repository has too many symbolic refs", { limit: maxSymbolicRefs });
@@ -57,25 +63,17 @@ export function encodeGeneration(draft: GenerationDraft, sharedFormat: number): 
   const extension: Message = {
     // Says only what a reader would not assume anyway.
     ...(headChosen === impliesChosen(draft.head) ? {} : { headChosen }),
-    ...(sharedFormat >= 3 ? { change: { txid: draft.txid, ...change, ...(lastDrop === undefined ? {} : { lastDrop }) } } : {}),
+    ...(writableFormat >= 3 ? { change: { txid: draft.txid, ...change, ...(lastDrop === undefined ? {} : { lastDrop }) } } : {}),
     ...(expiresAtMs > 0 ? { expiresAtMs } : {}),
     ...(commitGraph ? { commitGraph } : {}),
     ...(ancestors.length > 0 ? { ancestors: ancestors.map((id) => Buffer.from(id, "hex")) } : {}),
     ...(symbolicRefs.size > 0 ? { symbolicRefs: Array.from(symbolicRefs, symbolicRefMessage) } : {}),
   };
   // After a record of some format, every reader of the repository knows that format.
-  const readableFormat = Math.max(draft.format, sharedFormat);
+  const readableFormat = Math.max(draft.format, writableFormat);
   const extensible = readableFormat >= 2;
   const neededFormat = symbolicRefs.size > 0 ? symbolicRefsFormat : expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
-  if (neededFormat > readableFormat) {
-    throw new CodedError(
-      "failed_precondition",
-      "a node of the cluster may run an older version that cannot read this; upgrade or start it first",
-      {
-        relativePath: draft.path,
-      },
-    );
-  }
+  if (neededFormat > readableFormat) throw formatRefused(draft.path, neededFormat, pinnedFormat);
   const extended = extensible && Object.keys(extension).length > 0;
   const encoded = codec.encode({
     ...known,
@@ -103,6 +101,14 @@ export function encodeGeneration(draft: GenerationDraft, sharedFormat: number): 
     const problem = CodedError.is(cause) ? cause.fields["problem"] : undefined;
     throw new CodedError("internal", "a generation record that no one could read was not written", { problem }, { cause });
   }
+}
+
+function formatRefused(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
+  const message =
+    neededFormat > pinnedFormat
+      ? `this needs record format ${neededFormat}, but storage.max_record_format is ${pinnedFormat}; raise or remove the key once you no longer need to roll back`
+      : "a node of the cluster may run an older version that cannot read this; upgrade or start it first";
+  return new CodedError("failed_precondition", message, { relativePath });
 }
 
 /**

@@ -38,8 +38,8 @@ export async function openStorage(
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
   const opened = await openClusterStore(place.storeUrl, storeOptions, deps, signal);
   const store = closing.use("object store", opened, disposeAsync);
-  const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs } = config.storage;
-  const options = { writer: name, keepMs, pendingMs, epochMs };
+  const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
+  const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
   const storage = closing.use(
     "storage",
     createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, gathered: endOfTurn }),
