@@ -40,7 +40,7 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
     case "not_built_yet":
       // A node that lacks this call answers with a gRPC status.
       if ("grpcCode" in error.fields) return { lines: [line], exitCode: 1 };
-      return { lines: withHint(line, "docs/operations.md lists what is not built yet"), exitCode: 2 };
+      return { lines: withHint(line, "docs/reference/configuration.md lists what is not built yet"), exitCode: 2 };
     case "bad_config":
       return { lines: [line], exitCode: 2 };
     case "data_dir_in_use":

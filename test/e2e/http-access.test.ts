@@ -8,7 +8,7 @@ import { gitaly } from "../support/gitaly-process.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 import { runGit } from "../support/stock-git.ts";
 
-const page = readFileSync(join(packageRoot, "docs", "http-access.md"), "utf8");
+const page = readFileSync(join(packageRoot, "docs", "guides", "security.md"), "utf8");
 
 /** The code blocks of the page in one language. */
 function blocks(language: string): string[] {
@@ -16,7 +16,7 @@ function blocks(language: string): string[] {
   return Array.from(found, ([, block = ""]) => block.replace(/^ {3}/gm, ""));
 }
 
-test("the five steps of docs/http-access.md open a node to a network, without --insecure", async () => {
+test("the five steps of docs/guides/security.md open a node to a network, without --insecure", async () => {
   await using cluster = new ScratchCluster();
   const { root } = cluster;
   const file = join(root, "gitaly.toml");

@@ -21,9 +21,9 @@ let node: GitalyProcess;
 let facts: ReadyFacts;
 let client: GitalyClient;
 
-/** The file that the operations page shows, with directories of this test, and a second storage. */
+/** The file that the standalone guide shows, with directories of this test, and a second storage. */
 function writeConfig(): void {
-  const page = readFileSync(join(packageRoot, "docs", "operations.md"), "utf8");
+  const page = readFileSync(join(packageRoot, "docs", "guides", "standalone.md"), "utf8");
   const shown = /^```toml\n(# config\.toml\n.*?)^```$/ms.exec(page)?.[1] ?? "";
   const here = shown
     .replace("/run/gitaly/gitaly.socket", socket)

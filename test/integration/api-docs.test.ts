@@ -9,8 +9,9 @@ import { TempRepo } from "../support/temp-repo.ts";
 
 const run = promisify(execFile);
 
-test("the lines of docs/api.md for curl work in their order", async () => {
-  const [, script = ""] = /^```sh\n(.*?)^```$/ms.exec(readFileSync(join(packageRoot, "docs", "api.md"), "utf8")) ?? [];
+test("the lines of docs/guides/api.md for curl work in their order", async () => {
+  const page = readFileSync(join(packageRoot, "docs", "guides", "api.md"), "utf8");
+  const [, script = ""] = /^```sh\n(.*?)^```$/ms.exec(page) ?? [];
   expect(script.match(/^curl /gm)).toHaveLength(5);
   await using scene = await ApiScene.start("standalone");
   await using work = await TempRepo.create();

@@ -55,8 +55,8 @@ test("a node has every metric that alerts and dashboard ask for, with these labe
 });
 
 test("every alert has a section that says what to do, and links to it", () => {
-  const sections = [...read("alerts.md").matchAll(/^## (Gitaly\w+)$/gm)].map(([, name]) => name);
+  const sections = [...read("guides", "alerts.md").matchAll(/^## (Gitaly\w+)$/gm)].map(([, name]) => name);
   expect(sections).toEqual(alerts.map(({ name }) => name));
-  const links = alerts.map(({ text }) => /runbook_url: \S+\/docs\/alerts\.md#(\S+)/.exec(text)?.[1]);
+  const links = alerts.map(({ text }) => /runbook_url: \S+\/docs\/guides\/alerts\.md#(\S+)/.exec(text)?.[1]);
   expect(links).toEqual(alerts.map(({ name }) => name.toLowerCase()));
 });

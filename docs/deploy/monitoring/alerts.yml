@@ -1,17 +1,17 @@
-# Alerts for clusters and single nodes. docs/alerts.md says for each of them what it means and what to do.
+# Alerts for clusters and single nodes. docs/guides/alerts.md has a runbook for each.
 # Each cluster is a scrape job of its own whose name begins with "gitaly"; see prometheus.yml.
-# CHANGE-ME: the address at which your operators read these docs.
+# CHANGE-ME: the URL where you host these docs.
 groups:
   - name: gitaly
     rules:
-      # Somebody must look now.
+      # Page: needs action now.
       - alert: GitalyNodeDown
         expr: up{job=~"gitaly.*"} == 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalynodedown
+          summary: "{{ $labels.instance }} of {{ $labels.job }} is down"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynodedown
 
       - alert: GitalyNoOwners
         expr: max by (job) (gitaly_cluster_ring_nodes) == 0
@@ -19,15 +19,15 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "No node of {{ $labels.job }} owns repositories"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalynoowners
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynoowners
 
       - alert: GitalyStoreUnreachable
         expr: gitaly_storage_answers == 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} of {{ $labels.job }} gets no answer from the object store"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalystoreunreachable
+          summary: "{{ $labels.instance }} of {{ $labels.job }} cannot reach the object store"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalystoreunreachable
 
       - alert: GitalyPushesFail
         expr: |
@@ -41,40 +41,40 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | humanize }} pushes to {{ $labels.job }} failed in 5 minutes through no fault of their clients"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalypushesfail
+          summary: "{{ $value | humanize }} pushes to {{ $labels.job }} failed in 5 minutes with server errors"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalypushesfail
 
       - alert: GitalyDiskNearlyFull
         expr: gitaly_disk_room_bytes < 0.05 * gitaly_disk_size_bytes or gitaly_disk_room_bytes < 2 * 1024 ^ 3
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "The disk for {{ $labels.disk }} on {{ $labels.instance }} has room for only {{ $value | humanize1024 }}B"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalydisknearlyfull
+          summary: "The disk for {{ $labels.disk }} on {{ $labels.instance }} has only {{ $value | humanize1024 }}B free"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalydisknearlyfull
 
-      # These can wait until the morning.
+      # Ticket: can wait for working hours.
       - alert: GitalyNodeNotReady
         expr: gitaly_ready == 0
         for: 20m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} runs, but has not been ready for 20 minutes"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalynodenotready
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynodenotready
 
       - alert: GitalyNodesFlap
         expr: max by (job) (sum by (job, instance) (increase(gitaly_cluster_gossip_events_total{type="failed"}[30m]))) > 3
         labels: { severity: ticket }
         annotations:
-          summary: "Nodes of {{ $labels.job }} were lost {{ $value | humanize }} times in half an hour"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalynodesflap
+          summary: "Nodes of {{ $labels.job }} failed {{ $value | humanize }} times in half an hour"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynodesflap
 
       - alert: GitalyRingsDiffer
         expr: max by (job) (gitaly_cluster_ring_fingerprint) != min by (job) (gitaly_cluster_ring_fingerprint)
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: "The nodes of {{ $labels.job }} disagree on who owns which repository"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalyringsdiffer
+          summary: "The nodes of {{ $labels.job }} disagree on repository ownership"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalyringsdiffer
 
       - alert: GitalyDatabaseUnavailable
         expr: |
@@ -89,7 +89,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} has no primary database server"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalydatabaseunavailable
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalydatabaseunavailable
 
       - alert: GitalyReplicasOut
         expr: max by (job) (dblb_replicas{state="out"}) > 0
@@ -97,14 +97,14 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} database replicas of {{ $labels.job }} serve no reads"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalyreplicasout
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalyreplicasout
 
       - alert: GitalyCollectionStopped
         expr: gitaly_storage_collection_age_seconds > 3 * 86400
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }} of {{ $labels.job }} has not looked for garbage for {{ $value | humanizeDuration }}"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalycollectionstopped
+          summary: "{{ $labels.instance }} of {{ $labels.job }} has not run garbage collection for {{ $value | humanizeDuration }}"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalycollectionstopped
 
       - alert: GitalyCompactionFails
         expr: |
@@ -114,7 +114,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "No repository of {{ $labels.job }} could be compacted in 6 hours"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalycompactionfails
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalycompactionfails
 
       - alert: GitalyClientsLimited
         expr: |
@@ -122,12 +122,12 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.job }} refuses {{ $value | humanize }} calls a second because of limits"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalyclientslimited
+          summary: "{{ $labels.job }} rejects {{ $value | humanize }} requests per second because of limits"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalyclientslimited
 
       - alert: GitalyCertificateEnds
         expr: (gitaly_tls_certificate_end_seconds > 0) - time() < 14 * 86400
         labels: { severity: ticket }
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          runbook_url: https://CHANGE-ME/docs/alerts.md#gitalycertificateends
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalycertificateends

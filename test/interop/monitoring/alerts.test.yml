@@ -15,8 +15,8 @@ tests:
         exp_alerts:
           - exp_labels: { job: gitaly-eu, instance: a, severity: page }
             exp_annotations:
-              summary: a of gitaly-eu does not answer
-              runbook_url: https://CHANGE-ME/docs/alerts.md#gitalynodedown
+              summary: a of gitaly-eu is down
+              runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynodedown
 
   - name: a cluster without owners, and one in which a single node sees none
     interval: 1m
