@@ -2,4 +2,6 @@ export { isLoopback } from "./addresses.ts";
 export type { Config, JoinAddress, ListenAddress, StorageDirectory } from "./config.ts";
 export { type LoadedConfig, loadConfig } from "./load-config.ts";
 export type { ConfigInput, FlagValue } from "./merge.ts";
+export { completeConfig } from "./program/complete-config.ts";
+export type { ServerConfig } from "./program/server-config.ts";
 export { type ShownConfig, type ShownSetting, showConfig } from "./show-config.ts";

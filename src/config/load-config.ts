@@ -43,7 +43,7 @@ export function loadConfig(input: ConfigInput): LoadedConfig {
   return deepFreeze(config);
 }
 
-function build(merged: Merged, cwd: string): LoadedConfig {
+export function build(merged: Merged, cwd: string): LoadedConfig {
   const value = <K extends KeyName>(key: K) => merged.settings.get(key)?.value as Values[K];
   const path = (key: PathKey) => {
     const given = value(key);
@@ -159,7 +159,7 @@ function gossipAddress(merged: Merged): ListenAddress {
 }
 
 /** Finds problems that involve more than one key. */
-function checkTogether(merged: Merged, cwd: string): Problem[] {
+export function checkTogether(merged: Merged, cwd: string): Problem[] {
   const at = (key: KeyName, message: string) => problemAt(merged, key, message);
   const always = [...checkListeners(merged), ...tlsProblems(merged, at), ...httpAccessProblems(merged, at), ...gitlabProblems(merged, at)];
   if (isStandalone(merged)) return [...always, ...storageProblems(merged, cwd, at)];
@@ -183,7 +183,7 @@ function problemAt(merged: Merged, key: KeyName, message: string, code: Problem[
   return { code, where, name, message };
 }
 
-function checkListeners(merged: Merged): Problem[] {
+export function checkListeners(merged: Merged): Problem[] {
   const listeners: [string, KeyName, HostPort][] = [];
   const add = (what: string, key: KeyName, address: unknown) => {
     if (address !== undefined) listeners.push([what, key, address as HostPort]);
@@ -268,7 +268,7 @@ function hasDefault(merged: Merged, key: KeyName): boolean {
   return JSON.stringify(merged.settings.get(key)?.raw) === JSON.stringify(keys[key].default);
 }
 
-function deepFreeze<T>(value: T): T {
+export function deepFreeze<T>(value: T): T {
   if (typeof value === "object" && value !== null) {
     Object.values(value).forEach(deepFreeze);
     Object.freeze(value);

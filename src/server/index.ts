@@ -1,5 +1,7 @@
-export { createServer, type ServerOverrides } from "./create-server.ts";
-export { type RebuildCatalogOptions, rebuildCatalog } from "./database/rebuild-catalog.ts";
-export { type WatchedPrimary, watchDatabase } from "./database/watch-database.ts";
+export type { ServerConfig } from "../config/index.ts";
+export type { ServerOverrides } from "./create-server.ts";
+export type { RebuildCatalogOptions } from "./database/rebuild-catalog.ts";
+export type { WatchedPrimary } from "./database/watch-database.ts";
+export { createServer, rebuildCatalog, runChecks, watchDatabase } from "./entry-points.ts";
 export type { GitalyServer } from "./gitaly-server.ts";
-export { type CheckResult, runChecks } from "./run-checks.ts";
+export type { CheckResult } from "./run-checks.ts";
