@@ -10,7 +10,7 @@ import { peerSuite } from "../support/peer-suite.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
 
 const libraries = join(packageRoot, "test", "interop", "orms");
-const page = readFileSync(join(packageRoot, "docs", "database-libraries.md"), "utf8");
+const page = readFileSync(join(packageRoot, "docs", "libraries", "orms.md"), "utf8");
 
 /** The programs on the page, with the names of the packages that they import. */
 const blocks = [...page.matchAll(/^```(?:js|prisma)(?: (\S+))?\n(.*?)^```$/gms)].map(([, file, code = ""]) => ({ file, code }));

@@ -12,7 +12,7 @@ The services of package \`gitaly\` are those of Gitaly 18.9: programs written fo
 Tier 1 is what git and the life of a repository need, tier 2 what the pages of a forge show, tier 3 changes made without a clone, tier 4 the rest.
 
 Every call on a repository can also end with \`INVALID_ARGUMENT\` (a bad name of the storage or repository, a malformed revision), \`NOT_FOUND\` (no such repository),
-\`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (try again), or a [redirect](../redirects.md).
+\`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (try again), or a [redirect](../design/routing.md).
 `;
 
 const kinds = ["one answer", "many answers", "many requests", "many requests and answers"];

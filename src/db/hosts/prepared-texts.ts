@@ -6,7 +6,7 @@ import pg from "pg";
 export interface PreparedOptions {
   /**
    * A single statement outside of transactions is prepared on a server after it has run there this often. 0: never.
-   * docs/database.md lists the drawbacks. Default 0.
+   * docs/libraries/db.md lists the drawbacks. Default 0.
    */
   readonly prepareAfter: number;
   /** Maximum number of prepared statements per connection. Further statements run unprepared. Default 256. */
