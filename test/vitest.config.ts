@@ -2,20 +2,28 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { packageRoot } from "../src/base/index.ts";
-import { SeedReporter } from "./support/reporter.ts";
+import { FileReporter, ProgressReporter } from "./support/reporter.ts";
 import { projectFiles } from "./support/source-files.ts";
 
 /**
  * The modes:
  * - "short" (`npm test`): the projects in `alwaysWhole`, and of the others the `.smoke.test.ts` files;
  * - "rest": what "short" leaves out;
- * - "soak": the projects in `soakOnly`, and every file that imports `sized`, at its full size.
+ * - "soak": the projects in `soakOnly`, and every file that imports `sized`, at its full size;
+ * - "network": the files that depend most on Node's sockets, TLS, HTTP and HTTP/2, which CI repeats on the newest Node.
  * Without a mode, any file can be run by name.
  */
 const alwaysWhole = ["unit", "compliance"];
 const soakOnly = ["soak", "bench"];
 /** `npm run check` runs it. */
 const houseRules = "test/unit/tidy.test.ts";
+
+const networkFiles: Readonly<Record<string, readonly string[]>> = {
+  unit: ["{client,gateway,network,rpc}/**/*", "db/hosts/driver-socket", "server/listeners/*", "storage/s3-requests"],
+  compliance: ["gossip-transport", "object-store"],
+  integration: ["{rpc,client}-*", "gateway-{http,relay,stock-git.smoke,tls}", "{http-client,node-tls,db-connections,gossip-member.smoke}"],
+  e2e: ["cluster.smoke"],
+};
 
 function sizedFilesOf(name: string): string[] {
   return projectFiles
@@ -35,6 +43,8 @@ function filesOf(name: string, mode: string): { readonly include: string[]; read
       return { include: soakOnly.includes(name) ? [] : [all], exclude: [...exclude, short] };
     case "soak":
       return { include: soakOnly.includes(name) ? [all] : sizedFilesOf(name), exclude };
+    case "network":
+      return { include: (networkFiles[name] ?? []).map((files) => `test/${name}/${files}.test.ts`), exclude };
     default:
       return { include: [all], exclude };
   }
@@ -44,17 +54,17 @@ interface ProjectOptions {
   readonly timeoutMs: number;
   /** A module that starts what all its tests use, once. */
   readonly setup?: string;
-  /** Whether its tests watch the time, so that they need a machine on which nothing else runs. */
-  readonly alone?: boolean;
+  /** For tests with tight deadlines: they run after the other projects, this many files at a time. */
+  readonly alone?: { readonly order: number; readonly workers: number };
 }
 
 export default defineConfig(({ mode }) => {
-  const project = (name: string, { timeoutMs, setup, alone = false }: ProjectOptions) => ({
+  const project = (name: string, { timeoutMs, setup, alone }: ProjectOptions) => ({
     test: {
       name,
       ...filesOf(name, mode),
       ...(setup === undefined ? {} : { globalSetup: setup }),
-      env: mode === "soak" ? { GITALY_TEST_SOAK: "1" } : {},
+      env: mode === "soak" ? { TEST_SOAK: "1" } : {},
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       // The runner's own second is too short for a busy machine.
@@ -62,15 +72,17 @@ export default defineConfig(({ mode }) => {
       pool: "forks" as const,
       // The files share a process and its modules, which saves most of their time. So no test may leave state behind.
       isolate: false,
-      // Left alone, the runner leaves one core idle, which is half of a small machine.
-      maxWorkers: alone ? 1 : "100%",
-      sequence: { groupOrder: alone ? 1 : 0 },
+      ...(alone === undefined ? {} : { maxWorkers: alone.workers }),
+      sequence: { groupOrder: alone?.order ?? 0 },
     },
   });
+  const report = process.env["TEST_REPORT"];
   return {
     test: {
-      reporters: ["default", new SeedReporter(), ...(process.env["CI"] ? ["json"] : [])],
-      outputFile: { json: process.env["VITEST_JSON"] ?? ".reports/vitest.json" },
+      reporters: ["minimal", new ProgressReporter(), ...(report === undefined ? [] : [new FileReporter(report)])],
+      // Left alone, the runner leaves one core idle, which is half of a small machine.
+      maxWorkers: "100%",
+      globalSetup: "test/support/shared-fixtures.ts",
       projects: [
         project("unit", { timeoutMs: 20_000 }),
         project("compliance", { timeoutMs: 60_000 }),
@@ -79,10 +91,11 @@ export default defineConfig(({ mode }) => {
         project("fuzz", { timeoutMs: 60_000 }),
         project("integration", { timeoutMs: 120_000 }),
         project("interop", { timeoutMs: 300_000 }),
-        project("interop/gossip", { timeoutMs: 300_000, alone: true }),
+        // Its files mostly wait for timers, so they run together.
+        project("interop/gossip", { timeoutMs: 300_000, alone: { order: 1, workers: 3 } }),
         project("bench", { timeoutMs: 120_000 }),
         project("e2e", { timeoutMs: 180_000 }),
-        project("soak", { timeoutMs: 1_800_000, alone: true }),
+        project("soak", { timeoutMs: 1_800_000, alone: { order: 2, workers: 1 } }),
       ],
     },
   };

@@ -41,4 +41,4 @@ jobs:
         run: .ci/run
       # The seed changes every night, even if the commit does not.
       - if: github.event_name == 'schedule' || inputs.soak
-        run: GITALY_TEST_SEED=$((GITHUB_RUN_NUMBER * 1000)) .ci/run soak
+        run: TEST_SEED=$((GITHUB_RUN_NUMBER * 1000)) .ci/run soak

@@ -2,14 +2,15 @@ import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { sized } from "../support/soak.ts";
 
-const nodes = 5;
-const clients = 50;
+const { nodes, clients, maxPauseMs, minRestarts } = sized({
+  ci: { nodes: 3, clients: 15, maxPauseMs: 1500, minRestarts: 3 },
+  soak: { nodes: 5, clients: 50, maxPauseMs: 4000, minRestarts: 15 },
+});
 const repositories = 10;
-// GITALY_STORM_SECONDS=120 lets the restarts go on for two minutes.
-const durationMs = Number(process.env["GITALY_STORM_SECONDS"] ?? 30) * 1000;
 
-test("while five nodes restart one after the other, no call of 50 clients fails and no push is lost", async () => {
+test(`while ${nodes} nodes restart one after the other, no call of ${clients} clients fails and no push is lost`, async () => {
   await using cluster = new ScratchCluster();
   for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`);
   await cluster.settled();
@@ -22,9 +23,10 @@ test("while five nodes restart one after the other, no call of 50 clients fails 
     }
   }
   const log: RestartLog = { troubles: [], counts: { push: 0, clone: 0, read: 0 } };
-  const endMs = performance.now() + durationMs;
   let restarts = 0;
-  const isOver = () => performance.now() > endMs && restarts >= nodes;
+  const fewestCalls = () => Math.min(...Object.values(log.counts));
+  // On a slow machine, the restarts go on until the clients have made enough calls of each kind.
+  const isOver = () => restarts >= minRestarts && (fewestCalls() > clients || restarts >= 4 * minRestarts);
   const running = Array.from({ length: clients }, (_, number) =>
     // Each knows two nodes. Both restart during the run.
     runRestartClient(
@@ -32,7 +34,7 @@ test("while five nodes restart one after the other, no call of 50 clients fails 
         number,
         addresses: [number, number + 1].map((i) => addresses[i % nodes] as string),
         relativePath: pathOf(number),
-        maxPauseMs: 4000,
+        maxPauseMs,
       },
       log,
       isOver,
@@ -44,5 +46,5 @@ test("while five nodes restart one after the other, no call of 50 clients fails 
   }
   await Promise.all(running);
   expect(log.troubles).toEqual([]);
-  expect(Math.min(...Object.values(log.counts))).toBeGreaterThan(clients);
+  expect(fewestCalls()).toBeGreaterThan(clients);
 }, 600_000);

@@ -6,13 +6,13 @@ import { codecLimits } from "../../src/gossip/codec/limits.ts";
 import { openPacket } from "../../src/gossip/codec/packet.ts";
 import { Fuzzer } from "../support/fuzzer.ts";
 import { HangWatch } from "../support/hang-watch.ts";
+import { sized, testSeed } from "../support/soak.ts";
 import { readCorpus } from "./gossip-corpus.ts";
 import { gossipTargets } from "./gossip-targets.ts";
 
 /** Fuzzing time of each decoder. */
-const seconds = Number(process.env["FUZZ_SECONDS"] ?? 0.2);
-/** Each run uses another seed, which a failure prints. */
-const seed = Number(process.env["FUZZ_SEED"] ?? process.pid + (systemClock.now() % 1_000_000));
+const seconds = sized({ ci: 0.2, soak: 10 });
+const seed = testSeed();
 
 test.each(gossipTargets)(
   "$name: any bytes and all stored inputs give a value or a protocol error, within the limits",

@@ -3,12 +3,13 @@ import { neverAborted, systemClock } from "../../src/base/index.ts";
 import type { Source } from "../../src/gossip/codec/message.ts";
 import { Fuzzer, type FuzzTarget } from "../support/fuzzer.ts";
 import { HangWatch } from "../support/hang-watch.ts";
+import { sized, testSeed } from "../support/soak.ts";
 import { WireScene } from "../support/wire-scene.ts";
 import { readCorpus } from "./gossip-corpus.ts";
 import { gossipTargets } from "./gossip-targets.ts";
 
-const seconds = Number(process.env["FUZZ_SECONDS"] ?? 0.2);
-const seed = Number(process.env["FUZZ_SEED"] ?? process.pid + (systemClock.now() % 1_000_000));
+const seconds = sized({ ci: 2, soak: 10 });
+const seed = testSeed();
 const noSource: Source = { address: new Uint8Array(), port: 0, node: "" };
 /** Limit of timers: those of an idle member, of 128 probes for other members, and of a suspicion for each node. */
 const maxTimers = (nodes: number) => 100 + 3 * 128 + nodes;
@@ -17,7 +18,6 @@ test("a member keeps running within its limits on any datagrams and streams, and
   await using watch = new HangWatch(`a member, seed ${seed}`);
   const scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   const from = { host: "10.0.0.2", port: 7946 };
   const known = gossipTargets.filter(({ name }) => name === "packet" || name === "state" || name === "stream");
   const target: FuzzTarget = {

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { ApiScene } from "../support/api-scene.ts";
 import { peerSuite } from "../support/peer-suite.ts";
+import { sized, testSeed } from "../support/soak.ts";
 import { createTreeRepo } from "../support/tree-repo.ts";
 
 const program = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "schemathesis", "bin", "schemathesis");
@@ -14,8 +15,8 @@ const { missing, required } = peerSuite(
   "api-schemathesis",
   existsSync(program) ? undefined : "not installed: Schemathesis (.ci/schemathesis installs it)",
 );
-/** Requests for each operation. SCHEMATHESIS_EXAMPLES=420 makes about 10,000 in all. */
-const examples = process.env["SCHEMATHESIS_EXAMPLES"] ?? "30";
+/** Random requests for each operation. 420 make about 10,000 in all. */
+const examples = sized({ ci: 5, soak: 420 });
 const checks = ["not_a_server_error", "status_code_conformance", "response_schema_conformance"];
 
 describe.skipIf(missing !== undefined && !required)("a client that makes requests from the description", () => {
@@ -25,7 +26,8 @@ describe.skipIf(missing !== undefined && !required)("a client that makes request
       await using scene = await ApiScene.start("standalone");
       await using work = await createTreeRepo();
       const api = await scene.publish(work);
-      const options = ["--max-examples", examples, "--phases", "coverage,fuzzing", "--checks", checks.join(","), "--no-color"];
+      const sample = ["--max-examples", String(examples), "--seed", String(testSeed())];
+      const options = [...sample, "--phases", "coverage,fuzzing", "--checks", checks.join(","), "--no-color"];
       const child = spawn(program, ["run", `${api.url}/-/api/openapi.json`, ...options], {
         cwd: work.dir,
         env: { PATH: process.env["PATH"], HOME: work.dir },
@@ -35,6 +37,6 @@ describe.skipIf(missing !== undefined && !required)("a client that makes request
       expect([code, report]).toEqual([0, expect.stringContaining("Coverage")]);
       process.stdout.write(`api-schemathesis: ${/\d+ generated.*/.exec(report)?.[0]}\n`);
     },
-    Math.max(300_000, 10_000 * Number(examples)),
+    Math.max(300_000, 10_000 * examples),
   );
 });

@@ -9,12 +9,12 @@ import { haproxyMissing } from "../support/haproxy.ts";
 import { PeerHome } from "../support/peer-home.ts";
 import { peerSuite } from "../support/peer-suite.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { sized } from "../support/soak.ts";
 import { git, runGit } from "../support/stock-git.ts";
 import { until } from "../support/until.ts";
 
 const { missing, required } = peerSuite("rolling-restart", haproxyMissing());
-const nodes = 5;
-const users = 10;
+const { nodes, users } = sized({ ci: { nodes: 3, users: 6 }, soak: { nodes: 5, users: 10 } });
 
 /** The configuration of docs/deploy for these servers. */
 async function configurationFor(port: number, servers: readonly string[]): Promise<string> {
@@ -46,7 +46,7 @@ async function useGit(url: string, dir: string, branch: string, isOver: () => bo
 }
 
 test.skipIf(missing !== undefined && !required)(
-  "while five nodes behind HAProxy restart one after the other, no fetch and no push of stock git fails",
+  `while ${nodes} nodes behind HAProxy restart one after the other, no fetch and no push of stock git fails`,
   async () => {
     await using cluster = new ScratchCluster({ GITALY_ROUTING_HTTP: "relay" });
     for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`);

@@ -6,15 +6,18 @@ import { describe, expect, test } from "vitest";
 import { gitaly } from "../support/gitaly-process.ts";
 import { radosgwMissing, startRadosgw } from "../support/radosgw.ts";
 import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
+import { sized } from "../support/soak.ts";
 import { git, runGit } from "../support/stock-git.ts";
 import { type Acknowledged, runStormClient } from "../support/storm-client.ts";
 import { startTcpFront, type TcpFront } from "../support/tcp-front.ts";
 
-// 32 clients push and fetch while nodes are killed, paused, stopped and cut off from the store.
-// GITALY_STORM_SECONDS=300 lets the storm last for five minutes.
-const stormMs = Number(process.env["GITALY_STORM_SECONDS"] ?? 40) * 1000;
-const calmMs = 5000;
-const clients = 32;
+// Clients push and fetch while nodes are killed, paused, stopped and cut off from the store.
+// Four rounds have each kind of fault once; twelve have each kind on each node.
+const { rounds, calmMs, clients, teams } = sized({
+  ci: { rounds: 4, calmMs: 1500, clients: 8, teams: 2 },
+  soak: { rounds: 12, calmMs: 5000, clients: 32, teams: 8 },
+});
+const outageMs = 5000;
 const path = "storm/app.git";
 
 interface Store extends AsyncDisposable {
@@ -75,10 +78,11 @@ describe.each(Object.keys(stores))("on %s", (name) => {
         return cluster.url(alive[asked++ % alive.length] ?? entry, path);
       };
       const users = Array.from({ length: clients }, (_, number) =>
-        runStormClient({ number, teams: 8, root: cluster.root, url, acknowledged }, () => isOver),
+        runStormClient({ number, teams, root: cluster.root, url, acknowledged }, () => isOver),
       );
-      const endMs = performance.now() + stormMs;
-      for (let round = 0; performance.now() < endMs; round++) {
+      const branches = () => new Set(acknowledged.map(({ branch }) => branch)).size;
+      // On a slow machine, the storm goes on until every branch has a push.
+      for (let round = 0; round < rounds || (branches() < clients + teams && round < 3 * rounds); round++) {
         await delay(calmMs);
         await strike(round, cluster, store, start);
       }
@@ -100,11 +104,11 @@ describe.each(Object.keys(stores))("on %s", (name) => {
         expect(history.get(branch)?.has(oid), `${oid} on ${branch}`).toBe(true);
       }
       // Every client got something through, on its own branch and on a shared one.
-      expect(history.size).toBe(clients + 8);
+      expect(history.size).toBe(clients + teams);
       expect(await gitaly(["repo", "fsck", path, "--content", "--addr", `http://${fresh.facts.grpc}`])).toMatchObject({ code: 0 });
       await git("-C", mirror, "push", "--quiet", cluster.url(fresh, path), "own-0:refs/heads/after");
     },
-    stormMs + 240_000,
+    240_000 + rounds * 30_000,
   );
 });
 
@@ -116,7 +120,7 @@ function isAlive({ child }: ClusterNode): boolean {
 async function strike(round: number, cluster: ScratchCluster, store: Store, start: (index: number) => Promise<unknown>): Promise<void> {
   const index = round % 3;
   const node = cluster.nodes.find((candidate) => isAlive(candidate) && candidate.dataDir.endsWith(`n${index}`));
-  if (!node) return;
+  if (!node) throw new Error(`n${index} ended by itself`);
   const restart = async (signal: NodeJS.Signals) => {
     await node.stop(signal);
     cluster.nodes.splice(cluster.nodes.indexOf(node), 1);
@@ -128,13 +132,13 @@ async function strike(round: number, cluster: ScratchCluster, store: Store, star
       return await restart("SIGKILL");
     case 1:
       node.child.kill("SIGSTOP");
-      await delay(calmMs);
+      await delay(outageMs);
       node.child.kill("SIGCONT");
       return;
     case 2:
       if (!front) return await restart("SIGKILL");
       front.swallow();
-      await delay(calmMs);
+      await delay(outageMs);
       front.pass();
       return;
     default:

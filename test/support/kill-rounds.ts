@@ -33,7 +33,9 @@ export async function runKillRounds({ rounds, seed }: { readonly rounds: number;
   await using node = new NodeProcess(dir.path);
   await node.start();
   let spanMs = 300;
-  for (let round = 0; round < rounds; round++) {
+  // A push may end before its git child is found. Extra rounds make up for those misses.
+  const lacksChildKills = (round: number) => report.killed["git child"] <= rounds / 10 && round < 5 * rounds;
+  for (let round = 0; round < rounds || lacksChildKills(round); round++) {
     const failed = (problem: string) => new Error(`round ${round} of seed ${seed}: ${problem}`);
     const atomic = random.int(2) === 0;
     const tip = await work.commit("a.txt", `${round}\n`);
@@ -44,7 +46,7 @@ export async function runKillRounds({ rounds, seed }: { readonly rounds: number;
     // Half of the kills fall into the moments in which git moves refs.
     const moving = random.int(2) === 0 && (await eventually(() => readdirSync(journalDir).length > 0, 10 * spanMs));
     await new Promise((resolve) => setTimeout(resolve, random.float() * (moving ? 30 : spanMs)));
-    const hit = random.int(2) === 0 ? await node.kill() : await killChild(dir.path, random.int(1000), pushing);
+    const hit = round < rounds && round % 2 === 0 ? await node.kill() : await killChild(dir.path, random.int(1000), pushing);
     report.killed[hit]++;
     const result = await pushing;
     if (hit === "nothing") spanMs = Math.max(50, (spanMs + Date.now() - startedMs) / 2);

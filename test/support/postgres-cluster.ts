@@ -1,9 +1,11 @@
-import { access, appendFile, cp, rm, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { access, appendFile, cp, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import pg from "pg";
 import { locateBinaries } from "../../src/catalog/embedded/binaries.ts";
 import { createRunner, type Runner } from "../../src/catalog/embedded/runner.ts";
 import { freePort } from "./free-port.ts";
+import { sharedDirectory } from "./shared-fixtures.ts";
 import { tempDir } from "./temp-dir.ts";
 import { until } from "./until.ts";
 
@@ -68,7 +70,7 @@ export async function startPostgresCluster({
   const started: PostgresServer[] = [];
   try {
     const primaryDir = join(dir.path, "primary");
-    await initialize(runner, primaryDir);
+    await initializeFromTemplate(runner, primaryDir);
     const port = await freePort();
     await appendFile(join(primaryDir, "postgresql.conf"), settings(port));
     const primary = serverIn(runner, primaryDir, port);
@@ -116,6 +118,21 @@ async function initialize(runner: Runner, dir: string): Promise<void> {
     ...["--no-sync", "-E", "UTF8", "--locale=C", "--wal-segsize=1"],
   ]);
   if (result.code !== 0) throw new Error(`initdb failed: ${result.output}`);
+}
+
+/** Copies the test run's template, which the first caller creates. All copies have the same system identifier. */
+async function initializeFromTemplate(runner: Runner, dir: string): Promise<void> {
+  const shared = sharedDirectory();
+  if (shared === undefined) return await initialize(runner, dir);
+  const template = join(shared, "postgres");
+  if (existsSync(template)) return await cp(template, dir, { recursive: true });
+  await initialize(runner, dir);
+  const draft = join(await mkdtemp(`${template}-`), "data");
+  await cp(dir, draft, { recursive: true });
+  await rename(draft, template).catch((error: NodeJS.ErrnoException) => {
+    // Another worker was faster.
+    if (error.code !== "ENOTEMPTY" && error.code !== "EEXIST") throw error;
+  });
 }
 
 async function makeReplica(runner: Runner, primaryDir: string, dir: string, index: number, primaryPort: number): Promise<PostgresServer> {

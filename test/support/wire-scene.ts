@@ -5,6 +5,8 @@ import { SimClock } from "./sim-clock.ts";
 import { SimNetwork } from "./sim-network.ts";
 import { simRandom } from "./sim-random.ts";
 
+type PeerForEach<Hosts extends readonly number[]> = { -readonly [I in keyof Hosts]: ScriptedPeer };
+
 /** One real member, `n1` at 10.0.0.1:7946, and scripted peers, on virtual time. */
 export class WireScene implements AsyncDisposable {
   readonly clock: SimClock;
@@ -69,7 +71,7 @@ export class WireScene implements AsyncDisposable {
   }
 
   /** Creates peers that the member knows as alive. With `answering`, they acknowledge pings. */
-  async knownPeers(hosts: readonly number[], answering = true): Promise<ScriptedPeer[]> {
+  async knownPeers<const Hosts extends readonly number[]>(hosts: Hosts, answering = true): Promise<PeerForEach<Hosts>> {
     const peers: ScriptedPeer[] = [];
     for (const host of hosts) {
       const peer = await this.peer(host);
@@ -78,7 +80,7 @@ export class WireScene implements AsyncDisposable {
       peers.push(peer);
     }
     await this.clock.advance(5);
-    return peers;
+    return peers as PeerForEach<Hosts>;
   }
 
   stateOf(name: string): string | undefined {

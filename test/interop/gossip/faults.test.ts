@@ -6,7 +6,7 @@ import { type GossipPeer, until } from "../../support/gossip-peer.ts";
 import { MixedCluster } from "../../support/mixed-cluster.ts";
 import type { OurPeer } from "../../support/our-peer.ts";
 
-// Faults in clusters of Go members and ours, as seen by both. gossip-steady.test.ts fails if the agent is required and missing.
+// Faults in clusters of Go members and ours, as seen by both. steady.test.ts fails if the agent is required and missing.
 vi.setConfig({ maxConcurrency: 16 });
 const go = buildGoAgent("gossip-faults");
 const cell = go.missing === undefined ? test.concurrent : test.concurrent.skip;

@@ -4,6 +4,7 @@ import type { MemberRecord } from "../../../src/gossip/index.ts";
 import { buildGoAgent } from "../../support/go-agent.ts";
 import { type GossipPeer, until } from "../../support/gossip-peer.ts";
 import { MixedCluster, type MixedClusterOptions, type SixPeers } from "../../support/mixed-cluster.ts";
+import { sized } from "../../support/soak.ts";
 
 // Two members of HashiCorp's memberlist and four of ours, with every combination of label, compression, encryption and version.
 vi.setConfig({ maxConcurrency: 16 });
@@ -14,6 +15,7 @@ if (go.failed) {
   });
 }
 
+const quietMs = sized({ ci: 30_000, soak: 60_000 });
 const key = (bytes: number, fill: number) => new Uint8Array(bytes).fill(fill);
 /** Compresses to a few percent. */
 const state = new Uint8Array(200_000).fill(120);
@@ -50,10 +52,10 @@ function versions(...each: [number, number, number, number, number, number]): No
 describe("a cluster of two Go members and four of ours", () => {
   for (const [title, options] of cells) {
     const cell = go.missing === undefined && (options.label === undefined || go.labels) ? test.concurrent : test.concurrent.skip;
-    cell(`with ${title} traffic lives 60 s without a suspicion, and both kinds see the same`, async () => {
+    cell(`with ${title} traffic lives ${quietMs / 1000} s without a suspicion, and both kinds see the same`, async () => {
       await using cluster = new MixedCluster(options);
       const members = await cluster.form();
-      const quietUntil = Date.now() + 60_000;
+      const quietUntil = Date.now() + quietMs;
       await exchange(cluster, members);
       await delay(quietUntil - Date.now());
       const nothing = Object.fromEntries(cluster.peers.map(({ name }) => [name, []]));

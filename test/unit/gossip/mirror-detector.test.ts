@@ -48,7 +48,6 @@ test("a member that answers nobody is suspected after up to three helpers were a
   const helpers = await scene.knownPeers([2, 3, 4, 5, 6]);
   for (const helper of helpers) help(scene, helper, 50);
   const [silent] = await scene.knownPeers([7], false);
-  if (!silent) return;
   await untilSuspected(scene, silent);
   expect(scene.stateOf("n7")).toBe("suspect");
   const asked = helpers.flatMap((helper) => helper.heardOf("indirectPing"));
@@ -62,7 +61,6 @@ test("a member with health score 1 waits twice as long, and nacks of all helpers
   const helpers = await scene.knownPeers([2, 3]);
   for (const helper of helpers) help(scene, helper, 50);
   const [silent] = await scene.knownPeers([4], false);
-  if (!silent) return;
   const accuse = () => helpers[0]?.say(scene.address, { type: "suspect", incarnation: 1000 + accusations++, node: "n1", from: "n2" });
   let accusations = 0;
   // Each answered probe lowers the score by one; accusations raise it again.
@@ -95,11 +93,9 @@ test("an answered probe lowers the health score by one", async () => {
 test("each helper that sends neither an acknowledgement nor a nack raises the health score by one", async () => {
   await using scene = await WireScene.create();
   const [loud, mute] = await scene.knownPeers([2, 3]);
-  if (!loud || !mute) return;
   help(scene, loud, 50);
   help(scene, mute);
   const [silent] = await scene.knownPeers([4], false);
-  if (!silent) return;
   const waitedMs = await untilSuspected(scene, silent);
   expect([waitedMs < 1050, scene.health()]).toEqual([true, 1]);
 });
@@ -113,7 +109,6 @@ test("if the helpers are too old for nacks, a failed probe raises the health sco
     helper.say(scene.address, helper.alive({ versions: Uint8Array.of(1, 3, 2, 0, 0, 0) }));
   }
   const [silent] = await scene.knownPeers([4], false);
-  if (!silent) return;
   await untilSuspected(scene, silent);
   expect(helpers.flatMap((helper) => helper.heardOf("indirectPing").map(({ nack }) => nack))).toEqual([false, false]);
   expect(scene.health()).toBe(1);
@@ -140,7 +135,6 @@ test.each([
 test("a suspect gets the accusation in the same datagram as the ping", async () => {
   await using scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2], false);
-  if (!peer) return;
   await untilSuspected(scene, peer);
   peer.packets.length = 0;
   await scene.clock.advance(1100);
@@ -153,7 +147,6 @@ test("a suspect gets the accusation in the same datagram as the ping", async () 
 test("a member that gets an accusation with a ping acknowledges the ping and refutes with a newer incarnation", async () => {
   await using scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   peer.packets.length = 0;
   const ping: PacketMessage = { type: "ping", seqNo: 7, node: "n1", source: peer.source };
   peer.say(scene.address, ping, { type: "suspect", incarnation: 1, node: "n1", from: "n2" });
@@ -178,7 +171,6 @@ test("a round of gossip reaches gossipNodes members", async () => {
 test("dead members still get gossip for the configured time, and members that left get none", async () => {
   await using scene = await WireScene.create({ gossipToTheDeadMs: 5000 });
   const [living, dead, left] = await scene.knownPeers([2, 3, 4]);
-  if (!living || !dead || !left) return;
   living.say(scene.address, { type: "dead", incarnation: 1, node: "n3", from: "n2" });
   left.say(scene.address, { type: "dead", incarnation: 1, node: "n4", from: "n4" });
   await scene.clock.advance(2000);
@@ -208,7 +200,6 @@ test("a push/pull starts after each interval and contains the whole view", async
 test("dead members are forgotten after the configured time and are not probed; live members are never forgotten", async () => {
   await using scene = await WireScene.create({ gossipToTheDeadMs: 5000 });
   const [living, dead] = await scene.knownPeers([2, 3]);
-  if (!living || !dead) return;
   living.say(scene.address, { type: "dead", incarnation: 1, node: "n3", from: "n2" });
   await scene.clock.advance(5);
   dead.packets.length = 0;
@@ -241,7 +232,6 @@ test("an answer reaches the handler of its sequence number until that is forgott
 test("user messages of peers by gossip or TCP are events, and messages of this member reach its peers", async () => {
   await using scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   peer.say(scene.address, { type: "user", payload: Uint8Array.of(1) }, { type: "user", payload: Uint8Array.of(2) });
   await scene.clock.until(peer.ask(scene.address, { type: "user", payload: Uint8Array.of(3) }));
   await scene.clock.advance(5);
@@ -259,7 +249,6 @@ test("user messages of peers by gossip or TCP are events, and messages of this m
 test("a member that leaves announces it, is left in its own view, and refutes no claims about itself", async () => {
   await using scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   await scene.clock.until(scene.member.leave(neverAborted));
   expect(peer.heardOf("dead")).toContainEqual({ type: "dead", incarnation: 1, node: "n1", from: "n1" });
   peer.say(scene.address, peer.alive({ node: "n1", incarnation: 9, address: Uint8Array.of(10, 0, 0, 1) }));

@@ -102,7 +102,6 @@ test("an indirect ping is served, and the answer is forwarded with the sequence 
 test("queued gossip is sent with an acknowledgement", async () => {
   await using scene = await WireScene.create({ gossipIntervalMs: 600_000 });
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   // The first round of gossip is over. Messages that are queued now wait for the next one.
   peer.say(scene.address, peer.alive({ node: "rand", incarnation: 10, address: Uint8Array.of(10, 0, 0, 99) }));
   await scene.clock.advance(5);
@@ -148,7 +147,6 @@ test.each([
 test("a push/pull is answered with the whole view, and the peer's view is merged", async () => {
   await using scene = await WireScene.create();
   const [peer] = await scene.knownPeers([2]);
-  if (!peer) return;
   const nodes = [remoteNode("n3", 1, "alive", 3), remoteNode("n4", 1, "suspect", 4), remoteNode("n5", 1, "dead", 5)];
   const reply = await scene.clock.until(peer.ask(scene.address, { type: "pushPull", join: false, nodes, userState: none }));
   const known = (reply as PushPullMessage).nodes.map(({ name, state }) => `${name} ${state}`).sort();
