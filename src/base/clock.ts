@@ -13,27 +13,46 @@ export interface Clock {
   timer(ms: number, fn: () => void): Disposable;
 }
 
+/** The longest delay of the platform's timers, 24.8 days. They take a longer one for 1 ms. */
+const longestMs = 2 ** 31 - 1;
+
+/** Caps a delay for a library that starts a timer of its own. A {@link Clock} takes any delay. */
+export function platformDelay(ms: number): number {
+  return Math.min(ms, longestMs);
+}
+
+/** Calls `fn` after `ms`, with one platform timer after another if one cannot wait that long. */
+function startTimer(ms: number, fn: () => void, holdsProcess: boolean): Disposable {
+  let handle: NodeJS.Timeout;
+  const wait = (leftMs: number) => {
+    handle = leftMs > longestMs ? setTimeout(wait, longestMs, leftMs - longestMs) : setTimeout(fn, leftMs);
+    if (!holdsProcess) handle.unref();
+  };
+  wait(ms);
+  return { [Symbol.dispose]: () => clearTimeout(handle) };
+}
+
+/** Waits for a timer that `start` starts, or until `signal` aborts. */
+function sleepOn(start: (fn: () => void) => Disposable, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve, reject) => {
+    if (signal.aborted) return reject(signal.reason);
+    const giveUp = () => {
+      timer[Symbol.dispose]();
+      reject(signal.reason);
+    };
+    const timer = start(() => {
+      forgetAbort(signal, giveUp);
+      resolve();
+    });
+    onAbort(signal, giveUp);
+  });
+}
+
 export const systemClock: Clock = {
   now: () => Date.now(),
   monotonic: () => performance.now(),
-  sleep: (ms, signal) =>
-    new Promise((resolve, reject) => {
-      if (signal.aborted) return reject(signal.reason);
-      const giveUp = () => {
-        clearTimeout(handle);
-        reject(signal.reason);
-      };
-      const handle = setTimeout(() => {
-        forgetAbort(signal, giveUp);
-        resolve();
-      }, ms);
-      onAbort(signal, giveUp);
-    }),
-  timer: (ms, fn) => {
-    const handle = setTimeout(fn, ms);
-    handle.unref();
-    return { [Symbol.dispose]: () => clearTimeout(handle) };
-  },
+  sleep: (ms, signal) => sleepOn((fn) => startTimer(ms, fn, true), signal),
+  timer: (ms, fn) => startTimer(ms, fn, false),
 };
 
 /** Resolves once the event loop has handled all input that it reads in its current turn. */
@@ -47,24 +66,9 @@ export function backgroundClock(clock: Clock): Clock {
     now: () => clock.now(),
     monotonic: () => clock.monotonic(),
     timer: (ms, fn) => clock.timer(ms, fn),
-    sleep: (ms, signal) =>
-      new Promise((resolve, reject) => {
-        if (signal.aborted) return reject(signal.reason);
-        const giveUp = () => {
-          timer[Symbol.dispose]();
-          reject(signal.reason);
-        };
-        const timer = clock.timer(ms, () => {
-          forgetAbort(signal, giveUp);
-          resolve();
-        });
-        onAbort(signal, giveUp);
-      }),
+    sleep: (ms, signal) => sleepOn((fn) => clock.timer(ms, fn), signal),
   };
 }
-
-// The longest interval that the platform supports.
-const longestMs = 2 ** 31 - 1;
 
 /** Keeps the process alive from `take` until `drop`, for work whose sockets and timers do not. */
 export class ProcessHold implements Disposable {

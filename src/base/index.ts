@@ -1,6 +1,6 @@
 export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteString, trimBytes, withoutEnd } from "./bytes.ts";
 export { type Caller, unknownCaller } from "./caller.ts";
-export { backgroundClock, type Clock, type Deadline, endOfTurn, ProcessHold, startDeadline, systemClock } from "./clock.ts";
+export { backgroundClock, type Clock, type Deadline, endOfTurn, ProcessHold, platformDelay, startDeadline, systemClock } from "./clock.ts";
 export { commaList } from "./comma-list.ts";
 export { crc32 } from "./crc32.ts";
 export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";

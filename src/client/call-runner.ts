@@ -25,6 +25,9 @@ import type { OwnerMemory } from "./owner-memory.ts";
 import type { RingWatch } from "./ring-watch.ts";
 import { RunningCalls } from "./running-calls.ts";
 
+/** The header `grpc-timeout` has at most eight digits, so an endless deadline is sent as 10,000 years. */
+const longestDeadlineMs = 10_000 * 365 * 86_400_000;
+
 export interface CallRunnerDeps {
   readonly clock: Clock;
   readonly random: Random;
@@ -80,7 +83,7 @@ export class CallRunner {
     const { requestStream, responseStream } = method.definition;
     const timeoutMs = options.deadlineMs ?? (requestStream || responseStream ? this.#options.streamDeadlineMs : this.#options.deadlineMs);
     using linked = options.signal && linkSignals(closed, options.signal);
-    const deadline = new Date(clock.now() + timeoutMs);
+    const deadline = new Date(clock.now() + Math.min(timeoutMs, longestDeadlineMs));
     using timer = startDeadline(clock, timeoutMs, linked?.signal ?? closed);
     try {
       const first = await abortable(requests.next(), timer.signal);

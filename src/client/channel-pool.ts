@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { Client, connectivityState, credentials } from "@grpc/grpc-js";
 import { LRUCache } from "lru-cache";
-import { abortable, type Clock, CodedError } from "../base/index.ts";
+import { abortable, type Clock, CodedError, platformDelay } from "../base/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { Address } from "./address.ts";
 import type { ClientOptions } from "./client-options.ts";
@@ -56,7 +56,7 @@ export class ChannelPool {
    */
   async connect(address: Address, signal: AbortSignal): Promise<Client> {
     const isKnown = this.#connections.has(address.url);
-    const deadline = this.#clock.now() + this.#options.connectTimeoutMs;
+    const deadline = this.#clock.now() + platformDelay(this.#options.connectTimeoutMs);
     const { client, tls } = this.#connection(address);
     const channel = client.getChannel();
     let state = channel.getConnectivityState(true);
@@ -136,8 +136,8 @@ export class ChannelPool {
       "grpc.initial_reconnect_backoff_ms": 100,
       "grpc.min_reconnect_backoff_ms": 100,
       "grpc.max_reconnect_backoff_ms": 1000,
-      "grpc.keepalive_time_ms": options.keepaliveMs,
-      "grpc.keepalive_timeout_ms": options.keepaliveMs,
+      "grpc.keepalive_time_ms": platformDelay(options.keepaliveMs),
+      "grpc.keepalive_timeout_ms": platformDelay(options.keepaliveMs),
       "grpc.keepalive_permit_without_calls": 1,
       "grpc.max_receive_message_length": options.maxReceiveBytes,
       "grpc-node.flow_control_window": options.windowBytes,

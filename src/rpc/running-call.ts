@@ -44,8 +44,6 @@ export interface ArrivedCall {
 
 /** A call that takes longer is slow: its client hears that a handler has it, and the deadline gets a timer of its own. */
 const slowMs = 20;
-/** The longest delay that the platform's timers support. Timers with longer delays fire at once. */
-const maxTimerMs = 2 ** 31 - 1;
 
 /** One call from its start to its end. */
 export class RunningCall implements ServerCall {
@@ -179,7 +177,7 @@ export class RunningCall implements ServerCall {
     this.#isSlow = true;
     if (this.#isHandled) this.#response.begin(this.header);
     const { clock } = this.#runtime;
-    const leftMs = Math.max(0, Math.min(this.#deadlineAtMs - clock.monotonic(), maxTimerMs));
+    const leftMs = Math.max(0, this.#deadlineAtMs - clock.monotonic());
     this.#timer = clock.timer(leftMs, () => this.stop(deadlinePassed()));
   }
 
