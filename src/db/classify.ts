@@ -71,6 +71,7 @@ export class Classifier {
     if (!canParse()) return notLoaded;
     const { maxParsedChars, maxCachedChars } = this.#options;
     const analysis: Analysis = text.length > maxParsedChars ? tooLong : analyse(text, this.#pureFunctions);
+    if (!canParse()) return notLoaded;
     if (text.length <= maxCachedChars) this.#cache.set(text, analysis);
     return analysis;
   }
@@ -87,7 +88,7 @@ const shared = new Classifier();
 
 /**
  * Classifies an SQL text: `{ kind: "read", reasons: [] }` for a plain query. Never throws. A statement that may or may
- * not write is "ambiguous". So is every text until {@link parserLoaded} has resolved.
+ * not write is "ambiguous".
  */
 export function classify(text: string): Classification {
   const { kind, reasons } = shared.analyse(text);

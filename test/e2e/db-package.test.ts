@@ -10,14 +10,15 @@ import { tempDir } from "../support/temp-dir.ts";
 
 const run = promisify(execFile);
 
-/** Uses the package as programs of both kinds do. The driver's pool must be the same class for both. */
+/** Uses the package as programs of both kinds do, and classifies before it first waits. The driver's pool must be the same class for both. */
 const uses = (load: string) => `
   ${load}
+  const early = ["SELECT 1", "DELETE FROM t", "SELEKT", "SELECT 2"].map((text) => classify(text).kind).join();
   async function main() {
     const lb = await createLoadBalancer({ primary: process.argv[2] });
     const pool = asPool(lb);
     const { rows } = await pool.query("SELECT 1 AS one");
-    console.log(classify("SELECT 1").kind, pool instanceof pg.Pool, rows[0].one);
+    console.log(early, classify("SELECT 3").kind, pool instanceof pg.Pool, rows[0].one);
   }
   main();
 `;
@@ -47,11 +48,12 @@ test("the load balancer alone is a package that brings what it needs and nothing
   const programs = {
     "module.mjs": uses(`import pg from "pg"; import { asPool, classify, createLoadBalancer } from "gitaly-gossip-db";`),
     "script.cjs": uses(`const pg = require("pg"); const { asPool, classify, createLoadBalancer } = require("gitaly-gossip-db");`),
+    "script-of-module.cjs": `require("./module.mjs");`,
   };
   for (const [name, code] of Object.entries(programs)) {
     await writeFile(join(dir.path, name), code);
     const { stdout } = await run(process.execPath, [join(dir.path, name), cluster.primary.url], { timeout: 30_000 });
-    expect(stdout, name).toBe("read true 1\n");
+    expect(stdout, name).toBe("read,write,ambiguous,read read true 1\n");
   }
   await writeFile(join(dir.path, "typed.mts"), typed);
   const compiler = join(packageRoot, "node_modules", "typescript", "bin", "tsc");
