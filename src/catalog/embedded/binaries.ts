@@ -1,3 +1,4 @@
+import { execFile } from "node:child_process";
 import { access, cp, readFile, rename, rm, symlink } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
@@ -19,7 +20,19 @@ export async function locateBinaries(): Promise<BinariesDir> {
   } catch (error) {
     throw new CodedError("database_unavailable", "the embedded PostgreSQL is incomplete", { package: name, hint }, { cause: error });
   }
+  await checkLoadable(join(packageDir, "native"));
   return join(packageDir, "native");
+}
+
+/** The binaries need glibc. On a system with another C library, such as Alpine, they exist but do not load. Errors: `database_unavailable`. */
+export async function checkLoadable(dir: BinariesDir): Promise<void> {
+  const failure = await new Promise<Error | null>((resolve) => {
+    execFile(join(dir, "bin", "postgres"), ["--version"], { timeout: 10_000 }, resolve);
+  });
+  // ENOENT: the dynamic loader is missing. 127: it misses a library or a symbol. The start itself reports other failures.
+  if (failure === null || !("code" in failure) || (failure.code !== "ENOENT" && failure.code !== 127)) return;
+  const message = "the embedded PostgreSQL needs glibc and does not run on this system; set database.url";
+  throw new CodedError("database_unavailable", message, {}, { cause: failure });
 }
 
 function resolvePackage(name: string): string | undefined {
