@@ -1,8 +1,10 @@
 // Installs packages only if the lockfile is newer than node_modules, and builds only if a source is newer than dist.
+// With --prepare, npm calls it after an installation: that is how an installation from a git URL gets its build.
 import { spawnSync } from "node:child_process";
 import { readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import "../cmd/gitaly/require-node.js";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const stamp = join(root, "dist", ".built");
@@ -24,7 +26,14 @@ function run(command, args) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-if (modifiedMs(join(root, "node_modules", ".package-lock.json")) < modifiedMs(join(root, "package-lock.json"))) {
+const isInstalled = () => modifiedMs(join(root, "node_modules", ".package-lock.json")) > 0;
+const compiler = join(root, "node_modules", "typescript-native", "bin", "tsc");
+const preparing = process.argv.includes("--prepare");
+// After `npm ci --omit=dev` there is no compiler, and nobody has asked for a build.
+if (preparing && isInstalled() && modifiedMs(compiler) === 0) process.exit(0);
+if (
+  preparing ? !isInstalled() : modifiedMs(join(root, "node_modules", ".package-lock.json")) < modifiedMs(join(root, "package-lock.json"))
+) {
   console.error("Installing the packages of package-lock.json; this may take some minutes the first time.");
   run("npm", ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"]);
 }
@@ -32,7 +41,7 @@ const sources = ["src", "cmd", "tsconfig.json", "package-lock.json"].map((name) 
 if (modifiedMs(stamp) < Math.max(...sources)) {
   console.error("Building.");
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  run(process.execPath, [join(root, "node_modules", "typescript-native", "bin", "tsc"), "-p", join(root, "tsconfig.json")]);
+  run(process.execPath, [compiler, "-p", join(root, "tsconfig.json")]);
   // Node loads a few large files faster than a thousand small ones, so the command gets our modules joined.
   const { build } = await import("esbuild");
   await build({

@@ -1,13 +1,19 @@
 #!/usr/bin/env node
+// Node 12 must be able to parse this file, or it would report a syntax error instead of its version.
 import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import "./require-node.js";
 
 // Each wait for a disk takes a thread of the pool. Node 20 has started its pool by now and keeps four threads.
-process.env.UV_THREADPOOL_SIZE ??= "16";
+if (process.env.UV_THREADPOOL_SIZE === undefined) process.env.UV_THREADPOOL_SIZE = "16";
 
-const main = fileURLToPath(new URL("../../dist/command/main.js", import.meta.url));
+const main = new URL("../../dist/command/main.js", import.meta.url);
 if (existsSync(main)) {
-  await import(main);
+  // The command sets its own status. If it never finishes, this is Node's status for an unsettled top-level await.
+  process.exitCode = 13;
+  import(main.href).catch((error) => {
+    console.error(error);
+    process.exit(1);
+  });
 } else {
   console.error('gitaly is not built yet; run "npm ci && npm run build" in its checkout');
   process.exit(1);
