@@ -25,7 +25,7 @@ function imported() {
 
 try {
   for (const part of parts) cpSync(join(root, "dist", "src", part), join(dir, "src", part), { recursive: true });
-  for (const file of ["LICENSE", "docs/database.md", "docs/database-libraries.md"]) cpSync(join(root, file), join(dir, file));
+  for (const file of ["LICENSE", "docs/libraries/db.md", "docs/libraries/orms.md"]) cpSync(join(root, file), join(dir, file));
   const dependencies = ["@types/pg", ...imported().filter((name) => name !== "pg")];
   const { version, license, type, engines, optionalDependencies } = whole;
   const manifest = {
@@ -40,7 +40,7 @@ try {
   writeFileSync(join(dir, "package.json"), `${JSON.stringify(manifest, undefined, 2)}\n`);
   writeFileSync(
     join(dir, "README.md"),
-    "# gitaly-gossip-db\n\nImport it as `gitaly-gossip-db` where the [pages](docs/database.md) say `gitaly-gossip/db`.\n",
+    "# gitaly-gossip-db\n\nImport it as `gitaly-gossip-db` where the [pages](docs/libraries/db.md) say `gitaly-gossip/db`.\n",
   );
   const target = resolve(process.argv[2] ?? ".");
   mkdirSync(target, { recursive: true });
