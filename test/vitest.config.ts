@@ -69,6 +69,8 @@ export default defineConfig(({ mode }) => {
       hookTimeout: timeoutMs,
       // The runner's own second is too short for a busy machine.
       expect: { poll: { timeout: timeoutMs / 2 } },
+      // Each project would otherwise compile the same sources again.
+      experimental: { fsModuleCache: true },
       pool: "forks" as const,
       // The files share a process and its modules, which saves most of their time. So no test may leave state behind.
       isolate: false,

@@ -10,6 +10,8 @@ export interface Mutant {
   readonly title: string;
   /** What histories must be about to show it. */
   readonly theme: string;
+  /** The first seed whose history shows it. If a change to the storage or the simulator moves it, the test searches on from here. */
+  readonly seed: number;
   /** How the broken rule is reported. */
   readonly shows: RegExp;
   readonly edits: readonly Edit[];
@@ -42,18 +44,21 @@ export const mutants: readonly Mutant[] = [
   {
     title: "an occupied slot counts as lost, whoever has it",
     theme: "pushes",
+    seed: 2,
     shows: wrongAnswer,
     edits: [edit("slot.ts", 'if (owner.txid === own.txid) return { outcome: "won" };', "")],
   },
   {
     title: "a push of unknown outcome is called refused",
     theme: "pushes",
+    seed: 54,
     shows: wrongAnswer,
     edits: [edit("group-commit.ts", "    return outcome;\n  }", '    return { outcome: "refused", error: timeIsUp(base.path) };\n  }')],
   },
   {
     title: "a record is refused while its slot is unresolved",
     theme: "pushes",
+    seed: 15,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -66,6 +71,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "another body is sent to an unresolved slot",
     theme: "pushes",
+    seed: 5,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -78,30 +84,35 @@ export const mutants: readonly Mutant[] = [
   {
     title: "after a lost race a push changes its old base",
     theme: "pushes",
+    seed: 19,
     shows: wrongAnswer,
     edits: [edit("group-commit.ts", "base = outcome.record;", "base = { ...base, n: outcome.record.n, digest: outcome.record.digest };")],
   },
   {
     title: "a read joins a request that was sent before it",
     theme: "pushes",
+    seed: 9,
     shows: /a read returned generation|the store lost generations/,
     edits: [edit("coalescer.ts", "return this.#wait(lane.next, signal);", "return this.#wait(lane.running, signal);")],
   },
   {
     title: "uploads never grow too old",
     theme: "packs",
+    seed: 3,
     shows: missing,
     edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "false")],
   },
   {
     title: "uploads may be one epoch older than the collector assumes",
     theme: "packs",
+    seed: 16,
     shows: missing,
     edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "gcEpoch - own.gcEpoch > gcEpochSlack + 1")],
   },
   {
     title: "the age of uploads is counted from the last attempt",
     theme: "packs",
+    seed: 16,
     shows: missing,
     edits: [
       edit(
@@ -114,24 +125,28 @@ export const mutants: readonly Mutant[] = [
   {
     title: "what no generation names is deleted at once",
     theme: "packs",
+    seed: 1,
     shows: missing,
     edits: [edit(collector, 'return gcEpoch === "dead" || gcEpoch > parts.gcEpoch + gcEpochSlack;', "return true;")],
   },
   {
     title: "generations do not say when they dropped something",
     theme: "packs",
+    seed: 2,
     shows: missing,
     edits: [edit("successor.ts", "lastDrop: drops ? draft.n : base.lastDrop", "lastDrop: base.lastDrop")],
   },
   {
     title: "a push goes on in a repository that was created anew",
     theme: "lives",
+    seed: 65,
     shows: new RegExp(`${missing.source}|a push to an earlier repository`),
     edits: [edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', 'state !== "live"')],
   },
   {
     title: "a push brings a removed repository back",
     theme: "networks",
+    seed: 8,
     shows: /brings a removed repository back/,
     edits: [
       edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', "repoId !== own.repoId"),
@@ -145,12 +160,14 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a repository is forgotten while it can still be restored",
     theme: "lives",
+    seed: 65,
     shows: missing,
     edits: [edit(collector, 'filter(({ gcEpoch, held }) => gcEpoch === "dead" && !held)', 'filter(({ gcEpoch }) => gcEpoch === "dead")')],
   },
   {
     title: "a fork reads its source before it writes its marker",
     theme: "forks",
+    seed: 579,
     shows: missing,
     edits: [
       edit(
@@ -164,6 +181,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork that lost its slot tries the next one with what it read before",
     theme: "forks",
+    seed: 225,
     shows: missing,
     edits: [
       edit("begin-life.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
@@ -177,18 +195,21 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector ignores repositories that have no generation yet",
     theme: "forks",
+    seed: 1,
     shows: missing,
     edits: [edit(collector, "if (mayBePending) return undefined;", 'return { marker, key, gcEpoch: "dead", held: false, ancestors: [] };')],
   },
   {
     title: "the collector lists repositories only once",
     theme: "forks",
+    seed: 2324,
     shows: missing,
     edits: [edit(collector, "if (fresh === 0) return false;", "return false;")],
   },
   {
     title: "the collector lists artifacts after repositories",
     theme: "networks",
+    seed: 2040,
     shows: missing,
     edits: [
       edit(
@@ -202,6 +223,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector knows repositories by their path",
     theme: "networks",
+    seed: 4,
     shows: /which is not in the store|which was deleted|stays for ever/,
     edits: [
       edit(
@@ -214,30 +236,35 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a prune drops objects that a new ref needs",
     theme: "prunes",
+    seed: 9,
     shows: missing,
     edits: [edit("replace-packs.ts", "if (!prunes || hasSameRefs(newest, base))", "if (true)")],
   },
   {
     title: "connectivity is not checked again after a prune",
     theme: "prunes",
+    seed: 1,
     shows: missing,
     edits: [edit("push-member.ts", "if (lost) {", "if (false) {")],
   },
   {
     title: "old records are deleted",
     theme: "packs",
+    seed: 2,
     shows: /a read returned generation|was written when|not clean|which was deleted/,
     edits: spoilOldRecords("this.#deps.store.delete(key, signal)"),
   },
   {
     title: "old records are overwritten without their transaction",
     theme: "packs",
+    seed: 1,
     shows: /does not continue the one before it/,
     edits: spoilOldRecords('this.#deps.store.put(key, this.#deps.encode({ ...old, txid: "ab".repeat(16) }).bytes, signal)'),
   },
   {
     title: "old records are overwritten without their repository",
     theme: "packs",
+    seed: 1,
     shows: /does not continue the one before it|which was deleted/,
     edits: spoilOldRecords('this.#deps.store.put(key, this.#deps.encode({ ...old, repoId: "ab".repeat(16) }).bytes, signal)'),
   },
