@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { gitaly } from "../support/gitaly-process.ts";
+import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 
 test("gitaly drain stops a node with all its processes, and the others know that it has left", async () => {
-  await using cluster = new ScratchCluster({ GITALY_DRAIN_LINGER: "100ms" });
+  await using cluster = new ScratchCluster({ ...withoutDatabase, GITALY_DRAIN_LINGER: "100ms" });
   const first = await cluster.start("n1");
   const second = await cluster.start("n2", ["--processes", "2"]);
   const names = (members: { name: string; status: string }[], wanted: string) =>

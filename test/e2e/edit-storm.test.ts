@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { CarefulBranch } from "../support/careful-branch.ts";
 import { deferred } from "../support/deferred.ts";
+import { withoutDatabase } from "../support/gitaly-process.ts";
 import { jane as user } from "../support/operation-user.ts";
 import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
 import { git, runGit } from "../support/stock-git.ts";
@@ -38,7 +39,7 @@ interface Storm {
 test("commits, merges and pushes of 25 clients all stay while two of three nodes are killed and come back", async ({ signal }) => {
   // All calls of all clients listen to it.
   setMaxListeners(0, signal);
-  await using cluster = new ScratchCluster({ GITALY_CLUSTER_REPLICAS: "2" });
+  await using cluster = new ScratchCluster({ ...withoutDatabase, GITALY_CLUSTER_REPLICAS: "2" });
   for (const name of ["n1", "n2", "n3"]) await cluster.start(name);
   await cluster.settled();
   await using source = await TempRepo.create();

@@ -2,7 +2,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
+import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { git, runGit } from "../support/stock-git.ts";
 
@@ -13,7 +13,7 @@ let facts: ReadyFacts;
 
 beforeAll(async () => {
   makeHistory(source, 20);
-  node = startGitaly(join(root, "node"));
+  node = startGitaly(join(root, "node"), [], withoutDatabase);
   facts = await node.ready();
 });
 afterAll(async () => {

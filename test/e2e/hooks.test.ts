@@ -3,14 +3,14 @@ import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type GitalyProcess, gitaly, removeDataDirs, startGitaly, startServe } from "../support/gitaly-process.ts";
+import { type GitalyProcess, gitaly, removeDataDirs, startGitaly, startServe, withoutDatabase } from "../support/gitaly-process.ts";
 import { writeHook } from "../support/hook-scenes.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 import { until } from "../support/until.ts";
 
 /** Starts the same node again and again. */
 const kinds: Readonly<Record<string, (root: string, hooks: Readonly<Record<string, string>>) => GitalyProcess>> = {
-  "in an object store": (root, hooks) => startGitaly(join(root, "data"), [], hooks),
+  "in an object store": (root, hooks) => startGitaly(join(root, "data"), [], { ...withoutDatabase, ...hooks }),
   "on a plain disk": (root, hooks) => {
     mkdirSync(join(root, "storage"), { recursive: true });
     const file = join(root, "config.toml");

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { hugeFileCompliance } from "../compliance/huge-file.ts";
 import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { gitaly } from "../support/gitaly-process.ts";
+import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 
-const cluster = new ScratchCluster();
+const cluster = new ScratchCluster(withoutDatabase);
 afterAll(async () => await cluster[Symbol.asyncDispose]());
 
 hugeFileCompliance("a directory store", cluster, () => cluster.start("n1"));

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { hasSshd, startSshServer } from "../support/ssh-server.ts";
 
 const missing = hasSshd ? gitLfsMissing() : "OpenSSH's server is not installed";
@@ -16,6 +16,7 @@ test.skipIf(missing !== undefined)("git-lfs moves files for somebody who has not
   try {
     writeFileSync(join(root, "token"), "a secret\n");
     await using node = startGitaly(join(root, "node"), [], {
+      ...withoutDatabase,
       GITALY_AUTH_TOKEN: "a secret",
       GITALY_HTTP_TOKEN_KEYS: randomBytes(32).toString("base64"),
     });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { gitaly } from "../support/gitaly-process.ts";
+import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
@@ -14,7 +14,7 @@ import { askForPacks } from "../support/uri-clone.ts";
 
 // Real signatures. storage-radosgw.test.ts fails where the server is required and absent.
 describe.skipIf(radosgwMissing() !== undefined)("clones that Ceph's S3 server serves", () => {
-  const cluster = new ScratchCluster();
+  const cluster = new ScratchCluster(withoutDatabase);
   const source = join(cluster.root, "source");
   let rados: RadosGateway;
   /** Another name for the same server, as clients may have one. */

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { git } from "../support/stock-git.ts";
 
@@ -20,7 +20,7 @@ if (!hasGo) process.stdout.write("go-git: skipped: Go is not installed\n");
 if (!hasPip) process.stdout.write("dulwich: skipped: pip is not installed\n");
 
 const root = mkdtempSync(join(tmpdir(), "git-clients-"));
-const node = startGitaly(join(root, "node"));
+const node = startGitaly(join(root, "node"), [], withoutDatabase);
 let url: string;
 let main: string;
 

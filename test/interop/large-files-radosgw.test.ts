@@ -1,13 +1,14 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { hugeFileCompliance } from "../compliance/huge-file.ts";
 import { largeFileCompliance } from "../compliance/large-files.ts";
+import { withoutDatabase } from "../support/gitaly-process.ts";
 import { startLargeFileNode } from "../support/large-file-scene.ts";
 import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 
 // Real signatures and a real copy inside the bucket. storage-radosgw.test.ts fails where the server is required and absent.
 describe.skipIf(radosgwMissing() !== undefined)("Ceph's S3 server", () => {
-  const cluster = new ScratchCluster();
+  const cluster = new ScratchCluster(withoutDatabase);
   let rados: RadosGateway;
   beforeAll(async () => {
     rados = await startRadosgw();

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { methodRoute, serviceDefinitions } from "../../src/proto/index.ts";
 import { buildGitalyClient, GitalyClientProgram, hasGo } from "../support/gitaly-client-program.ts";
+import { withoutDatabase } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { ask } from "../support/http-ask.ts";
 import { peerSuite } from "../support/peer-suite.ts";
@@ -51,7 +52,7 @@ test("no method that writes counts as a read in Ruby", () => {
 });
 
 describe.each(programs.filter(({ missing }) => missing === undefined))("a program in $language", ({ language, env, command, ownTests }) => {
-  const cluster = new ScratchCluster({ GITALY_AUTH_TOKEN: secret });
+  const cluster = new ScratchCluster({ ...withoutDatabase, GITALY_AUTH_TOKEN: secret });
   const source = join(cluster.root, "source");
   const repository = { storageName: "default", relativePath: "" };
   let asked: ClusterNode;

@@ -11,6 +11,9 @@ const executable = join(packageRoot, "cmd", "gitaly", "gitaly.js");
 /** Lets a node answer each clone anew, for who measures or tests more than one of the same. */
 export const withoutKeptAnswers = { GITALY_CACHE_MAX_ANSWER_BYTES: "0" };
 
+/** For tests that use no catalog: a node then starts no embedded PostgreSQL. Nothing listens at this address. */
+export const withoutDatabase = { GITALY_DATABASE_URL: "postgres://nobody@127.0.0.1:1/none" };
+
 export interface ReadyFacts {
   readonly node: string;
   readonly pid: number;

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gitaly } from "./gitaly-process.ts";
+import { gitaly, withoutDatabase } from "./gitaly-process.ts";
 import { type ClusterNode, ScratchCluster } from "./scratch-cluster.ts";
 import { git } from "./stock-git.ts";
 import { TlsFiles } from "./tls-files.ts";
@@ -31,7 +31,7 @@ export class RelayScene implements AsyncDisposable {
 
   /** The password of any user is that of `GitLfsUser`. With `tls`, clients and nodes use it among each other. */
   static async open({ tls = false } = {}): Promise<RelayScene> {
-    const cluster = new ScratchCluster({ GITALY_AUTH_TOKEN: "any" });
+    const cluster = new ScratchCluster({ ...withoutDatabase, GITALY_AUTH_TOKEN: "any" });
     const files = tls ? await TlsFiles.create(cluster.root) : undefined;
     const nodes: ClusterNode[] = [];
     for (const name of ["n1", "n2", "n3"]) nodes.push(await cluster.start(name, [], files?.settings));

@@ -6,11 +6,8 @@ import { loadConfig } from "../../src/config/index.ts";
 import { createMetrics, type LogFields, type Logger } from "../../src/observability/index.ts";
 import { createServer, type GitalyServer, type ServerOverrides } from "../../src/server/index.ts";
 import { configInput } from "./config-input.ts";
-import { removeDataDirs } from "./gitaly-process.ts";
+import { removeDataDirs, withoutDatabase } from "./gitaly-process.ts";
 import { tempDir } from "./temp-dir.ts";
-
-/** The URL of a database that does not exist. Most tests of a node's life cycle need none. */
-const noDatabase = "postgres://nobody@127.0.0.1:1/none";
 
 /** A logger that keeps each line as JSON text. */
 function keptLog(): { readonly lines: string[]; readonly logger: Logger } {
@@ -73,7 +70,7 @@ export class ServerFixture implements AsyncDisposable {
       ...flags,
     };
     // A file with storages of its own takes no settings of a cluster.
-    const clusterEnv = toml === undefined ? { GITALY_DATABASE_URL: noDatabase, GITALY_DRAIN_LINGER: "100ms" } : {};
+    const clusterEnv = toml === undefined ? { ...withoutDatabase, GITALY_DRAIN_LINGER: "100ms" } : {};
     return loadConfig(configInput({ flags: given, env: { ...clusterEnv, ...env }, ...(toml === undefined ? {} : { toml }) }));
   }
 
