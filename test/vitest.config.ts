@@ -69,8 +69,8 @@ export default defineConfig(({ mode }) => {
       hookTimeout: timeoutMs,
       // The runner's own second is too short for a busy machine.
       expect: { poll: { timeout: timeoutMs / 2 } },
-      // Each project would otherwise compile the same sources again.
-      experimental: { fsModuleCache: true },
+      // Each project would otherwise compile the same sources again. With the cache, Vitest 4.1 crashes on a stack trace from a global setup.
+      experimental: { fsModuleCache: setup === undefined },
       pool: "forks" as const,
       // The files share a process and its modules, which saves most of their time. So no test may leave state behind.
       isolate: false,

@@ -8,6 +8,11 @@ import { packageRoot } from "../../src/base/index.ts";
 
 const executable = join(packageRoot, "cmd", "gitaly", "gitaly.js");
 
+/** Node reads extra CA certificates at every start, which is a tenth of a command's time. No test talks to a public host. */
+function environmentWith(env: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
+  return { ...process.env, NODE_EXTRA_CA_CERTS: undefined, ...env };
+}
+
 /** Lets a node answer each clone anew, for who measures or tests more than one of the same. */
 export const withoutKeptAnswers = { GITALY_CACHE_MAX_ANSWER_BYTES: "0" };
 
@@ -59,7 +64,7 @@ export function startServe(
   const [command = "", ...rest] = [...prefix, process.execPath, executable, "serve", "--ready-file", readyFile, ...args];
   const child = spawn(command, rest, {
     stdio: ["ignore", "pipe", "pipe"],
-    env: { ...process.env, ...env },
+    env: environmentWith(env),
   });
   const output = { stdout: "", stderr: "" };
   child.stdout.on("data", (chunk) => {
@@ -113,7 +118,7 @@ export interface GitalyCommand {
 
 /** Starts a `gitaly` command. */
 export function startCommand(args: readonly string[], env: Readonly<Record<string, string>> = {}): GitalyCommand {
-  const child = spawn(process.execPath, [executable, ...args], { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...env } });
+  const child = spawn(process.execPath, [executable, ...args], { stdio: ["ignore", "pipe", "pipe"], env: environmentWith(env) });
   const output = { stdout: "", stderr: "" };
   child.stdout.on("data", (chunk) => {
     output.stdout += chunk;
