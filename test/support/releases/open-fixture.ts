@@ -1,0 +1,104 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import pg from "pg";
+import { startEmbeddedPostgres } from "../../../src/catalog/embedded/embedded-postgres.ts";
+import { freeUdpTcpPort } from "../free-port.ts";
+import { type GitalyProcess, type ReadyFacts, removeDataDirs } from "../gitaly-process.ts";
+import { listenHttp } from "../stub-http.ts";
+import { currentBuild } from "./builds.ts";
+import { fixtureDir, type Manifest, readManifest, repositoryUrl } from "./fixture.ts";
+import type { Stage } from "./scenario.ts";
+import { shiftedClock } from "./shifted-clock.ts";
+
+/**
+ * The current build on a copy of a release's data. Its clock starts when the release stopped, so that tokens, retention and pending
+ * deliveries do not expire as the fixture ages.
+ */
+export class OpenedFixture implements Stage, AsyncDisposable {
+  readonly dir = realpathSync(mkdtempSync(join(tmpdir(), "release-")));
+  readonly manifest: Manifest;
+  /** The bodies that the `post-receive` webhook got. */
+  readonly delivered: unknown[] = [];
+  readonly nodes: ReadyFacts[] = [];
+  readonly #commit: string;
+  readonly #gossip = new Map<string, string>();
+  readonly #closing: AsyncDisposable[] = [];
+  readonly #env: Record<string, string>;
+
+  constructor(commit: string) {
+    this.#commit = commit;
+    this.manifest = readManifest(commit);
+    this.#env = shiftedClock(this.manifest.writtenAtMs);
+  }
+
+  /** The data directory with the embedded store and database. */
+  get founderDir(): string {
+    return join(this.dir, Object.keys(this.manifest.gossip)[0] as string);
+  }
+
+  /** Unpacks the data directories and loads the catalog. */
+  async restore(): Promise<void> {
+    execFileSync("tar", ["-xzmf", join(fixtureDir(this.#commit), "data-dirs.tar.gz"), "-C", this.dir]);
+    await this.#relocate();
+    const database = await startEmbeddedPostgres({ dir: this.founderDir });
+    this.#closing.push(database);
+    const client = new pg.Client(database.url());
+    await client.connect();
+    await client.query(readFileSync(join(fixtureDir(this.#commit), "catalog.sql"), "utf8")).finally(() => client.end());
+  }
+
+  /** Starts the nodes without a name or a join address: they have only their data directories to go by. */
+  async start(): Promise<void> {
+    const webhook = await listenHttp(async (request, response) => {
+      this.delivered.push(await json(request));
+      response.end();
+    });
+    this.#closing.push(webhook);
+    const { extras } = this.manifest;
+    const access = { GITALY_HTTP_AUTH: "basic", GITALY_HTTP_PASSWORD_FILE: join(this.dir, "passwords") };
+    // A compaction would change the generations and sizes that the manifest has.
+    const env = {
+      ...this.#env,
+      GITALY_STORAGE_COMPACTIONS: "0",
+      ...(extras && { ...extras.env, ...access, GITALY_HOOKS_POST_RECEIVE_URL: webhook.url }),
+    };
+    const started: GitalyProcess[] = [...this.#gossip].map(([name, address]) =>
+      currentBuild.serve(join(this.dir, name), ["--gossip-addr", address], env),
+    );
+    this.#closing.push(...started);
+    this.nodes.push(...(await Promise.all(started.map((node) => node.ready()))));
+  }
+
+  url = (path: string, password?: string): string => repositoryUrl((this.nodes[0] as ReadyFacts).http, path, password);
+
+  command = <T>(...args: string[]): Promise<T> => this.offline([...args, "--addr", `http://${(this.nodes[0] as ReadyFacts).grpc}`]);
+
+  /** Runs a command that needs no node. */
+  offline<T>(args: readonly string[]): Promise<T> {
+    return currentBuild.json(args, this.#env);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    for (const part of this.#closing.reverse()) await part[Symbol.asyncDispose]();
+    await removeDataDirs(this.dir);
+  }
+
+  /** Replaces the paths and gossip ports of the machine that wrote the fixture. */
+  async #relocate(): Promise<void> {
+    const replacements = new Map([[this.manifest.root, this.dir]]);
+    for (const [name, recorded] of Object.entries(this.manifest.gossip)) {
+      const address = `127.0.0.1:${await freeUdpTcpPort()}`;
+      this.#gossip.set(name, address);
+      replacements.set(recorded, address);
+    }
+    const files = [...this.#gossip.keys()].flatMap((name) => ["cluster.json", "peers.json"].map((file) => join(this.dir, name, file)));
+    for (const file of files.filter((each) => existsSync(each))) {
+      let text = readFileSync(file, "utf8");
+      for (const [from, to] of replacements) text = text.replaceAll(from, to);
+      writeFileSync(file, text);
+    }
+  }
+}
