@@ -1,0 +1,160 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { GitalyClient } from "../../src/client/index.ts";
+import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
+import { advertisedRefs } from "../support/releases/fixture.ts";
+import { commitFile, workTree } from "../support/releases/scenario.ts";
+import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
+import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
+import { git } from "../support/stock-git.ts";
+import { until } from "../support/until.ts";
+
+const previous = releases.at(-1) as (typeof releases)[number];
+
+async function startNodes(cluster: ScratchCluster, build: Build, count: number): Promise<void> {
+  for (let i = 0; i < count; i++) {
+    const peers = cluster.nodes.slice(0, 1).flatMap(({ facts }) => ["--join-addr", `http://${facts.grpc}`]);
+    await cluster.adopt(build.serve(join(cluster.root, `n${i}`), ["--node-name", `n${i}`, ...peers]));
+  }
+  await cluster.settled();
+}
+
+/** Drains a node and starts `build` on its data directory and addresses. */
+async function replace(cluster: ScratchCluster, i: number, build: Build, env: Record<string, string> = {}): Promise<void> {
+  const { facts, dataDir, stop } = cluster.nodes[i] as ClusterNode;
+  expect(await stop()).toBe(0);
+  const node = build.serve(dataDir, ["--listen-addr", facts.grpc, "--http-addr", facts.http, "--gossip-addr", facts.gossip], env);
+  // Listed before it is ready, so that the cluster kills it if it never is.
+  cluster.nodes[i] = { ...node, facts };
+  await node.ready();
+  await cluster.settled();
+}
+
+/** The owners of each repository, according to each node. */
+function ownersByNode({ nodes }: ScratchCluster, paths: readonly string[]): Promise<string[][]> {
+  const ownersOf = async ({ facts }: ClusterNode, path: string) => {
+    const { owners } = await currentBuild.json<{ owners: { name: string }[] }>(["route", path, "--addr", `http://${facts.grpc}`]);
+    return owners.map(({ name }) => name).join();
+  };
+  return Promise.all(nodes.map((node) => Promise.all(paths.map((path) => ownersOf(node, path)))));
+}
+
+test(`a rolling upgrade from ${previous.commit} keeps one ring, fails no request and loses no push`, async () => {
+  await using cluster = new ScratchCluster();
+  await startNodes(cluster, await releaseBuild(previous.commit), 3);
+  const addresses = cluster.nodes.map(({ facts }) => facts.grpc);
+  const paths = Array.from({ length: 4 }, (_, i) => `group/project-${i}.git`);
+  await using client = new GitalyClient({ addresses });
+  for (const relativePath of paths) await client.repository.createRepository({ repository: { storageName: "default", relativePath } });
+  const [owners] = await ownersByNode(cluster, paths);
+  const versions = async () => new Set((await client.cluster.listMembers({})).members.map(({ version }) => version));
+  const [oldVersion] = await versions();
+
+  const log: RestartLog = { troubles: [], counts: { push: 0, clone: 0, read: 0 } };
+  let isOver = false;
+  const running = Array.from({ length: 8 }, (_, number) =>
+    runRestartClient({ number, addresses, relativePath: paths[number % paths.length] as string, maxPauseMs: 500 }, log, () => isOver),
+  );
+  const serveAWhile = (goal = log.counts.read + 40) => until("more pushes were read back", () => log.counts.read >= goal, 120_000);
+  try {
+    for (let i = 0; i < 3; i++) {
+      await serveAWhile();
+      await replace(cluster, i, currentBuild);
+      await expect.poll(() => ownersByNode(cluster, paths), { timeout: 60_000 }).toEqual([owners, owners, owners]);
+      expect((await versions()).has(oldVersion as string)).toBe(i < 2);
+    }
+    await serveAWhile();
+  } finally {
+    isOver = true;
+    await Promise.all(running);
+  }
+  expect(log.troubles).toEqual([]);
+
+  // Each acknowledged push added one commit.
+  let commits = 0;
+  for (const [i, path] of paths.entries()) {
+    const clone = join(cluster.root, `clone-${i}`);
+    await git(
+      "-c",
+      "fetch.fsckObjects=true",
+      "clone",
+      "--quiet",
+      "--mirror",
+      cluster.url(cluster.nodes[i % 3] as ClusterNode, path),
+      clone,
+    );
+    for (const branch of (await git("-C", clone, "for-each-ref", "--format=%(refname)")).trim().split("\n")) {
+      commits += Number(await git("-C", clone, "rev-list", "--count", branch));
+    }
+  }
+  expect(commits).toBe(log.counts.push);
+});
+
+describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
+  /** Upgrades both nodes, pushes, and returns to the release with empty caches. */
+  async function upgradeAndReturn(cluster: ScratchCluster, env: Record<string, string>, whileUpgraded = async () => {}) {
+    const release = await releaseBuild(commit);
+    await startNodes(cluster, release, 2);
+    const node = cluster.nodes[0] as ClusterNode;
+    const work = await workTree(join(cluster.root, "work"));
+    const push = (path: string) => git("-C", work, "push", "--quiet", cluster.url(node, path), "main");
+    await release.json(["repo", "create", "old.git", "--addr", `http://${node.facts.grpc}`]);
+    await push("old.git");
+
+    for (const i of [0, 1]) await replace(cluster, i, currentBuild, env);
+    await cluster.json(node, "repo", "create", "new.git");
+    // Enough pushes for a compaction.
+    for (let i = 0; i < 12; i++) {
+      await commitFile(work, `file-${i}`);
+      for (const path of ["old.git", "new.git"]) await push(path);
+    }
+    const packs = async () => (await cluster.json<{ packs: number }>(node, "repo", "info", "old.git")).packs;
+    await expect.poll(packs, { timeout: 120_000 }).toBeLessThan(10);
+    await whileUpgraded();
+    const refs = await advertisedRefs(cluster.url(node, "old.git"));
+
+    for (const i of [0, 1]) {
+      const { dataDir, stop } = cluster.nodes[i] as ClusterNode;
+      await stop();
+      await rm(join(dataDir, "cache"), { recursive: true });
+      await replace(cluster, i, release);
+    }
+    return { release, node, work, push, refs };
+  }
+
+  test("works with storage.max_record_format, also on the migrated catalog", async () => {
+    await using cluster = new ScratchCluster();
+    const useNewerFormat = async () => {
+      for (const args of [
+        ["set", "old.git", "--symbolic-ref", "master=main"],
+        ["set", "old.git", "--expires", "7d"],
+        ["fork", "old.git", "fork.git"],
+      ]) {
+        await expect(cluster.json(cluster.nodes[0] as ClusterNode, "repo", ...args)).rejects.toThrow("storage.max_record_format is 1");
+      }
+    };
+    const pin = { GITALY_STORAGE_MAX_RECORD_FORMAT: String(recordFormat) };
+    const { release, node, work, push, refs } = await upgradeAndReturn(cluster, pin, recordFormat === 1 ? useNewerFormat : undefined);
+    await commitFile(work, "after-the-rollback");
+    for (const path of ["old.git", "new.git"]) {
+      expect(await advertisedRefs(cluster.url(node, path))).toBe(refs);
+      await git("-c", "fetch.fsckObjects=true", "clone", "--quiet", cluster.url(node, path), join(cluster.root, path));
+      await push(path);
+    }
+    await release.json(["repo", "create", "later.git", "--addr", `http://${node.facts.grpc}`]);
+    const listed = ["later.git", "new.git", "old.git"].map((path) => ({ relative_path: path }));
+    await expect
+      .poll(() => release.json(["repo", "list", "--addr", `http://${node.facts.grpc}`]), { timeout: 30_000 })
+      .toMatchObject(listed);
+  });
+
+  if (recordFormat === 1) {
+    test("fails without the key", async () => {
+      await using cluster = new ScratchCluster();
+      const { node } = await upgradeAndReturn(cluster, {});
+      // That release takes a newer record for a damaged one.
+      await expect(advertisedRefs(cluster.url(node, "old.git"))).rejects.toThrow("returned error: 500");
+    });
+  }
+});
