@@ -119,6 +119,16 @@ test("a dry run counts the same repairs and writes nothing, not even tables", as
   expect([await sql("SELECT * FROM gitaly.repositories ORDER BY path"), await sql("SELECT * FROM gitaly.reconciliation")]).toEqual(before);
 });
 
+test("a dry run on the schema of an older release says what to do", async () => {
+  await fill();
+  await run();
+  await sql("ALTER TABLE gitaly.repositories DROP COLUMN placement");
+  expect(await failureOf(run({ dryRun: true }))).toMatchObject({
+    code: "failed_precondition",
+    message: expect.stringContaining("older release"),
+  });
+});
+
 test("a store that does not answer, or cannot list all its names, removes no row", async () => {
   await fill();
   await run();

@@ -1,4 +1,4 @@
-import { CodedError, neverAborted, type Random, randomHex, startDeadline } from "../../base/index.ts";
+import { CodedError, errnoOf, neverAborted, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import { migrate } from "../migrate.ts";
 import { endMark, type Holder, readMark, renewMark, takeMark } from "./mark.ts";
 import { type ReconcileCounts, type ReconcileDeps, reconcile } from "./reconcile.ts";
@@ -16,10 +16,12 @@ export interface RebuildOptions {
 /** Another process may take over after this long without a renewal. */
 const leaseMs = 60_000;
 const endTimeoutMs = 2000;
+/** PostgreSQL's SQLSTATE. */
+const undefinedColumn = "42703";
 
 /**
  * Migrates the schema and makes the catalog match the object store, by a thorough comparison. Errors: those of
- * `reconcile`; `cluster_mismatch` if the catalog belongs to another cluster.
+ * `reconcile`; `cluster_mismatch` if the catalog belongs to another cluster; `failed_precondition` for a dry run on an older schema.
  */
 export async function rebuild(
   { clusterId, dryRun, takeOver }: RebuildOptions,
@@ -37,7 +39,7 @@ export async function rebuild(
     });
   }
   const options = { thorough: true, dryRun, hasTables: tables };
-  if (dryRun) return await reconcile(options, deps, signal);
+  if (dryRun) return await reconcile(options, deps, signal).catch(explainOlderSchema);
   const by: Holder = { clusterId, holder: `rebuild ${randomHex(deps.random, 8)}`, leaseMs };
   await takeMark(database, by, signal);
   let whole = false;
@@ -52,6 +54,13 @@ export async function rebuild(
       deps.logger.warn("cannot release the lease of a catalog rebuild", { error }),
     );
   }
+}
+
+/** A dry run does not migrate, so it may read columns that the catalog does not have yet. */
+function explainOlderSchema(cause: unknown): never {
+  if (errnoOf(cause) !== undefinedColumn) throw cause;
+  const message = "the catalog has the schema of an older release; start an upgraded node first, or run without --dry-run";
+  throw new CodedError("failed_precondition", message, {}, { cause });
 }
 
 /** Ignores whether the lease was lost: a process that has taken over writes the same rows. */
