@@ -4,6 +4,7 @@ import { join, sep } from "node:path";
 import { CodedError, errnoOf, makeDir, type Random, randomHex } from "../../base/index.ts";
 import type { StorageStatus } from "../repositories.ts";
 import { isGone } from "./file-stamp.ts";
+import { checkSpelling, ignoresCase } from "./path-spelling.ts";
 
 export interface StandaloneStorage {
   readonly name: string;
@@ -31,6 +32,7 @@ export class StorageDirectory {
   #writeable = true;
   #fsType = "";
   #filesystemId = "";
+  #ignoresCase = false;
   readonly #random: Random;
 
   constructor({ name, path }: StandaloneStorage, random: Random) {
@@ -71,11 +73,15 @@ export class StorageDirectory {
       await access(this.path, constants.R_OK | constants.X_OK);
       await this.checkMounted();
       this.#filesystemId ||= await readFilesystemId(this.path);
+      this.#ignoresCase = await ignoresCase(this.path, metadataName);
       readable = true;
       const { type, bavail } = await statfs(this.path);
       this.#fsType = `0x${type.toString(16)}`;
       await access(this.path, constants.W_OK);
-      this.#filesystemId ||= await this.#writeFilesystemId();
+      if (this.#filesystemId === "") {
+        this.#filesystemId = await this.#writeFilesystemId();
+        this.#ignoresCase = await ignoresCase(this.path, metadataName);
+      }
       await makeDir(this.tempDir);
       await makeDir(this.journalDir);
       await makeDir(this.noticeDir);
@@ -117,6 +123,7 @@ export class StorageDirectory {
         throw error;
       });
       if (real !== undefined) {
+        if (this.#ignoresCase) await checkSpelling(this.path, parent, relativePath);
         this.#real ||= await realpath(this.path);
         if (real === this.#real || real.startsWith(`${this.#real}${sep}`)) return path;
         throw new CodedError("invalid_path", "relative path escapes root directory", { relativePath });
