@@ -1,16 +1,17 @@
-# A cluster to try on one machine: three nodes, an S3 server, PostgreSQL with a replica, and Redis.
+# A cluster to try on one machine: three nodes, an S3 server, PostgreSQL with a replica, and Redis. See docs/guides/compose.md.
 #
 #   docker compose up --build --wait
 #   docker compose exec node-1 gitaly repo create demo/app.git
-#   docker compose exec node-1 gitaly members
 #
-# This file was checked against the compose schema, but not run: there was no container engine where it was written.
-# The passwords are in plain text and the nodes trust everyone who reaches them. Do not use it beyond your own machine.
-# Each node answers git itself (`GITALY_ROUTING_HTTP: relay`), since the names that a redirect would lead to exist only inside the network.
+# The passwords are public and the nodes do not authenticate clients. Do not expose it beyond your own machine.
 name: gitaly-gossip
 
 x-node: &node
+  # node-1 builds the image for all three.
   image: gitaly-gossip:checkout
+  pull_policy: never
+  # Reaps the orphaned processes of hooks.
+  init: true
   command: ["serve", "--join-addr", "http://node-1:8075", "--join-addr", "http://node-2:8075", "--join-addr", "http://node-3:8075"]
   environment: &node-environment
     GITALY_DATA_DIR: /var/lib/gitaly
@@ -18,7 +19,9 @@ x-node: &node
     GITALY_HTTP_ADDR: 0.0.0.0:8076
     GITALY_CLUSTER_GOSSIP_ADDR: 0.0.0.0:7946
     GITALY_INSECURE: "true"
+    # Redirects and signed URLs would name hosts that resolve only inside the Compose network.
     GITALY_ROUTING_HTTP: relay
+    GITALY_LFS_SIGNED_URLS: "false"
     GITALY_OBJECT_STORAGE_URL: s3://gitaly/cluster?endpoint=http://s3:9000&region=us-east-1&forcePathStyle=true
     AWS_ACCESS_KEY_ID: gitaly
     AWS_SECRET_ACCESS_KEY: only-for-trying
@@ -35,43 +38,29 @@ x-node: &node
     test: ["CMD", "node", "-e", "fetch('http://127.0.0.1:8076/-/ready').then((r) => process.exit(r.ok ? 0 : 1), () => process.exit(1))"]
     interval: 5s
     retries: 24
-  # Longer than a node takes to hand over what it serves.
+  # Time for a node to drain.
   stop_grace_period: 60s
 
 services:
   node-1:
     <<: *node
-    build:
-      context: .
-      dockerfile_inline: |
-        FROM node:24-bookworm-slim
-        RUN apt-get update && apt-get install -y --no-install-recommends git ca-certificates && rm -rf /var/lib/apt/lists/*
-        WORKDIR /opt/gitaly
-        COPY package.json package-lock.json tsconfig.json ./
-        COPY .ci .ci
-        COPY proto proto
-        COPY cmd cmd
-        COPY src src
-        RUN node .ci/ensure.mjs && ln -s /opt/gitaly/cmd/gitaly/gitaly.js /usr/local/bin/gitaly
-        RUN mkdir -p /var/lib/gitaly && chown node:node /var/lib/gitaly
-        USER node
-        VOLUME /var/lib/gitaly
-        ENTRYPOINT ["node", "/opt/gitaly/cmd/gitaly/gitaly.js"]
-    environment: { <<: *node-environment, GITALY_ADVERTISE_HOST: node-1 }
+    build: { context: ., dockerfile: docs/deploy/Dockerfile }
+    environment: { <<: *node-environment, GITALY_NODE_NAME: node-1, GITALY_ADVERTISE_HOST: node-1 }
     ports: ["127.0.0.1:8075:8075", "127.0.0.1:8076:8076"]
   node-2:
     <<: *node
-    environment: { <<: *node-environment, GITALY_ADVERTISE_HOST: node-2 }
+    environment: { <<: *node-environment, GITALY_NODE_NAME: node-2, GITALY_ADVERTISE_HOST: node-2 }
   node-3:
     <<: *node
-    environment: { <<: *node-environment, GITALY_ADVERTISE_HOST: node-3 }
+    environment: { <<: *node-environment, GITALY_NODE_NAME: node-3, GITALY_ADVERTISE_HOST: node-3 }
 
   s3:
-    image: minio/minio:RELEASE.2025-09-07T16-13-09Z
-    # A folder of the server's disk is a bucket.
-    entrypoint: ["sh", "-c", "mkdir -p /data/gitaly && exec minio server /data"]
+    # MinIO removed its images from Docker Hub. Quay has the same tags.
+    image: quay.io/minio/minio:RELEASE.2025-09-07T16-13-09Z
+    # A directory on the server's disk is a bucket.
+    entrypoint: ["sh", "-c", "mkdir -p /var/lib/minio/gitaly && exec minio server /var/lib/minio"]
     environment: { MINIO_ROOT_USER: gitaly, MINIO_ROOT_PASSWORD: only-for-trying }
-    volumes: ["s3:/data"]
+    volumes: ["s3:/var/lib/minio"]
     healthcheck: { test: ["CMD", "mc", "ready", "local"], interval: 5s, retries: 12 }
 
   db-primary:

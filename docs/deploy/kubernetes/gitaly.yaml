@@ -4,18 +4,18 @@ kind: ConfigMap
 metadata:
   name: gitaly
 data:
-  # Secrets are not here, but in the environment.
+  # Secrets come from the environment.
   gitaly.toml: |
     data_dir = "/var/lib/gitaly"
     listen_addr = "0.0.0.0:8075"
     http_addr = "0.0.0.0:8076"
-    # Load balancers need some seconds to notice that a pod stops.
+    # Time for load balancers to drop a terminating pod.
     drain_linger = "10s"
     graceful_restart_timeout = "60s"
 
     [cluster]
     gossip_addr = "0.0.0.0:7946"
-    # All pods, also those that are not ready yet.
+    # The headless Service resolves to all pods, ready or not.
     join_addrs = ["http://gitaly-nodes:8075"]
     replicas = 2
 
@@ -23,14 +23,14 @@ data:
     url = "s3://CHANGE-ME/gitaly?region=eu-central-1"
 
     [cache]
-    # Less than the volume has.
+    # Below the size of the volume.
     max_bytes = "40GiB"
 
     [routing]
-    # A redirect would lead git to the address of a pod, which only exists inside of the cluster.
+    # A redirect would name a pod IP, which external clients cannot reach.
     http = "relay"
 ---
-# The names of the single nodes, for the nodes themselves.
+# The headless Service, for peer discovery.
 apiVersion: v1
 kind: Service
 metadata:
@@ -46,7 +46,7 @@ spec:
     - { name: gossip, port: 7946 }
     - { name: gossip-udp, port: 7946, protocol: UDP }
 ---
-# What clients use. Any node that is ready serves them.
+# The Service for clients. Any ready node can serve a request.
 apiVersion: v1
 kind: Service
 metadata:
@@ -68,7 +68,7 @@ spec:
   replicas: 3
   selector:
     matchLabels: { app: gitaly }
-  # One pod after the other starts and stops, so that each can hand its repositories over.
+  # Pods start and stop one at a time, so that each can hand over its repositories.
   podManagementPolicy: OrderedReady
   template:
     metadata:
@@ -76,9 +76,9 @@ spec:
     spec:
       # More than drain_linger and graceful_restart_timeout together.
       terminationGracePeriodSeconds: 90
-      # Kubernetes would describe the services in variables that begin with GITALY_, as the settings do.
+      # Service links would add GITALY_* variables, which collide with the configuration keys.
       enableServiceLinks: false
-      # Lets the pod's first process collect what the hooks of a repository leave behind.
+      # Lets the pause container reap the orphaned processes of hooks.
       shareProcessNamespace: true
       securityContext:
         runAsNonRoot: true
@@ -101,7 +101,7 @@ spec:
           image: gitaly-gossip:CHANGE-ME
           args: ["serve", "--config", "/etc/gitaly/gitaly.toml"]
           env:
-            # The name is the node's place in the ring, and stays when the pod is replaced.
+            # The name determines the node's share of the ring, and survives pod replacement.
             - name: GITALY_NODE_NAME
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: GITALY_ADVERTISE_HOST
@@ -117,7 +117,7 @@ spec:
             httpGet: { path: /-/health, port: http }
             periodSeconds: 2
             failureThreshold: 60
-          # A node that warms up is not ready. An update waits for it before it stops the next one.
+          # A node is not ready until its cache is warm, so a rolling update waits for that.
           readinessProbe:
             httpGet: { path: /-/ready, port: http }
             periodSeconds: 2
@@ -140,7 +140,7 @@ spec:
       volumes:
         - name: config
           configMap: { name: gitaly }
-  # Only a cache: it spares a restarted node the downloads, and nothing is lost with it.
+  # The volume is only a cache, which saves a restarted node the downloads.
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Delete, whenScaled: Delete }
   volumeClaimTemplates:
     - metadata:

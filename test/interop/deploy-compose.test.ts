@@ -1,0 +1,55 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { packageRoot } from "../../src/base/index.ts";
+import { ComposeProcesses, composeFile, composeProgramsMissing } from "../support/compose-processes.ts";
+import { GitLfsUser } from "../support/git-lfs.ts";
+import { openNamespaces } from "../support/network-namespaces.ts";
+import { peerSuite } from "../support/peer-suite.ts";
+import { tempDir } from "../support/temp-dir.ts";
+
+const { missing, required } = peerSuite("deploy-compose", composeProgramsMissing());
+const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");
+
+test("the image installs every program that a node starts", () => {
+  const dockerfile = read(composeFile.services["node-1"]?.build?.dockerfile ?? "");
+  const installed = /apt-get install (.*)/.exec(dockerfile)?.[1]?.split(" ");
+  const helpers = [...read("src/git/processes/command-table.ts").matchAll(/\bprogram: "([\w-]+)"/g)].map(([, name]) => name as string);
+  expect(helpers).toContain("bzip2");
+  const packageOf: Record<string, string> = { "ssh-keygen": "openssh-client", ps: "procps" };
+  expect(installed).toEqual(expect.arrayContaining(["git", "ps", ...helpers].map((name) => packageOf[name] ?? name)));
+});
+
+test("no service pulls MinIO from Docker Hub, which no longer has it", () => {
+  expect(Object.values(composeFile.services).filter(({ image }) => /^(docker\.io\/)?minio\//.test(image))).toEqual([]);
+});
+
+test.skipIf(missing !== undefined && !required)("the services form a cluster that serves git and LFS through node-1 alone", async () => {
+  const opened = openNamespaces(Object.keys(composeFile.services).length, 1000);
+  if ("missing" in opened) throw new Error(opened.missing);
+  using network = opened;
+  await using dir = await tempDir();
+  await using compose = new ComposeProcesses(network, dir.path);
+  await compose.up();
+  const ready = { status: "ready" };
+  await expect.poll(() => compose.gitaly("node-1", "members")).toMatchObject([ready, ready, ready]);
+  await expect
+    .poll(() => compose.gitaly("node-2", "db", "status"))
+    .toMatchObject({ primary: { role: "primary" }, replicas: [{ role: "replica" }] });
+
+  // Like a user outside of the Compose network, this client cannot resolve the names of the services.
+  const user = new GitLfsUser(join(dir.path, "home"), "ann");
+  let path = "";
+  for (let i = 0; path === ""; i++) {
+    const { owners } = await compose.gitaly<{ owners: { name: string }[] }>("node-1", "route", `app-${i}.git`);
+    if (owners.every(({ name }) => name !== "node-1")) path = `app-${i}.git`;
+  }
+  await compose.gitaly("node-1", "repo", "create", path);
+  const [url, work, clone] = [`http://${compose.addressOf("node-1")}:8076/${path}`, join(dir.path, "work"), join(dir.path, "clone")];
+  await user.init(work, url);
+  await user.commit(work, "model.bin", Buffer.from("an LFS object"));
+  await user.git(work, "push", "--quiet", "origin", "main");
+  await user.git(dir.path, "clone", "--quiet", url, clone);
+  expect(readFileSync(join(clone, "model.bin"), "utf8")).toBe("an LFS object");
+  await expect.poll(() => compose.gitaly("node-3", "repo", "list")).toMatchObject([{ relative_path: path }]);
+});
