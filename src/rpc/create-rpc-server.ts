@@ -130,6 +130,8 @@ class GrpcServer implements RpcServer {
       const timeoutMs = timeout === undefined ? defaultMs : timeoutOf(String(timeout));
       let refusal = access?.isOpen(service) === false ? access.refusalOf(headers.authorization) : undefined;
       if (timeoutMs === undefined) refusal ??= new CodedError("invalid_argument", "metadata grpc-timeout is not a time");
+      // A call without an end that arrives during a drain would hold it up until its deadline.
+      if (this.#closed !== undefined && isEndless(served)) refusal ??= stopping();
       new RunningCall(served, { stream, headers, connection, refusal, timeoutMs: timeoutMs ?? defaultMs }, runtime);
     };
   }
@@ -156,7 +158,7 @@ class GrpcServer implements RpcServer {
   }
 
   async #close(signal: AbortSignal): Promise<void> {
-    const reason = new CodedError("node_unavailable", "the node is stopping");
+    const reason = stopping();
     for (const call of this.#running) if (isEndless(call)) call.stop(reason);
     const drained = Promise.all([this.#acceptor.stop(), this.#connections.close()]);
     const stopWaiting = new AbortController();
@@ -205,7 +207,7 @@ class GrpcServer implements RpcServer {
   async destroy(): Promise<void> {
     const closing = this.close(AbortSignal.abort());
     // If a drain was running already, `close` has ignored the aborted signal.
-    const reason = new CodedError("node_unavailable", "the node is stopping");
+    const reason = stopping();
     for (const call of this.#running) call.stop(reason);
     this.#cutOff();
     await closing;
@@ -217,8 +219,12 @@ class GrpcServer implements RpcServer {
 }
 
 /** Health watches and the like would never let a drain end. What asks for a drain follows it to its end. */
-function isEndless({ method: { route, type } }: RunningCall): boolean {
+function isEndless({ method: { route, type } }: Pick<RunningCall, "method">): boolean {
   return route.target === undefined && type !== "unary" && route.kind === "read";
+}
+
+function stopping(): CodedError {
+  return new CodedError("node_unavailable", "the node is stopping");
 }
 
 /** What the server answers, by path. */

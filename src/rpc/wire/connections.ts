@@ -50,6 +50,7 @@ export class Connections {
   #accepted: { readonly calls: Duplex; readonly connection: Connection } | undefined;
   #emptied = ignore;
   #calls = 0;
+  #isClosing = false;
 
   constructor(options: ConnectionsOptions, clock: Clock, onCall: OnCall) {
     this.#options = options;
@@ -88,6 +89,7 @@ export class Connections {
 
   /** Tells all clients to make no more calls here. Resolves when the last connection has ended, which some clients leave to the server. */
   async close(): Promise<void> {
+    this.#isClosing = true;
     for (const session of this.#open.keys()) session.close();
     if (this.#open.size === 0) return;
     await new Promise<void>((resolve) => {
@@ -106,6 +108,8 @@ export class Connections {
     // (https://github.com/nghttp2/nghttp2/pull/2509).
     const close = session.close.bind(session);
     session.close = (callback) => void setImmediate(close, callback);
+    // The connection was accepted before the drain, and its first bytes came after.
+    if (this.#isClosing) session.close();
     session.setLocalWindowSize(this.#options.windowBytes);
     const probe = () => {
       // The client has said goodbye, and has kept the connection open since.
