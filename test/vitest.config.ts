@@ -34,7 +34,7 @@ function sizedFilesOf(name: string): string[] {
 function filesOf(name: string, mode: string): { readonly include: string[]; readonly exclude: string[] } {
   const all = `test/${name}/**/*.test.ts`;
   const short = alwaysWhole.includes(name) ? all : `test/${name}/**/*.smoke.test.ts`;
-  const ofOtherProject = { compliance: ["test/compliance/gitaly/**"], interop: ["test/interop/gossip/**"] }[name] ?? [];
+  const ofOtherProject = { compliance: ["test/compliance/gitaly/**"], interop: ["test/interop/{gossip,hosts}/**"] }[name] ?? [];
   const exclude = ["**/node_modules/**", ...ofOtherProject];
   switch (mode) {
     case "short":
@@ -95,9 +95,10 @@ export default defineConfig(({ mode }) => {
         project("interop", { timeoutMs: 300_000 }),
         // Its files mostly wait for timers, so they run together.
         project("interop/gossip", { timeoutMs: 300_000, alone: { order: 1, workers: 3 } }),
+        project("interop/hosts", { timeoutMs: 300_000, alone: { order: 2, workers: 1 } }),
         project("bench", { timeoutMs: 120_000 }),
         project("e2e", { timeoutMs: 180_000 }),
-        project("soak", { timeoutMs: 1_800_000, alone: { order: 2, workers: 1 } }),
+        project("soak", { timeoutMs: 1_800_000, alone: { order: 3, workers: 1 } }),
       ],
     },
   };
