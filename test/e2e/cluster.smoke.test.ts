@@ -9,7 +9,9 @@ import { GitalyClient } from "../../src/client/index.ts";
 import { protoDir } from "../../src/proto/index.ts";
 import { type GitalyProcess, gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
+import { sized } from "../support/soak.ts";
 import { git, runGit } from "../support/stock-git.ts";
+import { until } from "../support/until.ts";
 
 // Runs three real nodes on one machine and uses them as users do. The tests build on each other, in this order.
 const root = mkdtempSync(join(tmpdir(), "cluster-"));
@@ -36,21 +38,22 @@ const url = (i: number) => `http://${facts[i]?.http}/${path}`;
 const refsOf = async (remote: string) => (await git("ls-remote", remote)).split("\n").sort();
 
 async function ownerIndex(): Promise<number> {
-  const { owners } = await route(0);
+  await using client = new GitalyClient({ addresses: `http://${facts[0]?.grpc}` });
+  const { owners } = await client.cluster.route({ repository: { storageName: "default", relativePath: path } });
   return facts.findIndex(({ node }) => node === owners[0]?.name);
 }
 
 /** Waits until all nodes list each other as ready. Membership spreads in the background. */
 async function allReady(count: number): Promise<void> {
-  for (;;) {
-    const views = await Promise.all(facts.slice(0, count).map((_, i) => json<{ status: string }[]>("members", ...at(i))));
-    if (views.every((members) => members.filter(({ status }) => status === "ready").length === count)) return;
+  for (const { grpc } of facts) {
+    await using client = new GitalyClient({ addresses: grpc });
+    const ready = async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready");
+    await until(`${grpc} sees ${count} ready nodes`, async () => (await ready()).length === count, 120_000);
   }
 }
 
 beforeAll(async () => {
-  makeHistory(source, 1000);
-  // The joining node starts first. It has the founder's address and waits for it.
+  makeHistory(source, sized({ ci: 300, soak: 1000 }));
   const founder = startGitaly(join(root, "n1"));
   nodes.push(founder);
   const first = await founder.ready();
@@ -66,6 +69,7 @@ afterAll(async () => {
 });
 
 test("three nodes see each other as ready and name the same owner", async () => {
+  expect(await json("members", ...at(1))).toMatchObject(facts.map(() => ({ status: "ready" })));
   const routes = await Promise.all([route(0), route(1), route(2)]);
   expect(new Set(routes.map(({ owners }) => owners[0]?.name)).size).toBe(1);
   expect(new Set(routes.flatMap(({ fingerprint, views }) => [fingerprint, ...Object.values(views)])).size).toBe(1);

@@ -1,6 +1,11 @@
 import { test } from "vitest";
 import { importInterrupted } from "../support/interrupted-import.ts";
+import { sized } from "../support/soak.ts";
 
-test("100 small repositories and one of 50 MB arrive whole although the import is stopped twice", { timeout: 900_000 }, async () => {
-  await importInterrupted({ small: 100, bigMiB: 50, checked: 20 });
+const size = sized({ ci: { small: 40, bigMiB: 10, checked: 5 }, soak: { small: 100, bigMiB: 50, checked: 20 } });
+
+test(`${size.small} small repositories and one of ${size.bigMiB} MiB arrive whole although the import is stopped twice`, {
+  timeout: 900_000,
+}, async () => {
+  await importInterrupted(size);
 });
