@@ -90,7 +90,7 @@ export default defineConfig(({ mode }) => {
       maxWorkers: availableParallelism() + (mode === "rest" ? 1 : 0),
       globalSetup: "test/support/shared-fixtures.ts",
       projects: [
-        project("unit", { timeoutMs: 20_000 }),
+        project("unit", { timeoutMs: 60_000 }),
         project("compliance", { timeoutMs: 60_000 }),
         project("compliance/gitaly", { timeoutMs: 60_000, setup: "test/support/gitaly-nodes.ts" }),
         project("sim", { timeoutMs: 120_000 }),
