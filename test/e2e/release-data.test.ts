@@ -2,6 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { systemClock, systemRandom } from "../../src/base/index.ts";
+import { GitalyClient } from "../../src/client/index.ts";
 import { SnapshotFile } from "../../src/db/discovery/snapshot-file.ts";
 import { PositionTokens } from "../../src/db/sticking/position-tokens.ts";
 import { GitLfsUser } from "../support/git-lfs.ts";
@@ -11,10 +12,13 @@ import { OpenedFixture } from "../support/releases/open-fixture.ts";
 import { commitFile } from "../support/releases/scenario.ts";
 import { git, runGit } from "../support/stock-git.ts";
 
+const named = (relativePath: string) => ({ repository: { storageName: "default", relativePath } });
+
 // The tests of one release share its cluster and run in order: first those that read, then those that write.
 describe.each(releases)("the data that $commit wrote", ({ commit }) => {
   const { list, repositories, removed, library, postgres, gossip, extras } = readManifest(commit);
   let cluster: OpenedFixture;
+  let client: GitalyClient;
   let catalogDiff: unknown;
 
   beforeAll(async () => {
@@ -23,6 +27,8 @@ describe.each(releases)("the data that $commit wrote", ({ commit }) => {
     // Before any node runs, since nodes would repair the catalog from the store without saying so.
     catalogDiff = await cluster.offline(["catalog", "rebuild", "--data-dir", cluster.founderDir]);
     await cluster.start();
+    client = new GitalyClient({ addresses: cluster.nodes.map(({ grpc }) => grpc) });
+    return () => client[Symbol.asyncDispose]();
   });
   afterAll(() => cluster[Symbol.asyncDispose]());
 
@@ -44,7 +50,7 @@ describe.each(releases)("the data that $commit wrote", ({ commit }) => {
   test.each(repositories)("has $path with the same refs, settings, owners and history", async ({ path, info, refs, owners, history }) => {
     expect(await advertisedRefs(cluster.url(path))).toBe(refs);
     expect(await cluster.command("repo", "info", path)).toMatchObject(info);
-    await expect.poll(() => cluster.command("route", path)).toMatchObject({ owners: owners.map((name) => ({ name })) });
+    await expect.poll(() => client.cluster.route(named(path))).toMatchObject({ owners: owners.map((name) => ({ name })) });
     if (history) expect(await cluster.command("repo", "history", path, "--limit", "3")).toMatchObject(history);
   });
 
@@ -89,8 +95,7 @@ describe.each(releases)("the data that $commit wrote", ({ commit }) => {
     await commitFile(work, "after-the-upgrade");
     await git("-C", work, "push", "--quiet", "origin", "HEAD:refs/heads/upgraded");
     expect(await advertisedRefs(url)).toContain(`${(await git("-C", work, "rev-parse", "HEAD")).trim()}\trefs/heads/upgraded`);
-    // Fails if any stored file, old or new, is missing or damaged.
-    expect(await cluster.command("repo", "fsck", path, "--content")).toMatchObject({ problems: [] });
+    expect(await client.cluster.checkRepository({ ...named(path), content: true })).toMatchObject({ problems: [] });
     expect(await git("-C", work, "rev-parse", "--show-object-format")).toBe(`${info.object_format}\n`);
   });
 

@@ -52,9 +52,11 @@ export class OpenedFixture implements Stage, AsyncDisposable {
 
   /** Starts the nodes without a name or a join address: they have only their data directories to go by. */
   async start(): Promise<void> {
-    const webhook = await listenHttp(async (request, response) => {
-      this.delivered.push(await json(request));
-      response.end();
+    const webhook = await listenHttp((request, response) => {
+      void json(request).then((body) => {
+        this.delivered.push(body);
+        response.end();
+      });
     });
     this.#closing.push(webhook);
     const { extras } = this.manifest;

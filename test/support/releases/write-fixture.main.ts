@@ -37,11 +37,13 @@ const ageMs = 2 * 365 * 24 * 3_600_000;
 const clock = shiftedClock(Date.now() - ageMs);
 
 let pendingHook: object | undefined;
-await using webhook = await listenHttp(async (request, response) => {
-  const body = (await json(request)) as { refs: { name: string }[] };
-  const refused = body.refs.some(({ name }) => name === "refs/heads/undelivered");
-  if (refused) pendingHook = body;
-  response.writeHead(refused ? 503 : 200).end();
+await using webhook = await listenHttp((request, response) => {
+  void json(request).then((parsed) => {
+    const body = parsed as { refs: { name: string }[] };
+    const refused = body.refs.some(({ name }) => name === "refs/heads/undelivered");
+    if (refused) pendingHook = body;
+    response.writeHead(refused ? 503 : 200).end();
+  });
 });
 
 try {
