@@ -35,7 +35,7 @@ function sizedFilesOf(name: string): string[] {
 function filesOf(name: string, mode: string): { readonly include: string[]; readonly exclude: string[] } {
   const all = `test/${name}/**/*.test.ts`;
   const short = alwaysWhole.includes(name) ? all : `test/${name}/**/*.smoke.test.ts`;
-  const ofOtherProject = { compliance: ["test/compliance/gitaly/**"], interop: ["test/interop/{failover,gossip,hosts}/**"] }[name] ?? [];
+  const ofOtherProject = { compliance: ["test/compliance/gitaly/**"], interop: ["test/interop/{gossip,hosts}/**"] }[name] ?? [];
   const exclude = ["**/node_modules/**", ...ofOtherProject];
   switch (mode) {
     case "short":
@@ -58,9 +58,6 @@ interface ProjectOptions {
   /** For tests with tight deadlines: they run after the other projects, this many files at a time. */
   readonly alone?: { readonly order: number; readonly workers: number };
 }
-
-/** These files mostly wait for timers, so they all run at once. */
-const waiting = { order: 1, workers: 5 };
 
 export default defineConfig(({ mode }) => {
   const project = (name: string, { timeoutMs, setup, alone }: ProjectOptions) => ({
@@ -97,8 +94,8 @@ export default defineConfig(({ mode }) => {
         project("fuzz", { timeoutMs: 60_000 }),
         project("integration", { timeoutMs: 120_000 }),
         project("interop", { timeoutMs: 300_000 }),
-        project("interop/failover", { timeoutMs: 300_000, alone: waiting }),
-        project("interop/gossip", { timeoutMs: 300_000, alone: waiting }),
+        // Its files mostly wait for timers, so they run together.
+        project("interop/gossip", { timeoutMs: 300_000, alone: { order: 1, workers: 3 } }),
         project("interop/hosts", { timeoutMs: 300_000, alone: { order: 2, workers: 1 } }),
         project("bench", { timeoutMs: 120_000 }),
         project("e2e", { timeoutMs: 180_000 }),

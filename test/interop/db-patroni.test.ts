@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { LoadBalancer } from "../../../src/db/index.ts";
-import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../../support/failover-run.ts";
-import { failureOf } from "../../support/failure-of.ts";
-import type { ManagedNode } from "../../support/managed-node.ts";
-import { type PatroniCluster, patroniMissing, startPatroni } from "../../support/patroni.ts";
-import { peerSuite } from "../../support/peer-suite.ts";
-import { until } from "../../support/until.ts";
+import type { LoadBalancer } from "../../src/db/index.ts";
+import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/failover-run.ts";
+import { failureOf } from "../support/failure-of.ts";
+import type { ManagedNode } from "../support/managed-node.ts";
+import { type PatroniCluster, patroniMissing, startPatroni } from "../support/patroni.ts";
+import { peerSuite } from "../support/peer-suite.ts";
+import { until } from "../support/until.ts";
 
 const { missing, required } = peerSuite("db-patroni", patroniMissing());
 if (missing !== undefined && required) {
