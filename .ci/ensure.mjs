@@ -29,13 +29,19 @@ function run(command, args) {
 const isInstalled = () => modifiedMs(join(root, "node_modules", ".package-lock.json")) > 0;
 const compiler = join(root, "node_modules", "typescript-native", "bin", "tsc");
 const preparing = process.argv.includes("--prepare");
+const { npm_config_global: global, npm_config_install_links: installsLinks } = process.env;
+// npm would install a link to its temporary clone, delete the clone and report success.
+if (preparing && global === "true" && installsLinks !== "true" && root.includes(join("_cacache", "tmp"))) {
+  console.error("A global installation from a git URL needs a further flag: npm install --global --install-links URL");
+  process.exit(1);
+}
 // After `npm ci --omit=dev` there is no compiler, and nobody has asked for a build.
 if (preparing && isInstalled() && modifiedMs(compiler) === 0) process.exit(0);
 if (
   preparing ? !isInstalled() : modifiedMs(join(root, "node_modules", ".package-lock.json")) < modifiedMs(join(root, "package-lock.json"))
 ) {
   console.error("Installing the packages of package-lock.json; this may take some minutes the first time.");
-  run("npm", ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"]);
+  run("npm", ["ci", "--global=false", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"]);
 }
 const sources = ["src", "cmd", "tsconfig.json", "package-lock.json"].map((name) => newestMs(join(root, name)));
 if (modifiedMs(stamp) < Math.max(...sources)) {
