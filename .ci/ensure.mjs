@@ -29,10 +29,9 @@ function run(command, args) {
 const isInstalled = () => modifiedMs(join(root, "node_modules", ".package-lock.json")) > 0;
 const compiler = join(root, "node_modules", "typescript-native", "bin", "tsc");
 const preparing = process.argv.includes("--prepare");
-const { npm_config_global: global, npm_config_install_links: installsLinks } = process.env;
-// npm would install a link to its temporary clone, delete the clone and report success.
-if (preparing && global === "true" && installsLinks !== "true" && root.includes(join("_cacache", "tmp"))) {
-  console.error("A global installation from a git URL needs a further flag: npm install --global --install-links URL");
+// npm prepares its temporary clone in global mode too, and so overwrites the installation that it is making.
+if (preparing && process.env.npm_config_global === "true" && root.includes(join("_cacache", "tmp"))) {
+  console.error('npm cannot install this globally from a git URL; run "npm pack URL", then "npm install --global FILE.tgz"');
   process.exit(1);
 }
 // After `npm ci --omit=dev` there is no compiler, and nobody has asked for a build.
