@@ -118,7 +118,7 @@ export class CallRunner {
   #wishOf({ route }: ClientMethod, { metadata }: CallOptions): CallWish {
     const replicas = metadata?.["gitaly-replicas"] ?? "";
     // Writes of all zones go to the same node.
-    const zone = route.kind === "read" ? (metadata?.["gitaly-zone"] ?? this.#options.zone) : "";
+    const zone = route.kind === "read" ? (metadata?.["gitaly-zone"] ?? this.#options.zone ?? "") : "";
     // The node refuses an invalid number.
     return { zone, replicas: /^\d{1,4}$/.test(replicas) ? Number(replicas) : 0 };
   }
@@ -185,7 +185,7 @@ export class CallRunner {
     if (consistency !== undefined) metadata.set(consistencyKey, consistency);
     if (target.hops > 0) metadata.set("gitaly-redirect-hops", String(target.hops));
     if (knownOwners) metadata.set("gitaly-known-owners", String(knownOwners));
-    if (zone !== "" && options.metadata?.["gitaly-zone"] === undefined) metadata.set("gitaly-zone", zone);
+    if (zone && options.metadata?.["gitaly-zone"] === undefined) metadata.set("gitaly-zone", zone);
     try {
       const connection = await pool.connect(target.address, pending.signal);
       if (token !== undefined) metadata.set("authorization", grpcToken(token, clock.now()));

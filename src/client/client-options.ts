@@ -21,7 +21,7 @@ export interface ClientOptions {
    */
   readonly traceparent?: () => string | undefined;
   /** The failure zone of this client. Nodes there answer its reads, if there are any. Default: "", none. */
-  readonly zone: string;
+  readonly zone?: string;
   /** The deadline of a unary call, in milliseconds. Default 30 s. */
   readonly deadlineMs: number;
   /**

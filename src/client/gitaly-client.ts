@@ -23,7 +23,7 @@ export interface ClientDeps {
   readonly clock: Clock;
   readonly random: Random;
   /** Opens a connection to the node at a URL. Default: over the network. Simulations replace it. */
-  readonly connect: (url: string) => Client;
+  readonly connect?: (url: string) => Client;
 }
 
 /**

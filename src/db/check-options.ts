@@ -87,13 +87,14 @@ const discoveryRules: Readonly<Record<NumberKeys<ListOptions>, Rule>> = {
 
 type OptionalKeys<T> = { [K in keyof T]-?: object extends Pick<T, K> ? K : never }[keyof T];
 
-/** Options without a default. */
+/** Options that may be absent. */
 const furtherKeys: Readonly<Record<OptionalKeys<LoadBalancerOptions> | "primary", true>> = {
   primary: true,
   discovery: true,
   password: true,
   ssl: true,
   onConnect: true,
+  followsLateWork: true,
 };
 const furtherStickingKeys: Readonly<Record<OptionalKeys<LoadBalancerOptions["sticking"]>, true>> = { store: true, secret: true };
 const patroniKeys: Readonly<Record<keyof PatroniSourceOptions, true>> = { endpoints: true };

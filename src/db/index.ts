@@ -1,5 +1,6 @@
 export { createLogger, createMetrics, type Logger, type LogLevel, type Metrics, type MetricsRegistry } from "../observability/index.ts";
 export type { StatementKind } from "./analyse.ts";
+export type { QueryResult, TransactionHandle } from "./buildable-types.ts";
 export { type Classification, type ClassifierOptions, classify } from "./classify.ts";
 export { createLoadBalancer, type GivenLoadBalancerOptions } from "./create-load-balancer.ts";
 export { createLoadBalancers } from "./create-load-balancers.ts";
@@ -8,7 +9,7 @@ export type { DiscoveredServer, DiscoveryAnswer, DiscoverySource } from "./disco
 export { StaticSource } from "./discovery/static-source.ts";
 export type { HostStatus } from "./hosts/host-status.ts";
 export { serverNames } from "./hosts/listed-server.ts";
-export type { DriverForm, QueryObject, QueryResult, ResultField } from "./hosts/query.ts";
+export type { DriverForm, QueryObject, ResultField } from "./hosts/query.ts";
 export type { CapturedPosition, DataConsistency, JobCheck, JobOptions, JobPositions, JobStrategy } from "./jobs/job-positions.ts";
 export type { LoadBalancer } from "./load-balancer.ts";
 export type { DatabaseChoice, LoadBalancers } from "./load-balancers.ts";
@@ -19,7 +20,6 @@ export {
   type QueryOptions,
   type SessionOptions,
   type SharedStickingOptions,
-  type TransactionHandle,
   type TransactionOptions,
 } from "./options.ts";
 export { defaultOverloadOptions, type OverloadOptions } from "./overload/overload-options.ts";

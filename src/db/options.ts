@@ -39,7 +39,7 @@ export interface LoadBalancerOptions extends HostOptions, Omit<HostMonitorOption
    * Whether work that a session or block leaves running still belongs to it after its end. A program that waits for all such work can turn this
    * off. Before Node 24, all its promises are then faster while no session or block runs. Default true.
    */
-  readonly followsLateWork: boolean;
+  readonly followsLateWork?: boolean;
   /** Initial values of the switches. `switches.set` changes them at run time. Several load balancers may share one `Switches`. */
   readonly switches: SwitchSettings | Switches;
 }
@@ -60,7 +60,7 @@ export interface SharedStickingOptions extends StickingOptions {
   readonly audience: string;
 }
 
-export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> = {
+export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> & { readonly followsLateWork: boolean } = {
   name: "main",
   replicas: [],
   overload: defaultOverloadOptions,

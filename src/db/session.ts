@@ -104,7 +104,7 @@ export class Frames {
   readonly #storage: typeof lastingStorage;
   #running = 0;
 
-  constructor({ followsLateWork } = { followsLateWork: true }) {
+  constructor({ followsLateWork = true }: { readonly followsLateWork?: boolean } = {}) {
     this.#storage = followsLateWork ? lastingStorage : new AsyncLocalStorage();
   }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../../src/base/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import type { GitalyServer } from "../../../../src/server/index.ts";
+import type { GitalyServer } from "../../../../src/server/gitaly-server.ts";
 import { ProcessGroup } from "../../../../src/server/processes/process-group.ts";
 import { deferred } from "../../../support/deferred.ts";
 import { failureOf } from "../../../support/failure-of.ts";
