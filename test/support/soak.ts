@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { packageRoot } from "../../src/base/index.ts";
 
 /** Whether this is `npm run test:soak`. The test runner's configuration sets the variable in that mode. */
-export const isSoak: boolean = process.env["TEST_SOAK"] === "1";
+const isSoak: boolean = process.env["TEST_SOAK"] === "1";
 
 /** The size of a workload in this run. The soak run includes every test file that imports this function. */
 export function sized<T>(sizes: { readonly ci: T; readonly soak: T }): T {
