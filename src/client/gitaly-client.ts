@@ -57,7 +57,12 @@ export class GitalyClient implements AsyncDisposable {
     const closed = this.#closed.signal;
     const ringWatch = new RingWatch({ clock, random, memory, closed, watch: (nodes, signal) => this.#watchRing(nodes, signal) });
     this.#runner = new CallRunner(all, {
-      ...{ clock, random, memory, ringWatch, addresses, closed },
+      clock,
+      random,
+      memory,
+      ringWatch,
+      addresses,
+      closed,
       pool: this.#pool,
       consistency: this.#consistency,
     });

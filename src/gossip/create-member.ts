@@ -88,7 +88,10 @@ function envelopeOf(options: MemberOptions): Envelope {
   if (options.keyRing && encryptionKeys) throw new CodedError("invalid_argument", "keyRing and encryptionKeys exclude each other");
   const ring = options.keyRing ?? createKeyRing(encryptionKeys);
   return {
-    ...{ label, verifyIncoming, verifyOutgoing, acceptUnlabelled },
+    label,
+    verifyIncoming,
+    verifyOutgoing,
+    acceptUnlabelled,
     encryptionFormat: protocolVersion === 1 ? 0 : 1,
     get keys() {
       return ring.list();

@@ -118,7 +118,9 @@ export class CallLimits {
     metrics.gauge("gitaly_pack_objects_in_progress", "Fetches that git answers now.", [], (gauge) => gauge.set(counts.running));
     metrics.gauge("gitaly_pack_objects_queued", "Fetches that wait for others of their client.", [], (gauge) => gauge.set(counts.queued));
     return new PlacesByKey(options, {
-      ...{ clock, waitingRoom: this.#waitingRoom, counts },
+      clock,
+      waitingRoom: this.#waitingRoom,
+      counts,
       onDropped: (reason) => dropped.add(1, { reason }),
       onAcquired: (waited) => seconds.observe(waited),
     });

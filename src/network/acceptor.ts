@@ -53,7 +53,10 @@ export class Acceptor {
         {
           ...socketOptions,
           ...tls.forListener(asks),
-          ...{ ALPNProtocols: [protocol], handshakeTimeout: handshakeTimeoutMs, requestCert: asks, rejectUnauthorized: asks },
+          ALPNProtocols: [protocol],
+          handshakeTimeout: handshakeTimeoutMs,
+          requestCert: asks,
+          rejectUnauthorized: asks,
         },
         this.#serve,
       );

@@ -35,7 +35,10 @@ function adapt(logger: pino.Logger, flush: () => void): Logger {
     flush();
   };
   return {
-    ...{ debug: at("debug"), info: at("info"), warn: atOnce("warn"), error: atOnce("error") },
+    debug: at("debug"),
+    info: at("info"),
+    warn: atOnce("warn"),
+    error: atOnce("error"),
     child: (fields) => adapt(logger.child(fields), flush),
   };
 }

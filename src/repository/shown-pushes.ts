@@ -35,7 +35,10 @@ export class ShownPushes {
 export function withPush(view: RepositoryView, { objectDir, isAlone }: PushObjects): RepositoryView {
   const { objectFormat, head, refs, symbolicRefs } = view;
   return {
-    ...{ objectFormat, head, refs, symbolicRefs },
+    objectFormat,
+    head,
+    refs,
+    symbolicRefs,
     snapshot: async (signal, options) => {
       const snapshot = await view.snapshot(signal, options);
       return { ...snapshot, objectDir, ...(isAlone ? {} : { alternates: [snapshot.objectDir] }) };

@@ -104,7 +104,9 @@ class GrpcServer implements RpcServer {
     this.#methods = methodsOf(options, deps);
     const runtime: CallRuntime = {
       firstMessageMs: options.firstMessageMs,
-      ...{ clock: deps.clock, logger: deps.logger, running: this.#running },
+      clock: deps.clock,
+      logger: deps.logger,
+      running: this.#running,
       onIdle: () => this.#idle(),
     };
     this.#connections = new Connections(options, deps.clock, this.#onCall(options, deps, runtime));

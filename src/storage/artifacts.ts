@@ -56,7 +56,9 @@ export async function uploadPack(store: ObjectStore, scope: UploadScope, pack: L
   const find = (ext: ArtifactExt) => artifacts.find(({ name }) => name.endsWith(`.${ext}`));
   const [reverseIndex, bitmap] = [find("rev"), find("bitmap")];
   return {
-    ...{ pack: packArtifact, index, objectCount: pack.objectCount },
+    pack: packArtifact,
+    index,
+    objectCount: pack.objectCount,
     ...(reverseIndex ? { reverseIndex } : {}),
     ...(bitmap ? { bitmap } : {}),
   };

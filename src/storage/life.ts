@@ -31,8 +31,14 @@ export async function removeRepository(
   signal: AbortSignal,
 ): Promise<{ readonly generation: Generation; readonly written: boolean }> {
   const nothing: Partial<Content> = {
-    ...{ state: "deleted", refTables: [], inlineRefTable: new Uint8Array(), packs: [] },
-    ...{ symbolicRefs: noSymbolicRefs, commitGraph: undefined, expiresAtMs: 0, ancestors: [] },
+    state: "deleted",
+    refTables: [],
+    inlineRefTable: new Uint8Array(),
+    packs: [],
+    symbolicRefs: noSymbolicRefs,
+    commitGraph: undefined,
+    expiresAtMs: 0,
+    ancestors: [],
   };
   const change = (base: Generation) => (expiredAtMs === undefined || isExpired(base, expiredAtMs) ? nothing : undefined);
   return await changeRepository({ path, kind: expiredAtMs === undefined ? "remove" : "expire", actor, change }, options, deps, signal);

@@ -52,7 +52,9 @@ export async function restoreRepository(
   if (newest?.state !== "live") {
     const hasLargeFiles = newest !== undefined && (await new LargeFiles(deps).any(earlier, signal));
     const content = async (scope: UploadScope, limited: AbortSignal) => ({
-      ...{ head, headChosen, symbolicRefs },
+      head,
+      headChosen,
+      symbolicRefs,
       ...(hasLargeFiles ? { ancestors: await inheritRemoved(earlier, newest, scope, options, deps, limited) } : {}),
       ...(await upload(refs, earlier.packs, scope, request, options, deps, limited)),
     });

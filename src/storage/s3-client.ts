@@ -52,7 +52,11 @@ export function createS3Signer(
   if (publicEndpoint === undefined) return client;
   const { logger, region, credentials } = client.config;
   return new sdk.S3Client({
-    ...{ logger, region, credentials, forcePathStyle, endpoint: publicEndpoint },
+    logger,
+    region,
+    credentials,
+    forcePathStyle,
+    endpoint: publicEndpoint,
     responseChecksumValidation: "WHEN_REQUIRED",
     requestChecksumCalculation: "WHEN_REQUIRED",
   });

@@ -100,7 +100,9 @@ async function errorOf(answer: Answer): Promise<Error> {
 function errorFrom({ status, headers }: Answer, text: string): Error {
   const name = /<Code>([^<]*)<\/Code>/.exec(text)?.[1];
   return Object.assign(new Error("the object store refuses a request"), {
-    ...{ name, $metadata: { httpStatusCode: status }, $response: { headers } },
+    name,
+    $metadata: { httpStatusCode: status },
+    $response: { headers },
   });
 }
 

@@ -17,7 +17,8 @@ const changeShape = z
   .object({
     status: z.enum(statuses).describe("`retyped`: a file became a link or a submodule, or the reverse."),
     ...textShape("path", "The path after the change."),
-    ...{ old_path: oldPath.optional().describe("The path before, if the file was renamed."), old_path_base64: oldBytes },
+    old_path: oldPath.optional().describe("The path before, if the file was renamed."),
+    old_path_base64: oldBytes,
     mode: z.string().describe(`Git's mode. ${sideDoc}`),
     old_mode: z.string(),
     id: oidShape(`The id of the blob. ${sideDoc}`),

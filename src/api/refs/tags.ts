@@ -32,7 +32,8 @@ const tags: DescribedKind = {
   ...({ address: "tags", prefix: "refs/tags/", title: "Tag", shape: tagShape } as const),
   show: (_version, { name, oid, peeled }) => ({
     ...shownText("name", name.slice("refs/tags/".length)),
-    ...{ target: oid, ...(peeled && { peeled }) },
+    target: oid,
+    ...(peeled && { peeled }),
   }),
 };
 

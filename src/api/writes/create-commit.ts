@@ -43,8 +43,11 @@ export const createCommit = operation({
     const start = await startOf(write.base, ref, body.parent, signal);
     await using contents = new NewContents(write);
     const commit = {
-      ...{ ref, ...start, changes: await fileChanges(body.changes, contents) },
-      ...{ author: signatureBy(author, deps.clock), committer: signatureBy(committer, deps.clock) },
+      ref,
+      ...start,
+      changes: await fileChanges(body.changes, contents),
+      author: signatureBy(author, deps.clock),
+      committer: signatureBy(committer, deps.clock),
       message: Buffer.from(`${withoutEnd(givenBytes(body, "message") ?? "", "\n")}\n`, "latin1"),
     };
     const id = await commitFiles(write, commit, signal).catch((error: unknown) => {

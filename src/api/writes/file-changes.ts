@@ -13,7 +13,9 @@ export const fileChangeShape = z
   .discriminatedUnion("action", [
     oneForm(
       z.strictObject({
-        ...{ action: z.literal("write").describe("Creates or replaces a file."), ...path, ...content },
+        action: z.literal("write").describe("Creates or replaces a file."),
+        ...path,
+        ...content,
         executable: z.boolean().optional().describe(`${executableDoc} Default: as the old file was.`),
       }),
       ["path", "content"],

@@ -167,8 +167,15 @@ function isRefusal(error: unknown): boolean {
 /** Runs `work` while it holds the lock, so that no other process attaches or stops the server. */
 async function underLock<T>(port: number, password: string, clock: Clock, work: (client: pg.Client) => Promise<T>): Promise<T> {
   const client = new pg.Client({
-    ...{ host: "127.0.0.1", port, user: databaseUser, password, database: "postgres" },
-    ...{ connectionTimeoutMillis: 5000, lock_timeout: 35_000, query_timeout: 40_000, application_name: "gitaly-attach" },
+    host: "127.0.0.1",
+    port,
+    user: databaseUser,
+    password,
+    database: "postgres",
+    connectionTimeoutMillis: 5000,
+    lock_timeout: 35_000,
+    query_timeout: 40_000,
+    application_name: "gitaly-attach",
   });
   client.on("error", () => {});
   try {

@@ -15,7 +15,9 @@ export async function* snapshotArchive(
 ): AsyncGenerator<Uint8Array> {
   const { objectDir, shallowOids } = await version.read((view) => view.snapshot(signal), signal);
   const tarred = (path: ByteString, sizeBytes: number, content: AsyncIterable<Uint8Array>): TarredFile => ({
-    ...{ blocks: tarHeader(path, sizeBytes, modifiedSeconds), sizeBytes, content },
+    blocks: tarHeader(path, sizeBytes, modifiedSeconds),
+    sizeBytes,
+    content,
   });
   const files = async function* (): AsyncGenerator<TarredFile> {
     for (const [path, text] of textFiles(version, shallowOids)) {

@@ -3,8 +3,15 @@ import type { ByteString } from "../../base/index.ts";
 /** Everything but printable ASCII, and what quoting itself uses. */
 const special = /[^ !#-[\]-~]/;
 const escapes: Readonly<Record<string, string>> = {
-  ...{ "\x07": "\\a", "\b": "\\b", "\t": "\\t", "\n": "\\n", "\v": "\\v", "\f": "\\f", "\r": "\\r" },
-  ...{ '"': '\\"', "\\": "\\\\" },
+  "\x07": "\\a",
+  "\b": "\\b",
+  "\t": "\\t",
+  "\n": "\\n",
+  "\v": "\\v",
+  "\f": "\\f",
+  "\r": "\\r",
+  '"': '\\"',
+  "\\": "\\\\",
 };
 
 /** The line with which git begins the patch of a file. */

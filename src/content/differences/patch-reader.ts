@@ -23,8 +23,13 @@ export interface Patch {
 
 /** The patch of a file whose content is the same on both sides. */
 export const emptyPatch: Patch = {
-  ...{ content: Buffer.alloc(0), sizeBytes: 0, linesAdded: 0, linesRemoved: 0 },
-  ...{ isBinary: false, lines: 0, lineBytes: 0 },
+  content: Buffer.alloc(0),
+  sizeBytes: 0,
+  linesAdded: 0,
+  linesRemoved: 0,
+  isBinary: false,
+  lines: 0,
+  lineBytes: 0,
 };
 
 /** Reads what `diff-tree --patch` writes, file by file. */

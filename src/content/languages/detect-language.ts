@@ -3,16 +3,21 @@ import type { Language, LanguageTable } from "./language-table.ts";
 
 /** The usual language of an extension that rare languages have too. */
 const usual: Readonly<Record<string, string>> = {
-  ...{ ".md": "markdown", ".html": "html", ".sql": "sql", ".asm": "assembly", ".s": "unix assembly", ".f": "fortran", ".for": "fortran" },
-  ...{
-    ".es": "javascript",
-    ".jq": "jq",
-    ".odin": "odin",
-    ".lean": "lean 4",
-    ".cl": "common lisp",
-    ".bas": "basic",
-    ".gml": "game maker language",
-  },
+  ".md": "markdown",
+  ".html": "html",
+  ".sql": "sql",
+  ".asm": "assembly",
+  ".s": "unix assembly",
+  ".f": "fortran",
+  ".for": "fortran",
+
+  ".es": "javascript",
+  ".jq": "jq",
+  ".odin": "odin",
+  ".lean": "lean 4",
+  ".cl": "common lisp",
+  ".bas": "basic",
+  ".gml": "game maker language",
 };
 
 /** For other extensions of several languages: what only one of them has, and the language of all other files. Each pattern takes linear time. */

@@ -8,7 +8,9 @@ export async function packedFiles(base: string): Promise<LocalPack> {
   if (!pack || !index) throw new CodedError("git_failed", "git wrote no pack");
   const packFile = `${base}.pack`;
   return {
-    ...{ packFile, indexFile: `${base}.idx`, objectCount: await objectCountOf(packFile) },
+    packFile,
+    indexFile: `${base}.idx`,
+    objectCount: await objectCountOf(packFile),
     ...(reverse ? { reverseIndexFile: `${base}.rev` } : {}),
     ...(bitmap ? { bitmapFile: `${base}.bitmap` } : {}),
   };

@@ -229,7 +229,9 @@ function storedVersion(generation: Generation): StoredVersion {
     relativePath: generation.path,
     generation: generation.n,
     packs: generation.packs.map(({ pack, bitmap, objectCount }) => ({
-      ...{ id: pack.name, objectCount, sizeBytes: pack.sizeBytes },
+      id: pack.name,
+      objectCount,
+      sizeBytes: pack.sizeBytes,
       hasBitmap: bitmap !== undefined,
     })),
     manyRefTables: hasManyRefTables(generation),

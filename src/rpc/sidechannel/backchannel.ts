@@ -35,7 +35,8 @@ export class Backchannel {
     this.#session = new YamuxSession(
       { side: "server", windowBytes: options.windowBytes },
       {
-        ...{ connection: socket, clock },
+        connection: socket,
+        clock,
         onStream: (calls) => {
           timer[Symbol.dispose]();
           calls.once("close", () => this.#session.close());

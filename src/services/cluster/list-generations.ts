@@ -31,7 +31,11 @@ export function listGenerations(deps: Pick<ServicesDeps, "repositories" | "stora
 
 function changeMessage({ generation, kind, actor, node, writtenAtMs, refs }: RepositoryChange) {
   return {
-    ...{ generation, kind, actor, node, writtenAtMs },
+    generation,
+    kind,
+    actor,
+    node,
+    writtenAtMs,
     refs: (refs ?? []).map(({ name, oldOid = "", newOid = "" }) => ({ name: Buffer.from(name, "latin1"), oldOid, newOid })),
     collected: refs === undefined,
   };

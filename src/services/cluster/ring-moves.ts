@@ -91,7 +91,13 @@ export class RingMoves {
 
 function untouched(name: string, weight: number): NodeMoves {
   return {
-    ...{ name, weight, repositoriesBefore: 0, repositoriesAfter: 0 },
-    ...{ gainedRepositories: 0, gainedBytes: 0, lostRepositories: 0, lostBytes: 0 },
+    name,
+    weight,
+    repositoriesBefore: 0,
+    repositoriesAfter: 0,
+    gainedRepositories: 0,
+    gainedBytes: 0,
+    lostRepositories: 0,
+    lostBytes: 0,
   };
 }

@@ -22,7 +22,10 @@ export function commitDelta(deps: Pick<ServicesDeps, "repositories" | "storageNa
         .map((file) => ({
           fromPath: Buffer.from(file.oldPath, "latin1"),
           toPath: Buffer.from(file.path, "latin1"),
-          ...{ fromId: file.oldOid, toId: file.oid, oldMode: file.oldMode, newMode: file.mode },
+          fromId: file.oldOid,
+          toId: file.oid,
+          oldMode: file.oldMode,
+          newMode: file.mode,
         }));
       yield { deltas };
     }

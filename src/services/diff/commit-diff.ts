@@ -64,9 +64,16 @@ function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileD
   let head: CommitDiffResponse = {
     fromPath: Buffer.from(file.oldPath, "latin1"),
     toPath: Buffer.from(file.path, "latin1"),
-    ...{ fromId: file.oldOid, toId: file.oid, oldMode: file.oldMode, newMode: file.mode },
-    ...{ binary: patch.isBinary, linesAdded: patch.linesAdded, linesRemoved: patch.linesRemoved },
-    ...{ collapsed: isCollapsed, tooLarge: isTooLarge, overflowMarker: isOverflow },
+    fromId: file.oldOid,
+    toId: file.oid,
+    oldMode: file.oldMode,
+    newMode: file.mode,
+    binary: patch.isBinary,
+    linesAdded: patch.linesAdded,
+    linesRemoved: patch.linesRemoved,
+    collapsed: isCollapsed,
+    tooLarge: isTooLarge,
+    overflowMarker: isOverflow,
   };
   for (const { data, isLast } of cutPatch(patch.content)) {
     yield { ...head, rawPatchData: data, endOfPatch: isLast };

@@ -63,7 +63,10 @@ export async function comparedBlobs(
       status: isZeroOid(left.oid) ? "A" : isZeroOid(right.oid) ? "D" : "M",
       // Each file needs a name. Attributes count only for blobs that were named by a path.
       ...onePath(left.path ?? right.path ?? String(at).padStart(8, "0")),
-      ...{ oldMode: fileMode, mode: fileMode, oldOid: left.oid, oid: right.oid },
+      oldMode: fileMode,
+      mode: fileMode,
+      oldOid: left.oid,
+      oid: right.oid,
     });
     const line = `Binary files a/${left.path ?? left.oid} and b/${right.path ?? right.oid} differ\n`;
     binary.push({ line, isForced: await isForced([left.path, right.path]) });
@@ -87,7 +90,10 @@ function fileOf({ path, oldPath, status, ...info }: ChangedPaths__Output, { obje
     status: letter ?? "M",
     path: path.toString("latin1"),
     oldPath: (oldPath.length > 0 ? oldPath : path).toString("latin1"),
-    ...{ oldMode: info.oldMode || fileMode, mode: info.newMode || fileMode, oldOid: info.oldBlobId, oid: info.newBlobId },
+    oldMode: info.oldMode || fileMode,
+    mode: info.newMode || fileMode,
+    oldOid: info.oldBlobId,
+    oid: info.newBlobId,
   };
 }
 

@@ -39,8 +39,13 @@ function namedPatch(patch: Patch, binary: BinaryPair | undefined): Patch {
 
 function* messagesOf({ file, patch }: BlobDifference, limitBytes: number): Generator<DiffBlobsResponse> {
   let head: DiffBlobsResponse = {
-    ...{ leftBlobId: file.oldOid, rightBlobId: file.oid, binary: patch.isBinary, patchSize: patch.sizeBytes },
-    ...{ linesAdded: patch.linesAdded, linesRemoved: patch.linesRemoved, overPatchBytesLimit: patch.sizeBytes >= limitBytes },
+    leftBlobId: file.oldOid,
+    rightBlobId: file.oid,
+    binary: patch.isBinary,
+    patchSize: patch.sizeBytes,
+    linesAdded: patch.linesAdded,
+    linesRemoved: patch.linesRemoved,
+    overPatchBytesLimit: patch.sizeBytes >= limitBytes,
   };
   for (const { data, isLast } of cutPatch(patch.content, maxPatchBytes)) {
     yield { ...head, patch: data, status: isLast ? "STATUS_END_OF_PATCH" : "STATUS_INCOMPLETE" };

@@ -20,7 +20,8 @@ export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageName
       const stats = group.map(({ path, oldPath, linesAdded, linesRemoved }) => ({
         path: Buffer.from(path, "latin1"),
         ...(oldPath === undefined ? {} : { oldPath: Buffer.from(oldPath, "latin1") }),
-        ...{ additions: linesAdded, deletions: linesRemoved },
+        additions: linesAdded,
+        deletions: linesRemoved,
       }));
       yield { stats };
     }

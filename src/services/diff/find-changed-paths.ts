@@ -86,7 +86,10 @@ function toMessage(file: FileOfComparison): ChangedPaths {
   return {
     path: Buffer.from(file.path, "latin1"),
     status: statusNames[file.status],
-    ...{ oldMode: file.oldMode, newMode: file.mode, oldBlobId: file.oldOid, newBlobId: file.oid },
+    oldMode: file.oldMode,
+    newMode: file.mode,
+    oldBlobId: file.oldOid,
+    newBlobId: file.oid,
     ...(isMoved ? { oldPath: Buffer.from(file.oldPath, "latin1") } : {}),
     commitId: file.commit ?? "",
   };

@@ -35,7 +35,9 @@ export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "
     // Author and committer get the same date.
     const timestamp = request.timestamp ?? { seconds: String(Math.floor(deps.clock.now() / 1000)), nanos: 0 };
     const merge = {
-      ...{ ours, theirs, squash: true },
+      ours,
+      theirs,
+      squash: true,
       author: signatureOf(author, timestamp, deps.clock),
       committer: signatureOf(user, timestamp, deps.clock),
       signer: request.sign ? deps.signer : undefined,

@@ -34,7 +34,10 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     const chosen = await choose(version, revision, { path, exclude, elide: request.elidePath }, call.signal);
     const project = { ...name, glRepository: request.repository?.glRepository ?? "" };
     const options = {
-      ...{ format, prefix: `${toByteString(request.prefix)}/`, path: chosen.path, exclude: chosen.exclude },
+      format,
+      prefix: `${toByteString(request.prefix)}/`,
+      path: chosen.path,
+      exclude: chosen.exclude,
       ...(request.includeLfsBlobs
         ? { openLargeFile: (sha256: string, signal: AbortSignal) => deps.openLargeFile(project, sha256, signal) }
         : {}),

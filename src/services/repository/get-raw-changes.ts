@@ -53,7 +53,8 @@ function toMessage({ file, blob }: SizedFile): RawChange {
   return {
     ...(blob ? { blobId: blob.oid, size: String(blob.sizeBytes) } : {}),
     operation: operations[file.status],
-    ...{ oldMode: file.oldMode, newMode: file.mode },
+    oldMode: file.oldMode,
+    newMode: file.mode,
     ...(file.status === "D" ? {} : { newPathBytes: Buffer.from(file.path, "latin1") }),
     ...(file.status === "A" ? {} : { oldPathBytes: Buffer.from(file.oldPath, "latin1") }),
   };

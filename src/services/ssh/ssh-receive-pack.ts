@@ -31,7 +31,9 @@ export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories"
     const caller = {
       ...known,
       user: glUsername || known.user || glId,
-      ...{ glId, glRepository, glProjectPath },
+      glId,
+      glRepository,
+      glProjectPath,
       maxPackBytes: Math.min(maxPackBytes, config.maxPackBytes ?? Number.POSITIVE_INFINITY),
     };
     const hideRefs = refsToHide("git-receive-pack", repository, config, glRepository);

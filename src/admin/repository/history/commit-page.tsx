@@ -67,7 +67,11 @@ async function* commitParts(view: RepositoryView, commit: ShownCommit, request: 
     );
   }
   const shown = {
-    ...{ repository, version, path, oldCommit: parents[0], newCommit: oid },
+    repository,
+    version,
+    path,
+    oldCommit: parents[0],
+    newCommit: oid,
     isSplit: query.get("view") === "split",
     urlOf: (one: ByteString) => pageUrl(repository, "commit", oid, one),
     plainUrl: pageUrl(repository, "commit", `${oid}.diff`, path),

@@ -62,7 +62,12 @@ async function* compareParts(
   if (path === "") yield await commitsBetween(view, range, deps, signal);
   const urlOf = (one: ByteString) => pageUrl(repository, "compare", `${from}${dots}${to}`, one);
   const shown = {
-    ...{ repository, version, path, oldCommit: base ?? fromCommit, newCommit: toCommit, urlOf },
+    repository,
+    version,
+    path,
+    oldCommit: base ?? fromCommit,
+    newCommit: toCommit,
+    urlOf,
     isSplit: query.get("view") === "split",
     plainUrl: `${urlOf(path)}?format=diff`,
   };
