@@ -57,10 +57,12 @@ interface ProjectOptions {
   readonly setup?: string;
   /** For tests with tight deadlines: they run after the other projects, this many files at a time. */
   readonly alone?: { readonly order: number; readonly workers: number };
+  /** How many concurrent tests of a file run at a time. Default 5. */
+  readonly concurrency?: number;
 }
 
 export default defineConfig(({ mode }) => {
-  const project = (name: string, { timeoutMs, setup, alone }: ProjectOptions) => ({
+  const project = (name: string, { timeoutMs, setup, alone, concurrency = 5 }: ProjectOptions) => ({
     test: {
       name,
       ...filesOf(name, mode),
@@ -76,6 +78,7 @@ export default defineConfig(({ mode }) => {
       // The files share a process and its modules, which saves most of their time. So no test may leave state behind.
       isolate: false,
       ...(alone === undefined ? {} : { maxWorkers: alone.workers }),
+      maxConcurrency: concurrency,
       sequence: { groupOrder: alone?.order ?? 0 },
     },
   });
@@ -96,7 +99,7 @@ export default defineConfig(({ mode }) => {
         project("interop", { timeoutMs: 300_000 }),
         // Its files mostly wait for timers, so they run together.
         project("interop/gossip", { timeoutMs: 300_000, alone: { order: 1, workers: 3 } }),
-        project("interop/hosts", { timeoutMs: 300_000, alone: { order: 2, workers: 1 } }),
+        project("interop/hosts", { timeoutMs: 300_000, alone: { order: 2, workers: 1 }, concurrency: 3 }),
         project("bench", { timeoutMs: 120_000 }),
         project("e2e", { timeoutMs: 180_000 }),
         project("soak", { timeoutMs: 1_800_000, alone: { order: 3, workers: 1 } }),

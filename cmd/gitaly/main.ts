@@ -1,8 +1,8 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
 import { systemClock } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
-import { loadConfig, showConfig } from "../../src/config/index.ts";
+import { initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
 const io: CliIo = {
   stdout: (text) => void process.stdout.write(text),
@@ -17,6 +17,7 @@ const io: CliIo = {
   env: process.env,
   cwd: process.cwd(),
   readFile: (path) => readFileSync(path, "utf8"),
+  createPrivateFile: (path, text) => writeFileSync(path, text, { flag: "wx", mode: 0o600, flush: true }),
   onStopSignal: (listener) => {
     process.on("SIGTERM", listener).on("SIGINT", listener);
     return { [Symbol.dispose]: () => void process.off("SIGTERM", listener).off("SIGINT", listener) };
@@ -31,7 +32,9 @@ const server = () => import("../../src/server/index.ts");
 const code = await runCli(process.argv.slice(2), io, {
   clock: systemClock,
   loadConfig,
+  loadClientConfig,
   showConfig,
+  initialConfig,
   createServer: async (config) => {
     const node = await (await server()).createServer(config);
     // Without such a file, the signal ends the node as it ends most programs.

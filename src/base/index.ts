@@ -25,6 +25,7 @@ export { checkRelativePath } from "./relative-path.ts";
 export type { QuarantineName, RepositoryName, RequestedRepository } from "./repository-name.ts";
 export { Running } from "./running.ts";
 export { Semaphore } from "./semaphore.ts";
+export { shellWord } from "./shell-word.ts";
 export { abortable, forgetAbort, linkSignals, neverAborted, onAbort, sharedAbortController } from "./signals.ts";
 export { SingleFlight } from "./single-flight.ts";
 export { through } from "./through.ts";

@@ -46,6 +46,8 @@ export interface CatalogCaller {
 export interface Catalog extends AsyncDisposable {
   /** Whether the database answers. If it does not, `message` says why. */
   readonly health: { readonly ok: boolean; readonly message: string };
+  /** The id that is stored in the database: 16 hexadecimal digits. Undefined until the database has responded once. */
+  readonly databaseId: string | undefined;
   /** Queues the metadata of a generation and returns at once. The newest generation of a repository id wins. */
   record(entry: CatalogEntry): void;
   /** Queues the removal of a repository and returns at once. */

@@ -19,7 +19,7 @@ import { migrate } from "./migrate.ts";
 import { type HotRepository, selectPlacements, writeHeat } from "./placement-rows.ts";
 import { Placements } from "./placements.ts";
 import { type RecentRepository, selectRecentlyUsed, updateUses } from "./recent-use.ts";
-import { type CatalogChange, removal, selectByPath, selectExpired, selectPage, upsertChanges } from "./statements.ts";
+import { type CatalogChange, removal, selectByPath, selectDatabaseId, selectExpired, selectPage, upsertChanges } from "./statements.ts";
 
 export interface CatalogOptions {
   /**
@@ -92,6 +92,7 @@ class PostgresCatalog implements Catalog {
   #health = { ok: false, message: "not checked yet" };
   readonly #migrated = deferred();
   #schemaReady = false;
+  #databaseId: string | undefined;
   #wake = deferred();
   /** Resolves after the next write, or when the database becomes unhealthy. */
   #written = deferred();
@@ -117,6 +118,10 @@ class PostgresCatalog implements Catalog {
 
   get health(): { readonly ok: boolean; readonly message: string } {
     return this.#deps.database.ifSet ? this.#health : { ok: false, message: this.#deps.database.reason };
+  }
+
+  get databaseId(): string | undefined {
+    return this.#databaseId;
   }
 
   record(entry: CatalogEntry): void {
@@ -254,13 +259,15 @@ class PostgresCatalog implements Catalog {
     if (!this.#schemaReady) {
       const versions = await this.#watched(() => migrate(database, signal));
       if (versions.length > 0) this.#deps.logger.info("catalog schema migrated", { versions });
+      await this.#watched(() => this.#readId(signal));
       this.#schemaReady = true;
       this.#health = { ok: true, message: "" };
       this.#migrated.resolve();
     }
     await this.#gather(signal);
     const batch = this.#queue.peek(this.#options.batchSize);
-    if (batch.length === 0) await this.#ask(signal);
+    // Reading the id doubles as the health check.
+    if (batch.length === 0) await this.#inTime(this.#options.healthIntervalMs, (limited) => this.#readId(limited), signal);
     else await this.#write(batch, signal);
     if (this.#queue.size === 0) {
       this.#flushed?.resolve();
@@ -300,10 +307,9 @@ class PostgresCatalog implements Catalog {
     await abortable(this.#urgent.promise, patience.signal).catch(() => {});
   }
 
-  async #ask(signal: AbortSignal): Promise<void> {
+  async #readId(signal: AbortSignal): Promise<void> {
     const database = this.#deps.database.value;
-    const question = (signal: AbortSignal) => database.usePrimary(() => database.query("SELECT 1", [], { signal }));
-    await this.#inTime(this.#options.healthIntervalMs, question, signal);
+    this.#databaseId = await database.usePrimary(() => selectDatabaseId(database, { signal }));
   }
 
   /** Reports unhealthy if `work` takes longer than `healthIntervalMs`. */

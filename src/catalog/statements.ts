@@ -158,3 +158,9 @@ export async function selectExpired(database: LoadBalancer, nowMs: number, optio
   const { rows } = await database.query<{ path: string }>(expiredText, [nowMs], options);
   return rows.map(({ path }) => path);
 }
+
+/** Undefined if somebody has deleted the row. */
+export async function selectDatabaseId(database: LoadBalancer, options: QueryOptions): Promise<string | undefined> {
+  const { rows } = await database.query<{ id: string }>("SELECT id FROM gitaly.identity", [], options);
+  return rows[0]?.id;
+}

@@ -1,10 +1,29 @@
 import type { Command } from "commander";
+import { configFileVariable } from "./config-options.ts";
+import type { CliClientConfig, CliDeps, CliIo } from "./context.ts";
 
 /** The options of every command that asks a node. */
 export function addAddrOptions(command: Command): Command {
   return command
     .option("--addr <url>", "the node to ask, http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", "http://127.0.0.1:8075")
-    .option("--token-file <file>", "file with the cluster's token (default: GITALY_AUTH_TOKEN)")
+    .option("--token-file <file>", "file with the cluster's token (default: GITALY_AUTH_TOKEN, else that in GITALY_CONFIG_FILE)")
     .option("--ca-file <file>", "authorities of the node's certificate (default: GITALY_TLS_CA_PATH, else the system's)")
     .option("--json", "print JSON");
+}
+
+/**
+ * Reads the file in `GITALY_CONFIG_FILE` for a command that calls a node, and makes that node the default of `--addr`. Undefined without
+ * such a file. Errors: `bad_config`, unless the command has a token of its own: its user may have no right to read the file.
+ */
+export function applyConfigFile(command: Command, io: CliIo, load: CliDeps["loadClientConfig"]): CliClientConfig | undefined {
+  const addrSource = command.getOptionValueSource("addr");
+  if (addrSource === undefined || !io.env[configFileVariable]) return undefined;
+  try {
+    const config = load(io);
+    if (addrSource === "default") command.setOptionValue("addr", config.addr);
+    return config;
+  } catch (error) {
+    if (command.getOptionValue("tokenFile") !== undefined || io.env["GITALY_AUTH_TOKEN"]) return undefined;
+    throw error;
+  }
 }

@@ -2,6 +2,9 @@ import type { Command } from "commander";
 import type { CliConfigInput, CliContext, Flags } from "./context.ts";
 import { UsageError } from "./errors.ts";
 
+/** Names the configuration file if no flag does. */
+export const configFileVariable = "GITALY_CONFIG_FILE";
+
 /** Takes the values of an option that can be given several times. */
 export function collect(value: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), value];
@@ -11,7 +14,7 @@ export function collect(value: string, before: readonly string[] | undefined): r
 export function addConfigOptions(command: Command): Command {
   return command
     .argument("[file]", "configuration file (TOML), the same as --config FILE")
-    .option("--config <file>", "configuration file (TOML)")
+    .option("--config <file>", `configuration file (TOML) (default: ${configFileVariable})`)
     .option(
       "--join-addr <url>",
       "a member to join through, http://HOST[:PORT] or https://HOST[:PORT]; can be given more than once",

@@ -20,6 +20,8 @@ export interface CliIo {
   readonly cwd: string;
   /** Reads a file as UTF-8 text. */
   readonly readFile: (path: string) => string;
+  /** Creates a file that only its owner can read. Throws the platform's error, `EEXIST` if the path exists. */
+  readonly createPrivateFile: (path: string, text: string) => void;
   /** Calls `listener` at each SIGTERM and SIGINT until disposed. */
   readonly onStopSignal: (listener: () => void) => Disposable;
 }
@@ -41,6 +43,15 @@ export interface CliConfig {
   readonly auth: { readonly token: string | undefined };
   /** Settings that have no effect. */
   readonly ignored: readonly string[];
+}
+
+/** How to call the node that a configuration file describes, on its own host. */
+export interface CliClientConfig {
+  readonly addr: string;
+  readonly token: string | undefined;
+  readonly caPath: string | undefined;
+  readonly certificatePath: string | undefined;
+  readonly keyPath: string | undefined;
 }
 
 /** One key of the merged configuration. */
@@ -66,6 +77,8 @@ export interface CliServer {
     readonly gossip: string;
     /** The directories of a node that is not part of a cluster; else empty. */
     readonly storages: readonly { readonly name: string; readonly path: string }[];
+    /** What is wrong with the node's membership, each with its remedy. */
+    readonly membershipProblems?: readonly string[];
     /** The nodes in further processes. */
     readonly processes: readonly { readonly grpc: string; readonly http: string; readonly gossip: string }[];
   };
@@ -136,6 +149,9 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly random?: Random;
   readonly loadConfig: (input: CliConfigInput) => C;
   readonly showConfig: (input: CliConfigInput) => { readonly toml: string; readonly settings: readonly CliSetting[] };
+  readonly loadClientConfig: (input: Omit<CliConfigInput, "flags">) => CliClientConfig;
+  /** The text of a configuration file for a new cluster. */
+  readonly initialConfig: (input: CliConfigInput, random: Random) => string;
   readonly createServer: (config: C) => Promise<CliServer>;
   readonly runChecks: (config: C) => AsyncIterable<CliCheck>;
   readonly watchDatabase: (config: C) => Promise<CliDatabaseWatch>;
@@ -150,6 +166,8 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
 export interface CliContext {
   readonly io: CliIo;
   readonly deps: Required<CliDeps>;
+  /** What the file in `GITALY_CONFIG_FILE` says, for a command that calls a node. Flags and variables take precedence. */
+  readonly clientConfig?: CliClientConfig | undefined;
   /** Aborts when the user interrupts. */
   readonly signal: AbortSignal;
 }

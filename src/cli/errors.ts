@@ -46,7 +46,10 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
     case "data_dir_in_use":
       return { lines: withHint(line, inUseHint(error.fields["joinWith"])), exitCode: 1 };
     case "unauthenticated":
-      return { lines: withHint(line, "the node asks for the cluster's token: give --token-file FILE, or GITALY_AUTH_TOKEN"), exitCode: 1 };
+      return {
+        lines: withHint(line, "the node asks for the cluster's token: give --token-file FILE, GITALY_AUTH_TOKEN or GITALY_CONFIG_FILE"),
+        exitCode: 1,
+      };
     case "permission_denied":
       return { lines: withHint(line, "is it the token of this cluster, and is this machine's clock right?"), exitCode: 1 };
     case "node_unavailable":

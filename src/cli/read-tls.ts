@@ -1,13 +1,17 @@
 import { errnoOf } from "../base/index.ts";
 import type { ClientTls } from "../client/index.ts";
-import type { CliIo } from "./context.ts";
+import type { CliClientConfig, CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 
 /**
- * The certificates for calls over TLS: authorities in the file, or else in the environment, and the command's own certificate from there, under
- * the names that they have for a node. They are read when the first connection over TLS needs them. Errors of the result: {@link UsageError}.
+ * The certificates for requests over TLS: the CA bundle in `caFile`, and what the environment or else the configuration file names for a
+ * node. They are read when the first TLS connection needs them. Errors of the result: {@link UsageError}.
  */
-export function tlsReader(caFile: string | undefined, { env, readFile }: Pick<CliIo, "env" | "readFile">): () => ClientTls {
+export function tlsReader(
+  caFile: string | undefined,
+  { env, readFile }: Pick<CliIo, "env" | "readFile">,
+  configured?: CliClientConfig,
+): () => ClientTls {
   const read = (path: string | undefined) => {
     try {
       return path ? readFile(path) : undefined;
@@ -18,9 +22,9 @@ export function tlsReader(caFile: string | undefined, { env, readFile }: Pick<Cl
   let tls: ClientTls | undefined;
   return () => {
     if (tls) return tls;
-    const ca = read(caFile ?? env["GITALY_TLS_CA_PATH"]);
-    const cert = read(env["GITALY_TLS_CERTIFICATE_PATH"]);
-    const key = read(env["GITALY_TLS_KEY_PATH"]);
+    const ca = read(caFile ?? env["GITALY_TLS_CA_PATH"] ?? configured?.caPath);
+    const cert = read(env["GITALY_TLS_CERTIFICATE_PATH"] ?? configured?.certificatePath);
+    const key = read(env["GITALY_TLS_KEY_PATH"] ?? configured?.keyPath);
     tls = { ...(ca === undefined ? {} : { ca }), ...(cert === undefined || key === undefined ? {} : { cert, key }) };
     return tls;
   };

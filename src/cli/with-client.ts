@@ -43,9 +43,9 @@ export function openNode(options: AddrOptions, context: CliContext): CliClient {
 }
 
 /** Reads the token only once, since the file may be a pipe. */
-function connectTo({ tokenFile, caFile }: AddrOptions, { deps, io }: CliContext): ConnectTo {
-  const token = readToken(tokenFile, io);
-  const tls = tlsReader(caFile, io);
+function connectTo({ tokenFile, caFile }: AddrOptions, { deps, io, clientConfig }: CliContext): ConnectTo {
+  const token = readToken(tokenFile, io) ?? clientConfig?.token;
+  const tls = tlsReader(caFile, io, clientConfig);
   return (address) => deps.connect(address, token, tls);
 }
 

@@ -23,6 +23,11 @@ export function isLoopback(host: string): boolean {
   return loopback.check(host, family === 6 ? "ipv6" : "ipv4");
 }
 
+/** Whether a listener on `host` is bound to every interface. */
+export function isWildcard(host: string): boolean {
+  return host === "0.0.0.0" || host === "::";
+}
+
 /** Whether `host` is a name or an address without brackets. */
 export function isHost(host: string): boolean {
   return isIP(host) !== 0 || hostName.test(host);

@@ -67,6 +67,12 @@ export interface Config {
   readonly advertiseHost: string | undefined;
   /** The URL to which other nodes redirect stock git. Undefined means the address of the HTTP listener. */
   readonly advertiseHttp: string | undefined;
+  /** Advertised ports behind port mapping. Undefined means the port that the listener is bound to. */
+  readonly advertisePorts?: {
+    readonly grpc?: number | undefined;
+    readonly http?: number | undefined;
+    readonly gossip?: number | undefined;
+  };
   /** The directories that the node serves without a cluster, the default one first. Empty if the node is part of a cluster. */
   readonly storages: readonly StorageDirectory[];
   readonly joinAddrs: readonly JoinAddress[];

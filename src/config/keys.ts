@@ -1,3 +1,4 @@
+import { advertiseKeys } from "./advertise-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
 import { heatKeys } from "./heat-keys.ts";
@@ -90,14 +91,7 @@ export const keys = {
   prometheus_listen_addr: key("address", listenAddress, "A port of its own for `/metrics`.", undefined, {
     unset: "`/metrics` is on the HTTP listener",
   }),
-  advertise_host: key("string", host, "Host in the addresses that the node announces to other nodes and clients.", undefined, {
-    flag: "advertise-host",
-    unset: "the host that the listener is bound to",
-  }),
-  advertise_http: key("url", httpUrl, "URL that git clients are redirected to.", undefined, {
-    flag: "advertise-http",
-    unset: "made from the HTTP listener",
-  }),
+  ...advertiseKeys,
   ready_file: key(
     "string",
     text(),

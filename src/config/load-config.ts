@@ -61,6 +61,7 @@ export function build(merged: Merged, cwd: string): LoadedConfig {
     prometheus: listenerAddress(merged, "prometheus_listen_addr"),
     advertiseHost: value("advertise_host"),
     advertiseHttp: value("advertise_http"),
+    advertisePorts: { grpc: value("advertise_grpc_port"), http: value("advertise_http_port"), gossip: value("advertise_gossip_port") },
     storages: storageDirectories(merged, cwd),
     joinAddrs: [...new Map(value("cluster.join_addrs").map((peer) => [`${peer.scheme}://${formatHostPort(peer)}`, peer])).values()],
     readyFile: path("ready_file"),
@@ -166,14 +167,16 @@ export function checkTogether(merged: Merged, cwd: string): Problem[] {
   return [...always, ...checkProcesses(merged), ...checkGossip(merged), ...checkDatabase(merged)];
 }
 
-/** A redirect must lead to one process, and the URL of `advertise_http` is the same for all of them. */
+/** A redirect must lead to one process, and an advertised URL or port is the same for all of them. */
 function checkProcesses(merged: Merged): Problem[] {
   const value = (key: KeyName) => merged.settings.get(key)?.value;
-  const several = Number(value("processes") ?? 1) > 1;
-  if (!several || value("advertise_http") === undefined || value("routing.http") === "relay") return [];
-  return [
-    problemAt(merged, "advertise_http", 'cannot name each of several processes; give advertise_host, or routing.http = "relay" as well'),
-  ];
+  if (Number(value("processes") ?? 1) === 1) return [];
+  const problems = (["advertise_grpc_port", "advertise_http_port", "advertise_gossip_port"] as const)
+    .filter((key) => merged.settings.has(key))
+    .map((key) => problemAt(merged, key, "cannot name each of several processes; run one process for each set of mapped ports"));
+  if (value("advertise_http") === undefined || value("routing.http") === "relay") return problems;
+  const message = 'cannot name each of several processes; give advertise_host, or routing.http = "relay" as well';
+  return [...problems, problemAt(merged, "advertise_http", message)];
 }
 
 function problemAt(merged: Merged, key: KeyName, message: string, code: Problem["code"] = "bad_config"): Problem {

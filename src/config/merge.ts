@@ -23,6 +23,9 @@ export interface ConfigInput {
   readonly cwd: string;
 }
 
+/** Names the file if no flag does, as in GitLab's container images. */
+export const configFileVariable = "GITALY_CONFIG_FILE";
+
 /** The sources of a value. Later ones win. */
 export const sources = ["default", "file", "environment", "flag"] as const;
 
@@ -108,9 +111,11 @@ function defaults(): Candidate[] {
 }
 
 function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): Candidate[] {
-  const path = input.flags["config"];
-  if (typeof path !== "string") return [];
-  const text = readNamed(input, "config", path, problems);
+  const flag = input.flags["config"];
+  const path = typeof flag === "string" ? flag : input.env[configFileVariable] || undefined;
+  if (path === undefined) return [];
+  const namedBy = path === flag ? { where: "command line", name: "--config" } : { where: "environment", name: configFileVariable };
+  const text = readNamed(input, namedBy, path, problems);
   if (text === undefined) return [];
   const content = readToml(text, path);
   problems.push(...content.problems);
@@ -132,13 +137,18 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
   });
 }
 
-/** Reads the file that a flag names. Undefined if it cannot be read, which is then a problem. */
-function readNamed({ readFile }: ConfigInput, flag: string, path: string, problems: Problem[]): string | undefined {
+/** Reads the file that a flag or variable names. Undefined if it cannot be read, which is then a problem. */
+function readNamed(
+  { readFile }: ConfigInput,
+  namedBy: Pick<Problem, "where" | "name">,
+  path: string,
+  problems: Problem[],
+): string | undefined {
   try {
     return readFile(path);
   } catch (error) {
     const why = errnoOf(error) ?? (CodedError.is(error) ? error.message : "unreadable");
-    problems.push({ code: "bad_config", where: "command line", name: `--${flag}`, message: `cannot read ${path}: ${why}` });
+    problems.push({ code: "bad_config", ...namedBy, message: `cannot read ${path}: ${why}` });
     return undefined;
   }
 }
@@ -147,7 +157,7 @@ function fromEnv({ env }: ConfigInput, problems: Problem[], ignored: string[]): 
   const byName = new Map(keyNames().map((key) => [envName(key), key]));
   const found: Candidate[] = [];
   for (const [name, text] of Object.entries(env)) {
-    if (!name.startsWith("GITALY_") || text === undefined || text === "") continue;
+    if (!name.startsWith("GITALY_") || name === configFileVariable || text === undefined || text === "") continue;
     const key = byName.get(name);
     const unbuilt = key === undefined ? notBuiltEnv(name) : undefined;
     if (key !== undefined) {
@@ -186,8 +196,8 @@ function fromFlags(input: ConfigInput, problems: Problem[]): Candidate[] {
       // The flag lists all servers, so it replaces the replicas in the file.
       add("database.replicas", flag, replicas);
     } else if (kind === "secret") {
-      const text = readNamed(input, flag, String(given), problems);
       const name = `--${flag}`;
+      const text = readNamed(input, { where: "command line", name }, String(given), problems);
       if (text !== undefined) found.push({ key, source: "flag", from: name, where: "command line", name, raw: secretInFile(text) });
     } else
       add(

@@ -1,5 +1,5 @@
 import type { Visitor } from "../access/index.ts";
-import { type Code, CodedError, otherRepository } from "../base/index.ts";
+import { type Code, CodedError, otherRepository, shellWord } from "../base/index.ts";
 
 /** The response to a request that fails before the first byte of its body is sent. */
 export interface HttpError {
@@ -60,10 +60,4 @@ function retryAfter(ms: number): Record<string, string> {
 function notFound(path: string, storageName: string | undefined): string {
   const storage = storageName === undefined ? "" : `--storage ${shellWord(storageName)} `;
   return `repository not found; create it with: gitaly repo create ${storage}${shellWord(path)}`;
-}
-
-/** Quotes `text` as one word for a shell, without control characters, because people copy it from their terminal. */
-function shellWord(text: string): string {
-  const printable = text.replace(/\p{C}/gu, "?");
-  return /^[\w.,:@%+/][\w.,:@%+/-]*$/.test(printable) ? printable : `'${printable.replaceAll("'", `'\\''`)}'`;
 }

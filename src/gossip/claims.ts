@@ -1,6 +1,7 @@
 import { sameBytes } from "../base/index.ts";
 import { compareAddresses } from "./address.ts";
 import type { AliveMessage, PushNodeState } from "./codec/message.ts";
+import { maxIncarnation } from "./wire-checks.ts";
 
 type Claimed = Pick<AliveMessage, "meta" | "versions">;
 type Placed = { readonly incarnation: number; readonly address: Uint8Array; readonly port: number };
@@ -37,4 +38,9 @@ export function updateReason(message: AliveMessage, known: Omit<PushNodeState, "
 export function aliveOf(record: Omit<PushNodeState, "state">): AliveMessage {
   const { name, incarnation, address, port, meta, versions } = record;
   return { type: "alive", node: name, incarnation, address, port, meta, versions };
+}
+
+/** Returns the next incarnation, up to the largest that the wire format can hold. */
+export function after(incarnation: number): number {
+  return Math.min(maxIncarnation, incarnation + 1);
 }

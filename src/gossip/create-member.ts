@@ -9,7 +9,7 @@ import { maxLabelBytes } from "./codec/label.ts";
 import { GossipMember } from "./gossip-member.ts";
 import type { MemberHooks } from "./hooks.ts";
 import { createKeyRing } from "./key-ring.ts";
-import type { Member } from "./member.ts";
+import type { LocalMember } from "./member.ts";
 import { createNetworkFilter } from "./network-filter.ts";
 import { type MemberOptions, tuningOf } from "./options.ts";
 import type { TransportFactory } from "./transport.ts";
@@ -40,7 +40,7 @@ export interface MemberDeps {
  *
  * Errors: `invalid_argument`, `limit_exceeded`, and the error of the platform if the address cannot be bound.
  */
-export async function createMember(options: MemberOptions, deps: MemberDeps = {}): Promise<Member> {
+export async function createMember(options: MemberOptions, deps: MemberDeps = {}): Promise<LocalMember> {
   checkOptionTypes(options);
   const meta = Uint8Array.from(options.meta ?? []);
   checkName(options.name);

@@ -1,23 +1,22 @@
-import { type Clock, CodedError, linkSignals, type Random, sharedAbortController, startDeadline } from "../base/index.ts";
-import type { Logger, Metrics } from "../observability/index.ts";
+import { CodedError, ipToBytes, linkSignals, sharedAbortController, startDeadline } from "../base/index.ts";
 import { Acks } from "./acks.ts";
 import { bytesToIp, checkPort, formatAddress, type GossipAddress } from "./address.ts";
 import { Awareness } from "./awareness.ts";
 import { BroadcastQueue, retransmitLimit } from "./broadcast-queue.ts";
 import { checkBytes } from "./check-bytes.ts";
-import type { ClaimedNode, ClusterGuard } from "./cluster-guard.ts";
-import type { Envelope } from "./codec/envelope.ts";
+import type { ClaimedNode } from "./cluster-guard.ts";
 import type { PacketMessage, Source } from "./codec/message.ts";
 import { encodePacketMessage } from "./codec/packet-message.ts";
 import { DirectMessages } from "./direct-messages.ts";
+import { DirectPings } from "./direct-pings.ts";
 import { EventHub } from "./event-hub.ts";
+import type { GossipMemberDeps, GossipMemberOptions } from "./gossip-member-options.ts";
 import { type GossipMetrics, gossipMetrics } from "./gossip-metrics.ts";
 import { GossipRounds } from "./gossip-rounds.ts";
 import { HookCalls } from "./hook-calls.ts";
-import type { MemberHooks } from "./hooks.ts";
 import { Joiner } from "./joiner.ts";
 import { LimitedWarnings } from "./limited-warnings.ts";
-import type { Member, PeerView, SendOptions } from "./member.ts";
+import type { LocalMember, PeerView, PingOptions, SendOptions } from "./member.ts";
 import type { MemberEvent, MemberRecord } from "./member-event.ts";
 import type { NodeRecord } from "./node-record.ts";
 import type { GossipTuning } from "./options.ts";
@@ -33,38 +32,15 @@ import { MembershipState } from "./state.ts";
 import { StateRunner } from "./state-runner.ts";
 import { Strangers } from "./strangers.ts";
 import { SuspicionTimers } from "./suspicion-timers.ts";
-import type { GossipStream, Transport } from "./transport.ts";
+import type { GossipStream } from "./transport.ts";
 import { checkMeta, maxMetaBytes } from "./wire-checks.ts";
-
-export interface GossipMemberOptions {
-  readonly name: string;
-  readonly address: Uint8Array;
-  readonly port: number;
-  readonly meta: Uint8Array;
-  readonly envelope: Envelope;
-  /** Minimum, maximum and current protocol version, then the same of the delegate protocol. */
-  readonly versions: Uint8Array;
-  readonly tuning: GossipTuning;
-}
-
-export interface GossipMemberDeps {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly transport: Transport;
-  readonly guard: ClusterGuard;
-  readonly hooks: MemberHooks;
-  /** Returns false for IP addresses whose traffic is dropped. */
-  readonly isAllowed: (host: string) => boolean;
-}
 
 const maxQueueEntries = 4096;
 /** Longest time that {@link GossipMember.close} waits for the leave. */
 const closeTimeoutMs = 5000;
 
 /** Connects the rules of {@link MembershipState} to time and the network. */
-export class GossipMember implements Member {
+export class GossipMember implements LocalMember {
   readonly name: string;
   readonly #tuning: GossipTuning;
   readonly #deps: GossipMemberDeps;
@@ -84,6 +60,7 @@ export class GossipMember implements Member {
   readonly #events: EventHub;
   readonly #hooks: HookCalls;
   readonly #messages: DirectMessages;
+  readonly #pings: DirectPings;
   readonly #runner: StateRunner;
   readonly #life = sharedAbortController();
   /** Probes, push/pull rounds and rejoin attempts. They stop when the member leaves. */
@@ -140,6 +117,7 @@ export class GossipMember implements Member {
     );
     this.#pushPull = this.#createPushPull({ ...tuning, name, envelope, protocolVersion });
     this.#messages = new DirectMessages({ node, transport, io: this.#io, pushPull: this.#pushPull, life: this.#life.signal });
+    this.#pings = new DirectPings({ clock, acks: this.#acks, io: this.#io, pushPull: this.#pushPull, life: this.#life.signal });
     const succeed = (incarnation: number) => this.#runner.apply({ type: "succeed", incarnation });
     this.#joiner = new Joiner({ clock, random, transport, pushPull: this.#pushPull, own: () => this.#state.own, succeed });
     this.#rejoiner = this.#createRejoiner();
@@ -182,6 +160,24 @@ export class GossipMember implements Member {
     checkBytes("meta", meta);
     checkMeta(meta);
     this.#runner.apply({ type: "setMeta", meta: Uint8Array.from(meta) });
+  }
+
+  setAdvertiseHost(host: string): void {
+    const address = ipToBytes(host);
+    if (!address || !this.#deps.isAllowed(host)) {
+      throw new CodedError("invalid_argument", "the advertised gossip host is not an IP address in the allowed networks", { host });
+    }
+    this.#runner.apply({ type: "setAddress", address });
+  }
+
+  ping(to: GossipAddress, options: PingOptions): Promise<boolean> {
+    return this.#pings.ping(to, options);
+  }
+
+  async pushPull(to: GossipAddress, signal: AbortSignal): Promise<void> {
+    checkPort(to);
+    using linked = linkSignals(signal, this.#life.signal);
+    await this.#pushPull.synchronize(to, false, linked.signal);
   }
 
   broadcast(payload: Uint8Array): void {

@@ -3,7 +3,7 @@ export { type ClaimedNode, type ClusterGuard, type ClusterGuardOptions, type Clu
 export { createMember, type MemberDeps } from "./create-member.ts";
 export type { DirectAck, MemberHooks } from "./hooks.ts";
 export { createKeyRing, type KeyRing } from "./key-ring.ts";
-export type { Member, PeerView, SendOptions } from "./member.ts";
+export type { LocalMember, Member, PeerView, PingOptions, SendOptions } from "./member.ts";
 export type { MemberEvent, MemberRecord } from "./member-event.ts";
 export { type GossipPreset, type GossipTuning, gossipPresets, type MemberOptions } from "./options.ts";
 export type { GossipStream, Transport, TransportFactory, TransportHandlers } from "./transport.ts";

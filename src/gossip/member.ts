@@ -61,3 +61,28 @@ export interface Member extends AsyncDisposable {
   /** Closes all sockets immediately. Other members see a crash. Idempotent. */
   destroy(): Promise<void>;
 }
+
+/** How to ping one member. */
+export interface PingOptions {
+  /** The name that the member must have. */
+  readonly name: string;
+  /** True pings over TCP. False pings over UDP, repeatedly until the signal aborts. */
+  readonly reliable: boolean;
+  readonly signal: AbortSignal;
+}
+
+/** The member that {@link createMember} returns. It can also test and bypass single network paths. */
+export interface LocalMember extends Member {
+  /**
+   * Resolves with whether the member at the IP address `to` acknowledged a ping before the signal aborted. No view changes.
+   * Errors: `invalid_argument` for an invalid port.
+   */
+  ping(to: GossipAddress, options: PingOptions): Promise<boolean>;
+  /**
+   * Exchanges state over TCP with the member at the IP address `to`, once. Errors: `cluster_mismatch`, `protocol_error`,
+   * `deadline_exceeded`, network errors.
+   */
+  pushPull(to: GossipAddress, signal: AbortSignal): Promise<void>;
+  /** Advertises another IP address from now on. Errors: `invalid_argument`. */
+  setAdvertiseHost(host: string): void;
+}

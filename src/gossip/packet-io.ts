@@ -56,8 +56,16 @@ export class PacketIo {
       const used = encoded.reduce((sum, message) => sum + message.length + compoundPartOverheadBytes, 0);
       encoded.push(...this.#deps.queue.take(this.#budgetBytes() - used, this.#deps.clusterSize(), counted));
     }
-    if (encoded.length === 0) return;
-    const layers = { compress: this.#options.compress, crc: (versions?.[1] ?? 0) >= crcVersion && !isPlain(messages) };
+    if (encoded.length > 0) this.#transmit(to, encoded, (versions?.[1] ?? 0) >= crcVersion && !isPlain(messages));
+  }
+
+  /** Sends one message without queued gossip, for a receiver that may not be a member. */
+  sendAlone(to: GossipAddress, message: PacketMessage): void {
+    this.#transmit(to, [encodePacketMessage(message)], false);
+  }
+
+  #transmit(to: GossipAddress, encoded: readonly Uint8Array[], crc: boolean): void {
+    const layers = { compress: this.#options.compress, crc };
     for (const message of makeCompounds(encoded)) {
       const packet = sealPacket(message, this.#options.envelope, layers, this.#deps.random);
       this.#count("out", packet);

@@ -16,6 +16,7 @@ export type StateEvent =
   /** The node's port refused TCP connections of two members, which proves that the node has crashed. */
   | { readonly type: "refused"; readonly node: string; readonly incarnation: number }
   | { readonly type: "setMeta"; readonly meta: Uint8Array }
+  | { readonly type: "setAddress"; readonly address: Uint8Array }
   /** This node takes over its name from an earlier holder, which had this incarnation and no longer answers. */
   | { readonly type: "succeed"; readonly incarnation: number }
   | { readonly type: "leave" }

@@ -1,6 +1,6 @@
 import { bytesToIp, compareAddresses, formatAddress } from "./address.ts";
 import { AnswerLimits } from "./answer-limits.ts";
-import { aliveOf, beats, isGone, isOldNews, sameClaim, updateReason } from "./claims.ts";
+import { after, aliveOf, beats, isGone, isOldNews, sameClaim, updateReason } from "./claims.ts";
 import type { ClaimedNode } from "./cluster-guard.ts";
 import type { AliveMessage, DeadMessage, NodeState, PushNodeState, SuspectMessage } from "./codec/message.ts";
 import type { FailureReason } from "./member-event.ts";
@@ -9,7 +9,7 @@ import { NodeTable } from "./node-table.ts";
 import type { Claim, Effect, StateEvent } from "./state-event.ts";
 import { suspicionBounds } from "./suspicion.ts";
 import { Suspicions } from "./suspicions.ts";
-import { checkAccusation, checkIncarnation, checkNode, maxIncarnation, normalVersions } from "./wire-checks.ts";
+import { checkAccusation, checkIncarnation, checkNode, normalVersions } from "./wire-checks.ts";
 
 export interface StateOptions {
   readonly name: string;
@@ -113,7 +113,9 @@ export class MembershipState {
       case "refused":
         return this.#refused(event.node, event.incarnation);
       case "setMeta":
-        return this.#setMeta(event.meta);
+        return this.#update({ meta: event.meta }, "meta");
+      case "setAddress":
+        return this.#update({ address: event.address }, "address");
       case "succeed":
         return this.#refute(event.incarnation);
       case "leave":
@@ -295,12 +297,12 @@ export class MembershipState {
     this.#effects.push({ kind: "broadcast", message: this.#own }, { kind: "refuted" });
   }
 
-  #setMeta(meta: Uint8Array): void {
-    this.#own = { ...this.#own, meta, incarnation: after(this.#own.incarnation) };
+  #update(change: Partial<Pick<AliveMessage, "meta" | "address">>, reason: "meta" | "address"): void {
+    this.#own = { ...this.#own, ...change, incarnation: after(this.#own.incarnation) };
     if (this.#nameLost || this.#leaving) return;
     const member = this.#store(this.#own, "alive");
     this.#effects.push({ kind: "broadcast", message: this.#own });
-    this.#effects.push({ kind: "event", event: { type: "updated", member, from: member.name, reason: "meta" } });
+    this.#effects.push({ kind: "event", event: { type: "updated", member, from: member.name, reason } });
   }
 
   #leave(): void {
@@ -388,9 +390,4 @@ export class MembershipState {
     this.#nodes.put(record);
     return record;
   }
-}
-
-/** Returns the next incarnation, up to the largest that the wire format can hold. */
-function after(incarnation: number): number {
-  return Math.min(maxIncarnation, incarnation + 1);
 }

@@ -24,6 +24,23 @@ export interface MemberInfo {
   readonly loadPercent: number | undefined;
   /** Why the member owns no repositories, or fewer than its announced weight asks for; else "". */
   readonly note: string;
+  /** Whether it implements the requests that test the paths between nodes. */
+  readonly supportsProbe?: boolean | undefined;
+  /** The cluster-wide settings in which a live member differs from this node. */
+  readonly conflicts?: readonly SettingConflict[] | undefined;
+}
+
+/** A setting that must be the same on every node, with a member's value and this node's. */
+export interface SettingConflict {
+  readonly setting: "cluster.replicas" | "cluster.hash_seed" | "database";
+  readonly theirs: string;
+  readonly ours: string;
+}
+
+/** A member's note and its conflicts, for people. */
+export function fullNote({ note, conflicts = [] }: MemberInfo): string {
+  const texts = conflicts.map(({ setting, theirs, ours }) => `${setting} differs: ${theirs}, here ${ours}`);
+  return (note === "" ? texts : [note, ...texts]).join("; ");
 }
 
 /** An immutable view of the cluster. Requests read it; gossip events replace it. */

@@ -15,11 +15,14 @@ export interface HealthDeps {
 const watchIntervalMs = 500;
 
 /**
- * `grpc.health.v1.Health`. A ready node reports SERVING. A draining node still answers calls but reports NOT_SERVING.
+ * `grpc.health.v1.Health`. A ready node reports SERVING. A draining or withdrawn node still takes requests but reports NOT_SERVING.
  */
 export function healthService(deps: HealthDeps): ServiceHandlers {
   const known = (service: string) => service === "" || deps.services().includes(service);
-  const current = () => (deps.state().state === "ready" ? "SERVING" : "NOT_SERVING");
+  const current = () => {
+    const { state, withdrawn = false } = deps.state();
+    return state === "ready" && !withdrawn ? "SERVING" : "NOT_SERVING";
+  };
   return {
     Check: async ({ service }: HealthCheckRequest__Output): Promise<HealthCheckResponse> => {
       if (!known(service)) throw new CodedError("not_found", "unknown service", { service: service.slice(0, 200) });

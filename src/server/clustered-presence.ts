@@ -1,4 +1,4 @@
-import type { Placement } from "../base/index.ts";
+import type { Clock, Placement } from "../base/index.ts";
 import type { RepositoryCache } from "../cache/index.ts";
 import type { Catalog } from "../catalog/index.ts";
 import type { Compactor } from "../maintenance/index.ts";
@@ -6,11 +6,14 @@ import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapR
 import type { RepositoryCheck } from "../repository/index.ts";
 import { redactStoreUrl } from "../storage/index.ts";
 import { type DatabasePlace, describeDatabase, withoutUserInfo } from "./database/open-database.ts";
+import type { EnteredGossip } from "./joining/enter-gossip.ts";
 import type { ClusterPlace } from "./joining/locate-cluster.ts";
+import { confirmDrain } from "./membership/confirm-drain.ts";
 import type { MemberViews } from "./membership/member-view.ts";
-import type { Membership } from "./membership/membership.ts";
 import type { NodeState } from "./membership/node-meta.ts";
 import type { NodePresence } from "./node-presence.ts";
+import { grpcPeerOf, type PeerCredentials, parsePeerAddress, peerClient } from "./peer-client.ts";
+import { endpointsMessage } from "./reachability/probe-messages.ts";
 import type { Takeover } from "./takeover/takeover.ts";
 
 export interface ClusteredPresenceOptions {
@@ -20,8 +23,9 @@ export interface ClusteredPresenceOptions {
   readonly database: DatabasePlace;
 }
 
-export interface ClusteredPresenceDeps {
-  readonly membership: Membership;
+export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" | "own" | "boundPort" | "check"> {
+  readonly clock: Clock;
+  readonly credentials: PeerCredentials;
   readonly views: MemberViews;
   readonly cache: RepositoryCache;
   readonly catalog: Catalog;
@@ -51,7 +55,11 @@ export class ClusteredPresence implements NodePresence {
   }
 
   get gossipPort(): number {
-    return this.#deps.membership.port;
+    return this.#deps.boundPort;
+  }
+
+  get membershipProblems(): readonly string[] {
+    return this.#deps.check.problems;
   }
 
   get alone(): boolean {
@@ -63,7 +71,7 @@ export class ClusteredPresence implements NodePresence {
   }
 
   get checks(): readonly RepositoryCheck[] {
-    return [this.#deps.compactor.check, this.#deps.takeover.check];
+    return [this.#deps.check.check, this.#deps.compactor.check, this.#deps.takeover.check];
   }
 
   placementOf(relativePath: string): Placement {
@@ -73,6 +81,7 @@ export class ClusteredPresence implements NodePresence {
   bootstrap(): BootstrapResponse {
     const { node, clusterId, place, database } = this.#options;
     const { replicas, seed } = this.#deps.views.current.ring;
+    const decided = this.#deps.membership.ring;
     return {
       clusterId,
       node,
@@ -83,6 +92,9 @@ export class ClusteredPresence implements NodePresence {
       gossipAddresses: this.#deps.membership.liveAddresses,
       replicas,
       hashSeed: String(seed),
+      replicasUndecided: decided.replicas === undefined,
+      hashSeedUndecided: decided.hashSeed === undefined,
+      endpoints: endpointsMessage(this.#deps.own.current),
     };
   }
 
@@ -96,6 +108,23 @@ export class ClusteredPresence implements NodePresence {
 
   announce(state: NodeState): void {
     this.#deps.membership.setState(state);
+  }
+
+  confirmDrain(signal: AbortSignal): Promise<readonly string[]> {
+    const { clock, views, membership, credentials } = this.#deps;
+    return confirmDrain(
+      {
+        clock,
+        views,
+        pushPull: ({ gossipAddress }, limited) => membership.pushPull(parsePeerAddress(gossipAddress), limited),
+        ownStatusAt: async (member, limited) => {
+          await using client = peerClient(grpcPeerOf(member), credentials);
+          const { members } = await client.cluster.listMembers({}, { signal: limited });
+          return members.find(({ name }) => name === this.#options.node)?.status;
+        },
+      },
+      signal,
+    );
   }
 
   async leave(signal: AbortSignal): Promise<void> {

@@ -25,18 +25,19 @@ import { NodeTls } from "../network/index.ts";
 import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
 import { createConversations, createSmartHttp, type Repositories } from "../repository/index.ts";
 import { ReadSpread } from "../routing/index.ts";
-import type { DrainProgress, NodeFacts, ServicesDeps } from "../services/index.ts";
+import type { DrainProgress, NodeFacts, PeerProbes, ServicesDeps } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import { checkStorages } from "./check-storages.ts";
 import { CloseStack, disposeAsync } from "./close-stack.ts";
 import { chooseDataDir, dataDirInStorage, defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import type { DataDirLock } from "./data-dir/data-dir-lock.ts";
-import { readKeptPorts } from "./data-dir/kept-addresses.ts";
+import { readKeptHost, readKeptPorts } from "./data-dir/kept-addresses.ts";
 import { chooseNodeName, keepNodeName } from "./data-dir/node-name.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
 import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 import { openListeners, settleGrpcPort, wantedAddress } from "./listeners/listeners.ts";
+import { OwnHost } from "./listeners/own-host.ts";
 import { MemberViews } from "./membership/member-view.ts";
 import { NodeStatus } from "./node-status.ts";
 import { largeFileFinder } from "./open-large-files.ts";
@@ -172,6 +173,8 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     standalone,
     storageNames,
     view: () => views.current,
+    routingView: (protocol) => views.routing(protocol),
+    probes: late.probes,
     onViewChange: (listener) => views.onChange(listener),
     placementOf: (path) => node?.presence?.placementOf(path) ?? defaultPlacement,
     warm: (paths, signal) => late.warmer.value.warm(paths, signal),
@@ -183,12 +186,14 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
       { standalone, storageNames, status, disks, node: () => node },
     ),
   };
-  const listenersDeps = { ...parts, ...late, spread: new ReadSpread(parts), closing, services, limits, audit, tls, status };
+  const ownHost = new OwnHost(readKeptHost(lock.dir));
+  const listenersDeps = { ...parts, ...late, spread: new ReadSpread(parts), closing, services, limits, audit, tls, status, ownHost };
   const listeners = await openListeners(config, grpcPort, keptPorts, avoidPorts, listenersDeps);
   // The name contains the port. If another node has the port by now, it also has the name.
-  if (made && listeners.grpcPort !== grpcPort) throw new CodedError("conflict", "another process took the port that names this node");
+  if (made && listeners.advertisement.bound.grpc?.port !== grpcPort)
+    throw new CodedError("conflict", "another process took the port that names this node");
   keepNodeName(lock.dir, name);
-  lock.describe(name, standalone ? "" : listeners.grpcAddress);
+  lock.describe(name, standalone ? "" : listeners.advertisement.current.grpcAddress);
   const found = { dataDir: lock.dir, name, targets, keptPorts, avoidPorts };
   const nodeParts = { ...parts, ...late, ...found, closing, audit, tls, git, listeners, status, views, repositories };
   node = new RunningNode(config, standalone ? startStandalone : startClustered, nodeParts);
@@ -203,6 +208,7 @@ function lateParts() {
     httpAccess: new Late<HttpAccess>(),
     publicObjects: new Late<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
     warmer: new Late<Warmer>(),
+    probes: new Late<PeerProbes>(),
     database: new Late<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
   };
 }
@@ -248,6 +254,7 @@ function nodeFacts(
       checks: [
         ...(status.state === "warming" ? [{ name: "start", ok: false, message: status.waitingFor }] : []),
         ...(about.standalone ? [] : [{ name: "cache", ok: status.cacheTrouble === "", message: status.cacheTrouble }]),
+        ...(status.withdrawal === "" ? [] : [{ name: "ring", ok: false, message: `withdrawn: ${status.withdrawal}` }]),
         ...(presence()?.checks ?? []),
         ...(status.storageTrouble() === "" ? [] : [{ name: "storages", ok: false, message: status.storageTrouble() }]),
       ],

@@ -2,7 +2,7 @@ import { isIP } from "node:net";
 import { CodedError, systemClock } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { certificateEnd, loadCertificateFiles, parseCertificates } from "../network/index.ts";
-import { reachableHost } from "./listeners/reachable-host.ts";
+import { OwnHost } from "./listeners/own-host.ts";
 
 /**
  * Says whom the node's certificate is for and when it ends. Errors: `bad_config` if a file cannot be used, or if the certificate has ended or does not
@@ -17,7 +17,7 @@ export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Co
   if (endsMs <= systemClock.now()) throw new CodedError("bad_config", `${tls.certificatePath} ${text}`);
   for (const listener of [grpcOverTls, https]) {
     if (!listener) continue;
-    const host = advertiseHost ?? reachableHost(listener.host);
+    const host = advertiseHost ?? new OwnHost(undefined).hostFor(listener.host, undefined);
     if (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) continue;
     throw new CodedError(
       "bad_config",

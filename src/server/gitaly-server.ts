@@ -21,6 +21,8 @@ export interface GitalyServer extends AsyncDisposable {
     readonly clusterId: string;
     /** The directories of a node that is not part of a cluster; else none. */
     readonly storages: readonly { readonly name: string; readonly path: string }[];
+    /** What is wrong with the node's membership now, each with its remedy. Absent if nothing is. */
+    readonly membershipProblems?: readonly string[];
     /** The further processes that serve on this machine, as far as they are ready. */
     readonly processes: readonly NodeAddresses[];
   };

@@ -8,6 +8,7 @@ import type { Warmer } from "../maintenance/index.ts";
 import type { NodeTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
 import type { Repositories } from "../repository/index.ts";
+import type { PeerProbes } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import type { CloseStack } from "./close-stack.ts";
 import type { KeptPorts } from "./data-dir/kept-addresses.ts";
@@ -41,4 +42,5 @@ export interface NodeParts {
   readonly publicObjects: Late<PublicObjects>;
   readonly database: Late<LoadBalancer>;
   readonly warmer: Late<Warmer>;
+  readonly probes: Late<PeerProbes>;
 }

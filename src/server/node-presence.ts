@@ -9,7 +9,10 @@ export interface NodePresence {
   readonly clusterId: string;
   /** HOST:PORT; "" for a node that does not gossip. */
   readonly gossipAddress: string;
+  /** The bound port. */
   readonly gossipPort: number | undefined;
+  /** What is wrong with the node's membership, each with its remedy. */
+  readonly membershipProblems: readonly string[];
   /** Where the repositories and the database are, for people. */
   readonly places: { readonly objectStorage: string; readonly database: string };
   /** Whether no other live node is known. */
@@ -30,6 +33,8 @@ export interface NodePresence {
   handOver(signal: AbortSignal): Promise<void>;
   /** Tells the other nodes this node's state. */
   announce(state: NodeState): void;
+  /** Waits until the live peers know that this node drains, or until `signal` aborts. Returns those that do not. Never rejects. */
+  confirmDrain(signal: AbortSignal): Promise<readonly string[]>;
   leave(signal: AbortSignal): Promise<void>;
   /** Stops at once; to the other nodes it looks like a crash. */
   destroy(): Promise<void>;

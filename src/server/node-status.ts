@@ -3,7 +3,7 @@ import type { NodeState } from "./membership/node-meta.ts";
 /** The next owners fetch this node's repositories; the others hear that it leaves the ring; its last calls end. */
 export type DrainStep = "hand_over" | "leave_ring" | "finish_calls";
 
-/** What the node is doing. Start, drain and the cache watch write it; requests read it. */
+/** What the node is doing. Start, drain and the health checks write it; requests read it. */
 export class NodeStatus {
   state: NodeState = "warming";
   /** How far a drain is; undefined before one. */
@@ -14,12 +14,16 @@ export class NodeStatus {
   waitingFor = "starting";
   /** Why the cache can take no repositories; "" when it can. */
   cacheTrouble = "";
+  /** Why the node has withdrawn from the ring; "" if it has not. */
+  withdrawal = "";
+  /** Live members that did not confirm the node's drain in time. */
+  unconfirmedPeers: readonly string[] = [];
   /** Why a node outside of a cluster can serve nothing; "" when it can. */
   storageTrouble: () => string = () => "";
 
   /** Why the node is not ready, in a few words; "" when it is. */
   get trouble(): string {
     if (this.state === "warming") return this.waitingFor || this.state;
-    return this.state === "ready" ? this.cacheTrouble || this.storageTrouble() : this.state;
+    return this.state === "ready" ? this.cacheTrouble || this.withdrawal || this.storageTrouble() : this.state;
   }
 }

@@ -6,6 +6,7 @@ import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
 import { openObjectStore, probeStore, redactStoreUrl } from "../storage/index.ts";
+import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import { isMarked } from "./data-dir/cluster-id-file.ts";
@@ -26,7 +27,7 @@ const parts = { clock: systemClock, random: systemRandom, logger: silentLogger, 
 const checkTimeoutMs = 15_000;
 
 /**
- * Checks git, and the storages or the object store and the database's servers, for a node with this configuration, without starting one.
+ * Checks git, and the storages or the object store and the database's servers and the join addresses, for a node with this configuration, without starting one.
  * Also says who has access to it.
  */
 export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
@@ -35,6 +36,7 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   if (config.storages.length === 0) {
     yield await check("object_storage", (signal) => checkStore(config, signal));
     yield await check("database", (signal) => checkDatabase(config, signal));
+    yield await check("membership", (signal) => checkMembership(config, parts, signal));
   }
   for (const access of describeAccess(config)) yield { ...access, ok: true };
   yield await check("http_access", () => describeHttpAccess(config));

@@ -11,6 +11,8 @@ const stopped = () => new CodedError("node_unavailable", "the node stops");
 
 /** How long a node that leaves waits until the other members know. */
 const leaveTimeoutMs = 5000;
+/** How long a drain waits for its peers to confirm it. */
+const confirmTimeoutMs = 10_000;
 
 /** Opens what a node serves; see `startClustered`. */
 export type StartNode = (config: Config, parts: NodeParts, signal: AbortSignal) => Promise<NodePresence>;
@@ -45,15 +47,18 @@ export class RunningNode implements GitalyServer {
 
   get info(): GitalyServer["info"] {
     const { name, dataDir, listeners } = this.#parts;
+    const { grpcAddress, httpAddress, grpcsAddress, httpsAddress } = listeners.advertisement.current;
+    const membershipProblems = this.#presence?.membershipProblems ?? [];
     return {
       node: name,
       pid: process.pid,
       version: packageVersion,
       dataDir,
-      grpc: listeners.grpcAddress,
-      http: listeners.httpAddress,
-      ...(listeners.grpcsAddress === undefined ? {} : { grpcs: listeners.grpcsAddress }),
-      ...(listeners.httpsAddress === undefined ? {} : { https: listeners.httpsAddress }),
+      grpc: grpcAddress,
+      http: httpAddress,
+      ...(grpcsAddress === undefined ? {} : { grpcs: grpcsAddress }),
+      ...(httpsAddress === undefined ? {} : { https: httpsAddress }),
+      ...(membershipProblems.length === 0 ? {} : { membershipProblems }),
       gossip: this.#presence?.gossipAddress ?? "",
       clusterId: this.#presence?.clusterId ?? "",
       storages: this.#config.storages,
@@ -63,7 +68,7 @@ export class RunningNode implements GitalyServer {
 
   /** What git's URLs on this node begin with. */
   get httpUrl(): string {
-    return this.#parts.listeners.httpUrl;
+    return this.#parts.listeners.advertisement.current.httpUrl;
   }
 
   /** Undefined while the node starts. */
@@ -91,9 +96,9 @@ export class RunningNode implements GitalyServer {
   /** How far the drain is. It is done once no call runs any more. */
   get drainProgress(): DrainProgress {
     const { status, listeners } = this.#parts;
-    const { drainStep: step = "hand_over" } = status;
+    const { drainStep: step = "hand_over", unconfirmedPeers } = status;
     const runningCalls = listeners.rpc.runningCalls + listeners.gateway.runningRequests;
-    return { step: step === "finish_calls" && runningCalls === 0 ? "done" : step, runningCalls };
+    return { step: step === "finish_calls" && runningCalls === 0 ? "done" : step, runningCalls, unconfirmedPeers };
   }
 
   destroy(): Promise<void> {
@@ -122,7 +127,8 @@ export class RunningNode implements GitalyServer {
     status.waitingFor = "";
     presence.announce("ready");
     try {
-      keepPorts(dataDir, { grpc: listeners.grpcPort, http: listeners.httpPort, gossip: presence.gossipPort });
+      const { bound } = listeners.advertisement;
+      keepPorts(dataDir, { grpc: bound.grpc?.port, http: bound.http.port, gossip: presence.gossipPort });
     } catch (error) {
       // A node on a full disk can still serve reads.
       logger.warn("the ports are not kept for the next start", { error });
@@ -152,9 +158,9 @@ export class RunningNode implements GitalyServer {
       const startedMs = clock.monotonic();
       using deadline = startDeadline(clock, gracefulRestartTimeoutMs / 2, this.#atOnce.signal);
       await presence.handOver(deadline.signal);
-      restMs -= clock.monotonic() - startedMs;
       status.drainStep = "leave_ring";
-      presence.announce("draining");
+      await this.#leaveRing(presence);
+      restMs = Math.max(0, restMs - (clock.monotonic() - startedMs));
       if (!presence.alone) await clock.sleep(drainLingerMs, this.#atOnce.signal).catch(() => {});
     }
     status.drainStep = "finish_calls";
@@ -170,6 +176,15 @@ export class RunningNode implements GitalyServer {
       await presence.destroy();
     }
     await this.#finish();
+  }
+
+  async #leaveRing(presence: NodePresence): Promise<void> {
+    const { clock, status, logger } = this.#parts;
+    presence.announce("draining");
+    using deadline = startDeadline(clock, confirmTimeoutMs, this.#atOnce.signal);
+    const peers = await presence.confirmDrain(deadline.signal);
+    status.unconfirmedPeers = peers;
+    if (peers.length > 0) logger.warn("peers have not confirmed the drain and may still send requests here", { peers });
   }
 
   async #destroy(): Promise<void> {

@@ -19,18 +19,22 @@ import { newestRecordFormat, openPublicObjects, type ProbedRepositoryStorage } f
 import { CloseStack, disposeAsync } from "./close-stack.ts";
 import { ClusteredPresence } from "./clustered-presence.ts";
 import { keepPeers, readKeptPeers } from "./data-dir/kept-peers.ts";
+import { announceDatabase } from "./database/announce-database.ts";
 import { openDatabase } from "./database/open-database.ts";
 import { placeOfDatabase } from "./database/place-of-database.ts";
 import { reconcileCatalog } from "./database/reconcile-catalog.ts";
+import { StoreWatch } from "./health/store-watch.ts";
+import { checkCache, watchCache } from "./health/watch-cache.ts";
+import { Withdrawal } from "./health/withdrawal.ts";
 import { meteredReads, openHeatWatch } from "./heat/open-heat-watch.ts";
 import { askOnce } from "./joining/ask-peers.ts";
-import { enterGossip } from "./joining/enter-gossip.ts";
+import { type EnteredGossip, enterGossip } from "./joining/enter-gossip.ts";
 import { locateCluster } from "./joining/locate-cluster.ts";
 import { openStorage } from "./joining/open-storage.ts";
 import { peerCalls } from "./joining/peer-calls.ts";
 import { watchLoad } from "./load/watch-load.ts";
-import { CacheWatch } from "./membership/cache-watch.ts";
 import { liveNodes, livenessOf } from "./membership/live-nodes.ts";
+import { databaseConflict } from "./membership/setting-conflicts.ts";
 import { writableRecordFormat } from "./membership/shared-record-format.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
@@ -52,7 +56,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const onWaiting = (reason: string) => {
     node.status.waitingFor = reason;
   };
-  const calls = peerCalls({ self: name, cluster: config.cluster, token: config.auth.token, tls: node.tls.forCalls }, parts);
+  const credentials = { token: config.auth.token, tls: node.tls.forCalls };
+  const calls = peerCalls({ ...credentials, self: name, cluster: config.cluster }, parts);
   const place = await locateCluster(config, dataDir, targets, { ...calls, onWaiting }, signal);
 
   // A node that does not know the others yet assumes that they read only the oldest format.
@@ -64,14 +69,15 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const cache = closing.use("cache", await createRepositoryCache(cacheOptions, { ...parts, storage }), disposeAsync);
 
   onWaiting("the other members");
-  const answer = await askOnce(targets, clusterId, calls, signal);
-  const { membership, loop } = await enterGossip({ config, parts: node, place, answer, clusterId, calls }, signal);
+  const contact = await askOnce(targets, clusterId, calls, signal);
+  await checkCache({ ...node, cache });
+  const storeWatch = new StoreWatch({ clock, probe: async (maxAgeMs, limited) => await store.probe?.(maxAgeMs, limited) });
+  const gossip = await enterGossip({ config, parts: node, place, ...contact, clusterId, calls, credentials, store: storeWatch }, signal);
+  const { membership } = gossip;
   const expected = readKeptPeers(dataDir, clusterId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
-  const cacheWatch = new CacheWatch({ clock, logger, status: node.status, membership, trouble: () => cache.trouble() });
-  await cacheWatch.look();
 
-  const databasePlace = placeOfDatabase(config, dataDir, place, answer);
+  const databasePlace = placeOfDatabase(config, dataDir, place, contact.answer);
   const servers = closing.use("database", new CloseStack(logger), (stack) => stack.close());
   const catalog = closing.use("catalog", await createCatalog({ startTimeoutMs: 0 }, { ...parts, database: node.database }), disposeAsync);
   const options = { storageName: clusterStorageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
@@ -83,7 +89,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const { publicUrl } = config.objectStorage;
   const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { ...parts, store });
   if (publicObjects) node.publicObjects.set(publicObjects);
-  const content = { store, storage, cache, git, catalog, fetches, linkedPacks, publicObjects };
+  const catalogConflict = () => databaseConflict(node.views.current);
+  const content = { store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog) };
   const meter = new ReadMeter(node);
   const repositories = new ClusteredRepositories(options, { ...parts, ...careOf(config, upkeep, takeover, meter), ...content, ...hooked });
@@ -99,13 +106,18 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const sweeps = createSweeps(config.storage.gcIntervalMs, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId, liveNodes: () => liveNodes(node.views.current) };
-  const warmCalls = { storageName: clusterStorageName, token: config.auth.token, tls: node.tls.forCalls };
+  const warmCalls = { ...credentials, storageName: clusterStorageName };
   const background = [
     openDatabase(databasePlace, { ...parts, closing: servers, database: node.database, settings }, signal),
     reconcileCatalog({ node: name, clusterId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
-    loop.run(signal),
+    announceDatabase(databasePlace, { clock, catalog, membership }, signal),
+    gossip.loop.run(signal),
+    gossip.monitor.run(signal),
+    gossip.check.run(signal),
     ...sweeps.map((sweep) => sweep.run(signal)),
-    cacheWatch.run(signal),
+    watchCache({ ...node, cache }, signal),
+    storeWatch.run(signal),
+    createWithdrawal(config, node, { ...gossip, storeWatch, takeover }).run(signal),
     watchLoad(config.cluster, { node, membership, takeover }, signal),
     takeover.run(signal),
     openHeatWatch(config.cluster.heat, { node, catalog, meter, calls: warmCalls }).run(signal),
@@ -114,7 +126,36 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     keepPeers(dataDir, clusterId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
   ];
   const presence = { node: name, clusterId, place, database: databasePlace };
-  return new ClusteredPresence(presence, { membership, views: node.views, cache, catalog, background, compactor, takeover });
+  return new ClusteredPresence(presence, {
+    ...gossip,
+    clock,
+    credentials,
+    views: node.views,
+    cache,
+    catalog,
+    background,
+    compactor,
+    takeover,
+  });
+}
+
+/** What takes the node out of the ring while it cannot use its cache, reach the store or be reached. */
+function createWithdrawal(
+  { cluster }: Config,
+  node: NodeParts,
+  { membership, monitor, storeWatch, takeover }: EnteredGossip & { readonly storeWatch: StoreWatch; readonly takeover: Takeover },
+): Withdrawal {
+  return new Withdrawal(
+    { warmUpTimeoutMs: cluster.warmUp.timeoutMs },
+    {
+      ...node,
+      membership,
+      ownFault: () => node.status.cacheTrouble || storeWatch.ownFault || monitor.ownFault,
+      reachesStore: () => storeWatch.failure === "",
+      cannotServe: (member) => monitor.cannotServe(member),
+      warmUp: (signal) => takeover.warmUpAgain(signal),
+    },
+  );
 }
 
 /** What repositories ask of those who look after them. */

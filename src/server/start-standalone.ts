@@ -36,6 +36,8 @@ export async function startStandalone(config: Config, node: NodeParts, signal: A
     bootstrap: () => undefined,
     whenWarm: async () => {},
     handOver: async () => {},
+    membershipProblems: [],
+    confirmDrain: async () => [],
     announce: () => {},
     leave: async () => {},
     destroy: async () => {},

@@ -1,4 +1,4 @@
 export { tokenAfterChange } from "./caller-consistency.ts";
 export { status as nodeStatus } from "./cluster/status.ts";
 export { createServices } from "./create-services.ts";
-export type { DiskRoom, DrainProgress, NodeCheck, NodeFacts, ServicesDeps } from "./services-deps.ts";
+export type { DiskRoom, DrainProgress, NodeCheck, NodeFacts, PeerProbes, ServicesDeps } from "./services-deps.ts";

@@ -5,6 +5,10 @@ import type { LargeFile } from "../content/index.ts";
 import type { Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
+import type { DialBackRequest__Output } from "../proto/gen/gitaly_gossip/v1/DialBackRequest.ts";
+import type { DialBackResponse } from "../proto/gen/gitaly_gossip/v1/DialBackResponse.ts";
+import type { ProbeRequest__Output } from "../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
+import type { ProbeResponse } from "../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import type { Conversations, Repositories, SmartHttp } from "../repository/index.ts";
 import type { MemberView } from "../routing/index.ts";
 
@@ -84,6 +88,15 @@ export interface DrainProgress {
   readonly step: "hand_over" | "leave_ring" | "finish_calls" | "done";
   /** Calls and requests that still run. */
   readonly runningCalls: number;
+  /** Live members that have not confirmed that the node drains. Default: none. */
+  readonly unconfirmedPeers?: readonly string[];
+}
+
+/** Responds to the requests with which nodes test each other. */
+export interface PeerProbes {
+  probe(request: ProbeRequest__Output): Omit<ProbeResponse, "node">;
+  /** Errors: `invalid_argument`, `limit_exceeded`. */
+  dialBack(request: DialBackRequest__Output, signal: AbortSignal): Promise<DialBackResponse>;
 }
 
 /** Everything that the services may use. Each handler names the parts that it needs. */
@@ -119,7 +132,11 @@ export interface ServicesDeps {
   readonly storageNames: readonly string[];
   /** The cluster's members as this node sees them now. */
   view(): MemberView;
-  /** Calls `listener` after each change of `view()`, until disposed. */
+  /** The same, but its ring lacks the members that this node cannot reach over `protocol`. Requests are routed by it. */
+  routingView(protocol: "grpc" | "http"): MemberView;
+  /** Set once the node gossips. */
+  readonly probes: Late<PeerProbes>;
+  /** Calls `listener` after each change of a view, until disposed. */
   onViewChange(listener: () => void): Disposable;
   /** Where the repository is served, as far as this node knows. */
   placementOf(relativePath: string): Placement;

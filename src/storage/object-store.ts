@@ -119,6 +119,12 @@ export interface ObjectStore extends AsyncDisposable {
   /** Why the last request failed; "" if it was answered. For people: no decision depends on it. */
   readonly trouble?: string;
 
+  /**
+   * Says why this process cannot reach the store; "" if it can, also while the store is overloaded. Sends a small request past all queues,
+   * unless the store has responded within `maxAgeMs`. Undefined if the test proved nothing. Never rejects.
+   */
+  probe?(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined>;
+
   /** Undefined if clients cannot reach the store themselves. */
   readonly direct?: DirectAccess | undefined;
 

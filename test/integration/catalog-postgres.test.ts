@@ -193,6 +193,7 @@ test("nodes that start at once on an empty database create one schema", async ()
       { version: 3 },
       { version: 4 },
       { version: 5 },
+      { version: 6 },
     ]);
   } finally {
     for (const one of opened) await one[Symbol.asyncDispose]();

@@ -22,6 +22,7 @@ test("git, the store and the database are checked once each, and it is said who 
     { name: "git", ok: true, message: expect.stringMatching(/^version \d/) },
     { name: "object_storage", ok: true, message: `${url} creates only once, reads what was written and lists in order` },
     { name: "database", ok: true, message: "embedded" },
+    { name: "membership", ok: true, message: "no other node to join" },
     { name: "grpc_access", ok: true, message: expect.stringContaining(": every user of this machine may read, write") },
     { name: "gossip_access", ok: true, message: expect.stringContaining(": every user of this machine may join") },
     {

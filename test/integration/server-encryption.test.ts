@@ -59,7 +59,7 @@ test.each<[string, Env, (node: ServerNode) => string]>([
     fields: { reason: "key", port: Number(first.server.info.gossip.split(":")[1]) },
   });
   expect(await failureOf(stranger.server.closed)).toBe(failure);
-  expect(first.log.filter((line) => line.includes("key mismatch"))).toHaveLength(1);
+  expect(first.log.filter((line) => line.includes("key mismatch: a peer's stream"))).toHaveLength(1);
   for (const { log } of [first, stranger]) expect(log.join("\n")).not.toMatch(/AQEBAQEB|AgICAgIC/);
 });
 

@@ -161,7 +161,7 @@ test("a node that serves refuses and counts a join address that leads to another
   );
   const stranger = await ready(nodes.start("stranger", { "listen-addr": grpc }));
   await until(async () => /gitaly_cluster_join_refused_total [1-9]/.test(await node.metrics()));
-  expect(node.log.join("\n")).toContain(stranger.server.info.clusterId);
+  await expect.poll(() => node.log.join("\n")).toContain(stranger.server.info.clusterId);
   expect(node.server.waitingFor()).toBe("");
   expect(await node.metrics()).toContain('gitaly_cluster_members{status="ready"} 1');
 });
@@ -254,7 +254,7 @@ test("a node with its own settings for the store serves although its join addres
     const url = pathToFileURL(join(nodes.root, "store")).href;
     const node = await ready(nodes.start("n1", { "join-addr": [`http://127.0.0.1:${port}`], "object-storage": url }));
     expect(performance.now() - startedMs).toBeLessThan(4000);
-    expect(node.log.join("\n")).toContain("a join address does not answer");
+    expect(node.log.join("\n")).toContain("connected, but no response");
     await node.server.destroy();
   } finally {
     silent.close();

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../src/base/index.ts";
+import { createMember } from "../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import { MemberViews } from "../../src/server/membership/member-view.ts";
 import { Membership } from "../../src/server/membership/membership.ts";
@@ -8,19 +9,20 @@ import { ServerFixture, until } from "../support/server-fixture.ts";
 const clusterId = "00112233445566778899aabbccddeeff";
 
 async function startMember(name: string) {
-  await using nodes = await ServerFixture.open();
   const views = new MemberViews(name);
-  const membership = await Membership.start(
+  const membership = new Membership(
     {
-      name,
-      wanted: { host: "127.0.0.1", port: 0, explicit: true },
-      avoidPorts: new Set(),
-      advertiseHost: undefined,
-      cluster: nodes.config(name).cluster,
       ring: { replicas: 1, hashSeed: 0n },
       facts: { grpcAddress: `${name}:1`, grpcTls: false, httpUrl: `http://${name}:2`, weight: 2, zone: "", version: "1", clusterId },
     },
-    { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics, views },
+    {
+      clock: systemClock,
+      logger: silentLogger,
+      metrics: noMetrics,
+      views,
+      member: await createMember({ name, bindHost: "127.0.0.1", bindPort: 0 }),
+      onInherited: () => {},
+    },
   );
   membership.setState("ready");
   return { views, membership };
@@ -30,7 +32,8 @@ test("the other nodes hear how busy a node is, and compute their ring with its s
   const [a, b] = [await startMember("a"), await startMember("b")];
   await using busy = a.membership;
   await using other = b.membership;
-  expect(await other.join([busy.address], neverAborted)).toBe(1);
+  await other.join([busy.address], neverAborted);
+  expect(other.livePeers).toEqual([busy.address]);
   const seen = () => b.views.current.members.find(({ name }) => name === "a");
   busy.setLoad({ percent: 90, weightShare: 0.75 });
   await until(() => seen()?.loadPercent === 90);

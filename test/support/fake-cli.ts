@@ -126,6 +126,9 @@ export async function runFakeCli(
       if (path in (fake.files ?? {})) return fake.files?.[path] ?? "";
       throw Object.assign(new Error(`no file ${path}`), { code: "ENOENT" });
     },
+    createPrivateFile: (path) => {
+      throw new Error(`the test does not expect the new file ${path}`);
+    },
     onStopSignal: (listener) => {
       listeners.add(listener);
       return { [Symbol.dispose]: () => void listeners.delete(listener) };
@@ -137,7 +140,9 @@ export async function runFakeCli(
   const deps: CliDeps = {
     clock: new StandingClock(),
     loadConfig: () => ({ advertiseHost: undefined, auth: { token: undefined }, ignored: [] }),
+    loadClientConfig: refuse("loadClientConfig"),
     showConfig: refuse("showConfig"),
+    initialConfig: refuse("initialConfig"),
     createServer: refuse("createServer"),
     runChecks: refuse("runChecks"),
     watchDatabase: refuse("watchDatabase"),

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { randomBytes, randomInt } from "node:crypto";
+import { networkInterfaces } from "node:os";
 
 /** A host of its own for the kernel, with one address. */
 export interface NamespaceHost {
@@ -20,11 +21,23 @@ function run(command: string): void {
   execFileSync(program, args, { stdio: ["ignore", "ignore", "pipe"] });
 }
 
-/** Makes `count` hosts that send at most `mbitPerSecond` each. Takes root, `ip` and `tc`; returns the reason if there is something missing. */
-export function openNamespaces(count: number, mbitPerSecond: number): NamespaceNetwork | { readonly missing: string } {
+/** A /24 that no interface of this machine is in, out of the range for benchmarks of network devices (RFC 2544), which nobody routes. */
+function freeSubnet(): string {
+  const addresses = Object.values(networkInterfaces()).flatMap((list) => (list ?? []).map(({ address }) => address));
+  const first = randomInt(256);
+  const subnets = Array.from({ length: 256 }, (_, i) => `198.18.${(first + i) % 256}`);
+  const free = subnets.find((subnet) => !made.has(subnet) && !addresses.includes(`${subnet}.1`)) ?? "";
+  made.add(free);
+  return free;
+}
+
+/** A new bridge is listed only once its links are up. */
+const made = new Set<string>();
+
+/** Makes `count` hosts that send at most `mbitPerSecond` each, if given. Takes root, `ip` and `tc`; returns the reason if there is something missing. */
+export function openNamespaces(count: number, mbitPerSecond?: number): NamespaceNetwork | { readonly missing: string } {
   const id = randomBytes(3).toString("hex");
-  // Out of the range for benchmarks of network devices (RFC 2544), which nobody routes.
-  const subnet = `198.18.${randomBytes(1)[0]}`;
+  const subnet = freeSubnet();
   const bridge = `gt${id}`;
   const names = Array.from({ length: count }, (_, i) => `${bridge}n${i}`);
   const remove = () => {
@@ -47,6 +60,7 @@ export function openNamespaces(count: number, mbitPerSecond: number): NamespaceN
       run(`ip -n ${name} addr add ${subnet}.${10 + i}/24 dev eth0`);
       run(`ip -n ${name} link set eth0 up`);
       run(`ip -n ${name} link set lo up`);
+      if (mbitPerSecond === undefined) return;
       run(`tc -n ${name} qdisc add dev eth0 root tbf rate ${mbitPerSecond}mbit burst 256kb latency 100ms`);
     });
   } catch (error) {

@@ -101,7 +101,7 @@ async function startNode(name: string, services: ServiceMap, ring: Ring, options
     },
     state: { state: "ready" },
   };
-  const cluster = { WatchRing: watchRing({ view: () => views.current, onViewChange: (listener) => views.onChange(listener) }) };
+  const cluster = { WatchRing: watchRing({ routingView: () => views.current, onViewChange: (listener) => views.onChange(listener) }) };
   const metrics = options.metrics ?? noMetrics;
   const server = await createRpcServer(options.rpc ?? {}, {
     access: options.access,

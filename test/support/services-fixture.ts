@@ -11,7 +11,7 @@ import { ClusteredRepositories, createConversations, createSmartHttp, LinkedPack
 import { Ring } from "../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../src/routing/index.ts";
 import { type CallContext, rpcNamesOf } from "../../src/rpc/index.ts";
-import { createServices, type DrainProgress, type NodeCheck, type ServicesDeps } from "../../src/services/index.ts";
+import { createServices, type DrainProgress, type NodeCheck, type PeerProbes, type ServicesDeps } from "../../src/services/index.ts";
 import type { Generation, PublishRequest, PublishResult, RepositoryStorage, StorageUpkeep, StoreHealth } from "../../src/storage/index.ts";
 import { memberInfo } from "./member-view.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
@@ -113,6 +113,7 @@ export class ServicesFixture {
   cacheDir = "/";
   tokenKeys: readonly string[] = [];
   asksForPasswords = false;
+  readonly probes = new Late<PeerProbes>();
   git: Partial<Git> = {};
   cache: Partial<RepositoryCache> = {};
   storage: Partial<RepositoryStorage & StorageUpkeep> = {};
@@ -167,6 +168,8 @@ export class ServicesFixture {
         state: () => this.nodeState,
       },
       view: () => this.#view,
+      routingView: () => this.#view,
+      probes: this.probes,
       onViewChange: (listener) => {
         this.listeners.add(listener);
         return { [Symbol.dispose]: () => void this.listeners.delete(listener) };
@@ -330,6 +333,7 @@ export class ServicesFixture {
   fakeCatalog(): Catalog {
     return {
       health: this.catalogHealth,
+      databaseId: undefined,
       record: (entry) => void this.recorded.push(entry),
       recordRemoved: (path, repoId, generation) => void this.removed.push({ path, repoId, generation }),
       find: async () => undefined,

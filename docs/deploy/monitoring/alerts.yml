@@ -68,6 +68,14 @@ groups:
           summary: "Nodes of {{ $labels.job }} failed {{ $value | humanize }} times in half an hour"
           runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalynodesflap
 
+      - alert: GitalyMembershipProblem
+        expr: gitaly_cluster_membership_problems > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.job }} cannot join, reach a peer or be reached, or its ring settings differ"
+          runbook_url: https://CHANGE-ME/docs/guides/alerts.md#gitalymembershipproblem
+
       - alert: GitalyRingsDiffer
         expr: max by (job) (gitaly_cluster_ring_fingerprint) != min by (job) (gitaly_cluster_ring_fingerprint)
         for: 10m

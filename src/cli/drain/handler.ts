@@ -12,17 +12,21 @@ const stepTexts: Readonly<Record<string, string>> = {
   STEP_FINISH_CALLS: "it takes no new calls and finishes the last ones",
 };
 
-/** Stops the asked node and shows its progress. Returns 0 once its last call has ended. */
+/** Stops the node and shows its progress. Returns 0 once its last request has ended, and 1 if peers may still send it requests. */
 export async function runDrain(options: AddrOptions, context: CliContext): Promise<number> {
   const { io } = context;
-  const node = await withClient(options, context, (client, signal) => drain(client, context, signal), longCommandTimeoutMs);
-  if (options.json) io.stdout(formatJson({ node, drained: true }));
+  const done = await withClient(options, context, (client, signal) => drain(client, context, signal), longCommandTimeoutMs);
+  const { node, unconfirmedPeers } = done;
+  if (options.json) io.stdout(formatJson({ node, drained: true, unconfirmed_peers: unconfirmedPeers }));
   else io.stdout(`${plain(node)} has finished its calls and stops\n`);
-  return 0;
+  if (unconfirmedPeers.length === 0) return 0;
+  io.stderr(`gitaly: these peers have not confirmed the drain: ${plain(unconfirmedPeers.join(", "))}\n`);
+  io.stderr('hint: they may send requests to the node until they find it gone; see "gitaly status" on them\n');
+  return 1;
 }
 
-/** Returns the node's name. Errors: `deadline_exceeded` if the node cut calls off, and those of the call. */
-async function drain(client: CliClient, context: CliContext, signal: AbortSignal): Promise<string> {
+/** Returns the last response. Errors: `deadline_exceeded` if the node cut calls off, and those of the call. */
+async function drain(client: CliClient, context: CliContext, signal: AbortSignal): Promise<DrainResponse__Output> {
   const progress = new Progress(context);
   let last: DrainResponse__Output | undefined;
   let mostCalls = 1;
@@ -31,7 +35,7 @@ async function drain(client: CliClient, context: CliContext, signal: AbortSignal
       const { node, step, runningCalls } = response;
       const text = stepTexts[step];
       if (text !== undefined && step !== last?.step) progress.say(`${plain(node)}: ${text}`);
-      if (step === "STEP_DONE") return node;
+      if (step === "STEP_DONE") return response;
       last = response;
       mostCalls = Math.max(mostCalls, runningCalls);
       if (step === "STEP_FINISH_CALLS") progress.show(() => ({ share: 1 - runningCalls / mostCalls, text: `${runningCalls} calls left` }));

@@ -46,10 +46,12 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
   const expiresAtMs = expires === undefined ? undefined : expires === "never" ? 0 : clock.now() + checkLifetime(expires);
   const changed = await withClient(options, context, async (client, signal) => {
     const place = { client, repository: { storageName: (await askStorage(options, client, signal)).name, relativePath }, signal };
+    // The placement comes first: a cluster without a shared database refuses it, and then nothing else is changed.
+    const placed = placement === undefined ? [] : [await setPlacement(place, placement)];
     return [
       ...(branch === undefined ? [] : [await setBranch(place, branch)]),
       ...(symbolicRef === undefined ? [] : [await setSymbolicRef(place, symbolicRef)]),
-      ...(placement === undefined ? [] : [await setPlacement(place, placement)]),
+      ...placed,
       ...(expiresAtMs === undefined ? [] : [await setExpiry(place, expiresAtMs)]),
     ];
   });

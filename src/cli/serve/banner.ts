@@ -1,21 +1,26 @@
-import type { CliConfig, CliServer } from "../context.ts";
+import { configFileVariable } from "../config-options.ts";
+import type { CliConfig, CliIo, CliServer } from "../context.ts";
 import { formatPairs, plain } from "../output.ts";
 
 const defaultGrpcPort = "8075";
 
 /** Describes how to use a node that is ready. */
-export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: CliConfig): string {
+export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: CliConfig, env: CliIo["env"]): string {
   const hasScheme = /^(unix|grpcs):/.test(info.grpc);
   // Others reach a node with TLS by its advertised name. These commands are for its own machine.
   const grpcHost = info.grpcs === undefined ? advertiseHost : undefined;
   const grpc = hasScheme ? info.grpc : `http://${reachable(info.grpc, grpcHost)}`;
   const http = `http://${reachable(info.http, info.https === undefined ? advertiseHost : undefined)}`;
   const addr = !hasScheme && portOf(info.grpc) === defaultGrpcPort && grpcHost === undefined ? "" : ` --addr ${grpc}`;
-  const token = auth.token === undefined ? "" : " --token-file FILE";
+  const findsToken = auth.token === undefined || Boolean(env[configFileVariable] || env["GITALY_AUTH_TOKEN"]);
+  const token = findsToken ? "" : " --token-file FILE";
   const joinAddr = info.grpcs === undefined ? grpc : `https://${info.grpcs}`;
+  const problems = info.membershipProblems ?? [];
   const standalone = info.storages.length > 0;
   return [
-    `gitaly ${plain(info.version)}: node ${plain(info.node)} is ready\n\n`,
+    `gitaly ${plain(info.version)}: node ${plain(info.node)} is ready${problems.length === 0 ? "" : ", but its membership has problems"}\n`,
+    ...problems.map((problem) => `WARNING: ${plain(problem)}\n`),
+    "\n",
     formatPairs([
       ["data dir", info.dataDir],
       ["gRPC", info.grpc],
@@ -32,10 +37,23 @@ export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: Cl
       ["create a repository", `npx gitaly repo create demo/app.git${addr}${token}`],
       ["push to it", `git push ${http}/demo/app.git main`],
       ["see it", `${http}/ in a browser`],
-      ...(standalone ? [] : [["add a node", `npx gitaly serve --join-addr ${joinAddr}${token}`] as const]),
+      ...(standalone ? [] : joinLines(`npx gitaly serve --join-addr ${joinAddr}${token}`, info.gossip)),
       ["stop", "Ctrl-C, or SIGTERM; a second one stops at once"],
     ]),
   ].join("");
+}
+
+/** How to add a node. Other hosts cannot join one that gossips on loopback. */
+function joinLines(command: string, gossip: string): readonly (readonly [string, string])[] {
+  if (!/^(127\.|\[::1\])/.test(gossip))
+    return [
+      ["add a node", command],
+      ["", "on another host with the same configuration file"],
+    ];
+  return [
+    ["add a node", command],
+    ["", "on this machine only; for other hosts, begin with: npx gitaly config init --help"],
+  ];
 }
 
 /** Returns an address that works on a command line, also for a listener on all interfaces. */

@@ -66,7 +66,7 @@ async function announce(server: CliServer, config: CliConfig, { deps, io }: CliC
       if (waitingFor !== "" && waitingFor !== said) io.stdout(`not ready yet: ${plain(waitingFor)}\n`);
       said = waitingFor;
     }
-    io.stdout(readyBanner(server.info, config));
+    io.stdout(readyBanner(server.info, config, io.env));
   } catch (error) {
     if (!signal.aborted) throw error;
   } finally {

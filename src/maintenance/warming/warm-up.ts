@@ -59,7 +59,7 @@ export class WarmUp {
     return { name: "warm_up", ok: true, message: running };
   }
 
-  /** Fetches the repositories once. Never rejects: what is missing is fetched when somebody asks for it. */
+  /** Fetches the repositories. Never rejects: what is missing is fetched when somebody asks for it. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger, find } = this.#deps;
     const startedMs = clock.monotonic();
@@ -68,6 +68,7 @@ export class WarmUp {
       const chosen = chooseWarmUp(wanted, this.#options.maxBytes);
       if (chosen.length === 0) return;
       this.#total = chosen.length;
+      this.#done = 0;
       logger.info("fetching the repositories that this node will own", {
         repositories: chosen.length,
         leftOut: wanted.length - chosen.length,

@@ -31,8 +31,11 @@ import type { CreateRepositoryTokenResponse as _gitaly_gossip_v1_CreateRepositor
 import type { DatabaseServer as _gitaly_gossip_v1_DatabaseServer, DatabaseServer__Output as _gitaly_gossip_v1_DatabaseServer__Output } from './gitaly_gossip/v1/DatabaseServer.ts';
 import type { DatabaseStatusRequest as _gitaly_gossip_v1_DatabaseStatusRequest, DatabaseStatusRequest__Output as _gitaly_gossip_v1_DatabaseStatusRequest__Output } from './gitaly_gossip/v1/DatabaseStatusRequest.ts';
 import type { DatabaseStatusResponse as _gitaly_gossip_v1_DatabaseStatusResponse, DatabaseStatusResponse__Output as _gitaly_gossip_v1_DatabaseStatusResponse__Output } from './gitaly_gossip/v1/DatabaseStatusResponse.ts';
+import type { DialBackRequest as _gitaly_gossip_v1_DialBackRequest, DialBackRequest__Output as _gitaly_gossip_v1_DialBackRequest__Output } from './gitaly_gossip/v1/DialBackRequest.ts';
+import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackResponse__Output as _gitaly_gossip_v1_DialBackResponse__Output } from './gitaly_gossip/v1/DialBackResponse.ts';
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from './gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from './gitaly_gossip/v1/DrainResponse.ts';
+import type { Endpoints as _gitaly_gossip_v1_Endpoints, Endpoints__Output as _gitaly_gossip_v1_Endpoints__Output } from './gitaly_gossip/v1/Endpoints.ts';
 import type { GetRepositoryRequest as _gitaly_gossip_v1_GetRepositoryRequest, GetRepositoryRequest__Output as _gitaly_gossip_v1_GetRepositoryRequest__Output } from './gitaly_gossip/v1/GetRepositoryRequest.ts';
 import type { GetRepositoryResponse as _gitaly_gossip_v1_GetRepositoryResponse, GetRepositoryResponse__Output as _gitaly_gossip_v1_GetRepositoryResponse__Output } from './gitaly_gossip/v1/GetRepositoryResponse.ts';
 import type { ListGenerationsRequest as _gitaly_gossip_v1_ListGenerationsRequest, ListGenerationsRequest__Output as _gitaly_gossip_v1_ListGenerationsRequest__Output } from './gitaly_gossip/v1/ListGenerationsRequest.ts';
@@ -45,6 +48,8 @@ import type { Member as _gitaly_gossip_v1_Member, Member__Output as _gitaly_goss
 import type { NodeMeta as _gitaly_gossip_v1_NodeMeta, NodeMeta__Output as _gitaly_gossip_v1_NodeMeta__Output } from './gitaly_gossip/v1/NodeMeta.ts';
 import type { PreviewRingRequest as _gitaly_gossip_v1_PreviewRingRequest, PreviewRingRequest__Output as _gitaly_gossip_v1_PreviewRingRequest__Output } from './gitaly_gossip/v1/PreviewRingRequest.ts';
 import type { PreviewRingResponse as _gitaly_gossip_v1_PreviewRingResponse, PreviewRingResponse__Output as _gitaly_gossip_v1_PreviewRingResponse__Output } from './gitaly_gossip/v1/PreviewRingResponse.ts';
+import type { ProbeRequest as _gitaly_gossip_v1_ProbeRequest, ProbeRequest__Output as _gitaly_gossip_v1_ProbeRequest__Output } from './gitaly_gossip/v1/ProbeRequest.ts';
+import type { ProbeResponse as _gitaly_gossip_v1_ProbeResponse, ProbeResponse__Output as _gitaly_gossip_v1_ProbeResponse__Output } from './gitaly_gossip/v1/ProbeResponse.ts';
 import type { PushPullState as _gitaly_gossip_v1_PushPullState, PushPullState__Output as _gitaly_gossip_v1_PushPullState__Output } from './gitaly_gossip/v1/PushPullState.ts';
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from './gitaly_gossip/v1/RestoreRepositoryRequest.ts';
@@ -134,8 +139,11 @@ export interface ProtoGrpcType {
       DatabaseServer: MessageTypeDefinition<_gitaly_gossip_v1_DatabaseServer, _gitaly_gossip_v1_DatabaseServer__Output>
       DatabaseStatusRequest: MessageTypeDefinition<_gitaly_gossip_v1_DatabaseStatusRequest, _gitaly_gossip_v1_DatabaseStatusRequest__Output>
       DatabaseStatusResponse: MessageTypeDefinition<_gitaly_gossip_v1_DatabaseStatusResponse, _gitaly_gossip_v1_DatabaseStatusResponse__Output>
+      DialBackRequest: MessageTypeDefinition<_gitaly_gossip_v1_DialBackRequest, _gitaly_gossip_v1_DialBackRequest__Output>
+      DialBackResponse: MessageTypeDefinition<_gitaly_gossip_v1_DialBackResponse, _gitaly_gossip_v1_DialBackResponse__Output>
       DrainRequest: MessageTypeDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainRequest__Output>
       DrainResponse: MessageTypeDefinition<_gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainResponse__Output>
+      Endpoints: MessageTypeDefinition<_gitaly_gossip_v1_Endpoints, _gitaly_gossip_v1_Endpoints__Output>
       GetRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_GetRepositoryRequest, _gitaly_gossip_v1_GetRepositoryRequest__Output>
       GetRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_GetRepositoryResponse, _gitaly_gossip_v1_GetRepositoryResponse__Output>
       ListGenerationsRequest: MessageTypeDefinition<_gitaly_gossip_v1_ListGenerationsRequest, _gitaly_gossip_v1_ListGenerationsRequest__Output>
@@ -148,6 +156,8 @@ export interface ProtoGrpcType {
       NodeMeta: MessageTypeDefinition<_gitaly_gossip_v1_NodeMeta, _gitaly_gossip_v1_NodeMeta__Output>
       PreviewRingRequest: MessageTypeDefinition<_gitaly_gossip_v1_PreviewRingRequest, _gitaly_gossip_v1_PreviewRingRequest__Output>
       PreviewRingResponse: MessageTypeDefinition<_gitaly_gossip_v1_PreviewRingResponse, _gitaly_gossip_v1_PreviewRingResponse__Output>
+      ProbeRequest: MessageTypeDefinition<_gitaly_gossip_v1_ProbeRequest, _gitaly_gossip_v1_ProbeRequest__Output>
+      ProbeResponse: MessageTypeDefinition<_gitaly_gossip_v1_ProbeResponse, _gitaly_gossip_v1_ProbeResponse__Output>
       PushPullState: MessageTypeDefinition<_gitaly_gossip_v1_PushPullState, _gitaly_gossip_v1_PushPullState__Output>
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>
       RestoreRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryRequest__Output>

@@ -6,8 +6,9 @@ import type { Generation, HistoryEntry, Pack, RepositoryStorage, StorageUpkeep }
 import type { CheckResult, GarbageResult, Generations, PlacementChange, RepositoryChange } from "../generations.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
 import { generationSizeBytes } from "./generation-size.ts";
+import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
-export interface ClusteredGenerationsDeps extends ClusteredVersionDeps {
+export interface ClusteredGenerationsDeps extends ClusteredVersionDeps, SharedCatalogDeps {
   readonly storage: RepositoryStorage & StorageUpkeep;
   readonly cache: RepositoryCache;
   /** Drops the objects of a repository that no ref reaches. */
@@ -98,6 +99,8 @@ export class ClusteredGenerations implements Generations {
   }
 
   async setPlacement({ relativePath }: RepositoryName, { replicas, zone }: PlacementChange, signal: AbortSignal): Promise<void> {
+    // The other nodes learn of a placement through the catalog.
+    checkSharedCatalog(this.#deps);
     const settings = { ...(replicas !== undefined && { replicas }), ...(zone && { placement: zoneText(zone) }) };
     this.#deps.onChanged(await this.#deps.storage.changeSettings(relativePath, settings, signal));
   }

@@ -40,6 +40,7 @@ import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
 import { JointPushes } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 import { type ReadLease, StaleReads } from "./stale-reads.ts";
 import type { NoticeCluster } from "./stored-notices.ts";
 
@@ -52,7 +53,7 @@ export interface ClusteredRepositoriesOptions {
   readonly onOutage?: "fail" | "stale";
 }
 
-export interface ClusteredRepositoriesDeps {
+export interface ClusteredRepositoriesDeps extends SharedCatalogDeps {
   readonly storage: RepositoryStorage & StorageUpkeep;
   readonly cache: RepositoryCache;
   readonly git: Git;
@@ -131,9 +132,10 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const { storage, catalog } = this.#deps;
     const { state, message, trouble } = storage.health;
     const storeOk = state === "proven" && !trouble;
+    const databaseProblem = catalog.health.ok ? (this.#deps.catalogConflict?.() ?? "") : nameKey(catalog.health.message);
     return [
       { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || trouble || `the object store is ${state}` },
-      { name: "database", ok: catalog.health.ok, message: catalog.health.ok ? "" : nameKey(catalog.health.message) },
+      { name: "database", ok: databaseProblem === "", message: databaseProblem },
     ];
   }
 
@@ -228,8 +230,9 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return removed?.repoId;
   }
 
-  list(query: CatalogQuery, signal: AbortSignal, caller?: CatalogCaller): Promise<readonly RepositoryInfo[]> {
-    return this.#deps.catalog.list(query, signal, caller);
+  async list(query: CatalogQuery, signal: AbortSignal, caller?: CatalogCaller): Promise<readonly RepositoryInfo[]> {
+    checkSharedCatalog(this.#deps);
+    return await this.#deps.catalog.list(query, signal, caller);
   }
 
   openToken(given: readonly string[]): CatalogToken | undefined {

@@ -6,6 +6,8 @@ export interface NodeState {
   readonly state: "warming" | "ready" | "draining";
   /** Whether a warming node can serve calls already. Default false. */
   readonly serves?: boolean;
+  /** Whether the node has withdrawn from the ring because it cannot serve. Default false. */
+  readonly withdrawn?: boolean;
   /** Why it is not ready. */
   readonly reason?: string;
 }

@@ -28,3 +28,14 @@ export function keepPorts(dataDir: string, ports: KeptPorts): void {
 export function forgetPort(dataDir: string, port: number): void {
   if (readKeptPorts(dataDir)?.grpc === port) rmSync(fileOf(dataDir), { force: true });
 }
+
+const hostFileOf = (dataDir: string) => join(dataDir, "advertised-host");
+
+/** The address of this machine that peers reached after the default one failed; undefined if there was none. */
+export function readKeptHost(dataDir: string): string | undefined {
+  return readFileIfExists(hostFileOf(dataDir))?.trim();
+}
+
+export function keepHost(dataDir: string, host: string | undefined): void {
+  writeFileAtomic(hostFileOf(dataDir), `${host ?? ""}\n`);
+}

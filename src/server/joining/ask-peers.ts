@@ -1,22 +1,31 @@
-import { abortable, type Clock, CodedError, type Random, shuffle, splitHostPort, startDeadline } from "../../base/index.ts";
+import { abortable, type Clock, CodedError, errnoOf, type Random, shuffle, startDeadline } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { ClusterFacts } from "../data-dir/cluster-file.ts";
+import type { DecidedRing } from "../membership/ring-settings.ts";
+import { type GrpcPeer, isRefusal } from "../peer-client.ts";
+import type { Endpoints } from "../reachability/paths.ts";
 
-/** What a member answers to a node that wants to join. */
+/** A member's response to a node that wants to join. */
 export interface PeerAnswer extends ClusterFacts {
   readonly node: string;
-  /** HOST:PORT of live gossip members. */
+  /** HOST:PORT of live gossip members, the responding one first. */
   readonly gossipAddresses: readonly string[];
+  /** Those of its ring settings that are more than a provisional default. */
+  readonly decidedRing: DecidedRing;
+  /** What it advertises. For version 0.1.0, which does not say, the gRPC address at which it responded. */
+  readonly endpoints: Endpoints;
+  /** Where it responded. */
+  readonly via: GrpcPeer;
 }
 
-/** Where a member takes gRPC calls. */
-export interface GrpcPeer {
+/** One address behind a join address. */
+export interface SeedAddress {
+  /** An IP address. */
   readonly host: string;
   readonly port: number;
-  readonly tls: boolean;
-  /** The name in the member's certificate, if `host` is only one of its addresses. */
-  readonly name?: string;
+  /** The host name that led to it. */
+  readonly name: string;
 }
 
 /** Where one instance of a service runs. */
@@ -42,21 +51,21 @@ export interface AskPeersDeps {
 }
 
 /** Addresses that are tried for one name. */
-const maxAddressesPerTarget = 5;
-const answerTimeoutMs = 2000;
+export const maxAddressesPerTarget = 5;
+const responseTimeoutMs = 2000;
+const resolveTimeoutMs = 6000;
+/** Service records that are resolved at a time. */
+const maxServiceRecords = 16;
 
 /**
- * Asks the members behind one join target: the addresses of its name in turn, at most five, until one answers.
+ * Asks the members behind one join target: the addresses of its name in turn, at most five, until one responds.
  * Errors: those of the last address; `node_unavailable` if the name has no address.
  */
 export async function askPeer(target: JoinAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
-  let failure: unknown = new CodedError("node_unavailable", "the join address has no addresses", { target: target.text });
-  for (const { host, port, name } of await abortable(addressesOf(target, deps), signal)) {
-    using deadline = startDeadline(deps.clock, answerTimeoutMs, signal);
+  let failure: unknown;
+  for (const address of (await resolveTarget(target, deps, signal)).slice(0, maxAddressesPerTarget)) {
     try {
-      const peer = { host, port, tls: target.scheme === "grpcs", name };
-      if (target.scheme !== "gossip") return await deps.bootstrap(peer, deadline.signal);
-      return await askMembers(await deps.gossipMembers(host, port, deadline.signal), deps, deadline.signal);
+      return await askAddress(target, address, deps, signal);
     } catch (error) {
       if (signal.aborted) throw error;
       failure = error;
@@ -65,66 +74,93 @@ export async function askPeer(target: JoinAddress, deps: AskPeersDeps, signal: A
   throw failure;
 }
 
+/** Asks the member at one address of a join target. Errors: those of the request. */
+export async function askAddress(target: JoinAddress, address: SeedAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
+  using deadline = startDeadline(deps.clock, responseTimeoutMs, signal);
+  if (target.scheme !== "gossip") return await deps.bootstrap({ ...address, tls: target.scheme === "grpcs" }, deadline.signal);
+  return await askMembers(await deps.gossipMembers(address.host, address.port, deadline.signal), deps, deadline.signal);
+}
+
+/** The addresses behind a join target, in random order; preferred service records first. Errors: `node_unavailable` if there is none. */
+export async function resolveTarget(target: JoinAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<readonly SeedAddress[]> {
+  using deadline = startDeadline(deps.clock, resolveTimeoutMs, signal);
+  let reason = "no addresses";
+  const addresses = await abortable(addressesOf(target, deps), deadline.signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    reason = deadline.signal.aborted ? "the name server does not respond" : (errnoOf(error) ?? reason);
+    return [];
+  });
+  if (addresses.length > 0) return addresses;
+  const message = `the host name does not resolve (${reason}); correct DNS or the hosts file, or use an IP address`;
+  throw new CodedError("node_unavailable", message, { target: target.text });
+}
+
 /** A name of this form is that of a service, for example `_grpc._tcp.gitaly.example.com`. */
 const serviceName = /^_[^.]+\._(?:tcp|udp)\./i;
 
-async function addressesOf(
-  { host, port }: JoinAddress,
-  deps: AskPeersDeps,
-): Promise<(Omit<GrpcPeer, "tls"> & { readonly name: string })[]> {
+async function addressesOf({ host, port }: JoinAddress, deps: AskPeersDeps): Promise<SeedAddress[]> {
   const resolve = async (at: { readonly name: string; readonly port: number }) =>
     shuffle(deps.random, [...(await deps.resolve(at.name))]).map((address) => ({ host: address, port: at.port, name: at.name }));
-  if (!serviceName.test(host)) return (await resolve({ name: host, port })).slice(0, maxAddressesPerTarget);
+  if (!serviceName.test(host)) return await resolve({ name: host, port });
   const services = shuffle(deps.random, [...(await deps.resolveServices(host))]).sort((a, b) => a.priority - b.priority);
-  const found = await Promise.allSettled(services.slice(0, maxAddressesPerTarget).map(resolve));
+  const found = await Promise.allSettled(services.slice(0, maxServiceRecords).map(resolve));
   // A node that has just gone may still be listed, without an address.
   return found.flatMap((result) => (result.status === "fulfilled" ? result.value.slice(0, 1) : []));
 }
 
-/** Whether a member answers and lets this node not in, because of its token. */
-export function isRefusal(error: unknown): error is CodedError {
-  return CodedError.is(error, "unauthenticated") || CodedError.is(error, "permission_denied");
+/** Says why a join target cannot be joined, for operators. */
+export function explainJoinFailure(target: JoinAddress, error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const { tls, theirs, ours } = CodedError.is(error) ? error.fields : {};
+  const ids = theirs === undefined ? "" : ` (its cluster id is ${String(theirs)}, this node's ${String(ours)})`;
+  return `${target.text}: ${message}${tls === undefined ? "" : `: ${String(tls)}`}${ids}`;
 }
 
-/** Errors: `cluster_mismatch` with both ids if the answer comes from another cluster. */
+/** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
 export function checkCluster(answer: PeerAnswer, target: JoinAddress, clusterId: string): void {
   if (answer.clusterId === clusterId) return;
-  throw new CodedError("cluster_mismatch", "the join address belongs to another cluster", {
+  throw new CodedError("cluster_mismatch", "the join address belongs to another cluster; give all nodes the same object_storage.url", {
     target: target.text,
     theirs: answer.clusterId,
     ours: clusterId,
   });
 }
 
+/** What became of one request to each join target. */
+export interface FirstContact {
+  /** The response of the first target in the list that responded; undefined if none did. */
+  readonly answer: PeerAnswer | undefined;
+  readonly errors: ReadonlyMap<JoinAddress, unknown>;
+}
+
 /**
- * Asks all targets in parallel, each one once. Returns the answer of the first target in the list that answered; undefined if none did.
- * Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or `permission_denied` if no target answers and one
- * refuses this node's token.
+ * Asks all targets in parallel, each one once. Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or
+ * `permission_denied` if no target responds and one refuses this node's token.
  */
 export async function askOnce(
   targets: readonly JoinAddress[],
   clusterId: string,
   deps: AskPeersDeps,
   signal: AbortSignal,
-): Promise<PeerAnswer | undefined> {
-  let refusal: CodedError | undefined;
+): Promise<FirstContact> {
+  const errors = new Map<JoinAddress, unknown>();
   const answers = await Promise.all(
     targets.map(async (target) => {
       const answer = await askPeer(target, deps, signal).catch((error: unknown) => {
         signal.throwIfAborted();
-        if (isRefusal(error)) refusal = error;
-        deps.logger.warn("a join address does not answer", { target: target.text, error });
+        errors.set(target, error);
       });
       if (answer) checkCluster(answer, target, clusterId);
       return answer;
     }),
   );
   const answer = answers.find((found) => found !== undefined);
+  const refusal = [...errors.values()].find(isRefusal);
   if (!answer && refusal) throw refusal;
-  return answer;
+  return { answer, errors };
 }
 
-/** Asks up to five of these members until one answers. Errors: those of the last one. */
+/** Asks up to five of these members until one responds. Errors: those of the last one. */
 export async function askMembers(peers: readonly GrpcPeer[], deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
   let failure: unknown = new CodedError("node_unavailable", "the member at the gossip address knows no node that serves repositories");
   for (const peer of shuffle(deps.random, [...peers]).slice(0, maxAddressesPerTarget)) {
@@ -135,11 +171,4 @@ export async function askMembers(peers: readonly GrpcPeer[], deps: AskPeersDeps,
     }
   }
   throw failure;
-}
-
-/** Splits an address that a peer sent. Errors: `protocol_error`. */
-export function parsePeerAddress(address: string): { host: string; port: number } {
-  const parts = splitHostPort(address);
-  if (!parts) throw new CodedError("protocol_error", "an address is not HOST:PORT", { address: address.slice(0, 300) });
-  return parts;
 }

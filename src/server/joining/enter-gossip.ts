@@ -1,90 +1,161 @@
 import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
+import { createClusterGuard } from "../../gossip/index.ts";
 import { disposeAsync } from "../close-stack.ts";
+import { keepHost } from "../data-dir/kept-addresses.ts";
 import { readKeptPeers } from "../data-dir/kept-peers.ts";
+import { keepRing, readKeptRing } from "../data-dir/kept-ring.ts";
+import type { StoreWatch } from "../health/store-watch.ts";
 import { wantedAddress } from "../listeners/listeners.ts";
-import { defaultRing, type RingSettings } from "../membership/member-view.ts";
 import { Membership } from "../membership/membership.ts";
+import { MembershipCheck } from "../membership/membership-check.ts";
+import { clusterIdCodec, encodeNodeMeta } from "../membership/node-meta.ts";
+import { type OpenedGossip, openGossip } from "../membership/open-gossip.ts";
+import { type DecidedRing, defaultRing, firstDecided } from "../membership/ring-settings.ts";
+import { ringConflicts } from "../membership/setting-conflicts.ts";
 import type { NodeParts } from "../node-parts.ts";
-import { type AskPeersDeps, askMembers, isRefusal, type PeerAnswer, parsePeerAddress } from "./ask-peers.ts";
+import { grpcPeerOf, isRefusal, type PeerCredentials } from "../peer-client.ts";
+import { InboundTest, type OwnEndpoints } from "../reachability/inbound-test.ts";
+import { NodeEndpoints } from "../reachability/node-endpoints.ts";
+import { PeerMonitor } from "../reachability/peer-monitor.ts";
+import { peerNetwork } from "../reachability/peer-network.ts";
+import { ProbeResponder } from "../reachability/probe-responder.ts";
+import { type AskPeersDeps, askMembers, type FirstContact } from "./ask-peers.ts";
 import { JoinLoop } from "./join-loop.ts";
+import { isMember, isMemberAddress, isOwnAddress, joinSeed } from "./join-seed.ts";
 import type { ClusterPlace } from "./locate-cluster.ts";
 
 /** How long a start waits for the members that the node knew before it stopped. */
 const keptPeersTimeoutMs = 2000;
 
-export interface EnterGossip {
+export interface EnterGossip extends FirstContact {
   readonly config: Config;
   readonly parts: NodeParts;
   readonly place: ClusterPlace;
-  /** The answer of a join target; undefined if none answered. */
-  readonly answer: PeerAnswer | undefined;
   readonly clusterId: string;
   readonly calls: AskPeersDeps;
+  readonly credentials: PeerCredentials;
+  readonly store: StoreWatch;
+}
+
+/** A node's part in its cluster's gossip. The caller runs `loop`, `monitor` and `check`. */
+export interface EnteredGossip {
+  readonly membership: Membership;
+  readonly own: OwnEndpoints;
+  readonly boundPort: number;
+  readonly loop: JoinLoop;
+  readonly monitor: PeerMonitor;
+  readonly check: MembershipCheck;
 }
 
 /**
- * Starts gossip in the state `warming` and tries once to join: through the join targets, the members that they named, and the members
- * that the node knew before it stopped. Returns the loop that keeps trying. Errors: `failed_precondition` if another live node has this
- * name, `cluster_mismatch`; `unauthenticated` or `permission_denied` if the members refuse this node's token.
+ * Starts gossip in the state `warming` and tries once to join: through the join targets, and through the members that the node knew
+ * before it stopped. Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or
+ * `permission_denied` if the members refuse this node's token.
  */
-export async function enterGossip(
-  enter: EnterGossip,
-  signal: AbortSignal,
-): Promise<{ readonly membership: Membership; readonly loop: JoinLoop }> {
-  const { parts, place, answer, clusterId, calls } = enter;
+export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Promise<EnteredGossip> {
+  const { parts, answer, clusterId, calls, credentials, store } = enter;
+  const { clock, random, logger, metrics, views, status, closing } = parts;
   signal.throwIfAborted();
-  const membership = parts.closing.use("gossip", await startMembership(enter), disposeAsync);
+  const { membership, own, gossip } = await startMembership(enter);
+  const network = peerNetwork(credentials, { resolve: calls.resolve, ping: (to, options) => gossip.member.ping(to, options) });
+  const inbound = new InboundTest({ clock, logger, network, own });
+  const pushPull = membership.pushPull.bind(membership);
+  const monitor = new PeerMonitor({ clock, random, logger, views, status, network, clusterId, own, inbound, store, pushPull });
+  closing.use("peer monitor", monitor, (part) => part[Symbol.dispose]());
+  parts.probes.set(new ProbeResponder({ clock, network, clusterId, monitor, store, status }));
+
+  const { grpc, grpcs } = parts.listeners.advertisement.bound;
+  const bound = { grpc, grpcs, gossip: { host: enter.config.gossip.host, port: gossip.boundPort } };
   const loop = new JoinLoop(parts.targets, {
     ...calls,
     clusterId,
     self: parts.name,
-    join: (addresses, joinSignal) => membership.join(addresses, joinSignal),
+    isKnown: (target, address) => isOwnAddress(target, address, bound, own) || isMemberAddress(target, address, views.current),
+    isMember: (answer) => isMember(answer, views.current),
+    join: (answer, limited) => joinSeed(answer, { clock, own, membership, monitor, view: () => views.current }, limited),
     alone: () => membership.alone,
-    refused: parts.metrics.counter(
+    refused: metrics.counter(
       "gitaly_cluster_join_refused_total",
       "Join addresses that were refused because they belong to another cluster",
     ),
   });
-  if (place.gossipAddresses.length > 0) await membership.join(place.gossipAddresses, signal);
+  const check = new MembershipCheck({
+    clock,
+    logger,
+    metrics,
+    problems: () => (status.state === "draining" ? [] : [...loop.problems, ...monitor.problems, ...ringConflicts(views.current)]),
+    notes: () => [
+      ...loop.notes,
+      ...monitor.olderPeers.map((name) => `${name} has an older version and cannot verify the paths to this node`),
+    ],
+  });
   await joinKeptPeers(membership, enter, signal);
-  // If no target has answered, the node starts to serve and the loop joins later.
   if (answer) await loop.round(true, signal);
-  else await checkToken(enter, signal);
-  return { membership, loop };
+  else {
+    // The node starts to serve, and the loop joins later.
+    loop.startWith(enter.errors);
+    await checkToken(enter, signal);
+  }
+  return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
 }
 
-function startMembership({ config, parts, place, answer, clusterId }: EnterGossip): Promise<Membership> {
-  const { clock, random, logger, metrics, name, listeners, views, keptPorts, avoidPorts } = parts;
-  const { cluster } = config;
-  const answered = answer && { replicas: answer.replicas, hashSeed: BigInt(answer.hashSeed) };
-  const ring: RingSettings = {
-    replicas: cluster.replicas ?? place.replicas ?? answered?.replicas ?? defaultRing.replicas,
-    hashSeed: cluster.hashSeed ?? place.hashSeed ?? answered?.hashSeed ?? defaultRing.hashSeed,
-  };
-  return Membership.start(
-    {
-      name,
-      wanted: wantedAddress(config.gossip, keptPorts?.gossip, avoidPorts),
-      avoidPorts,
-      advertiseHost: config.advertiseHost,
-      cluster,
-      ring,
-      facts: {
-        grpcAddress: listeners.grpcsAddress ?? listeners.grpcAddress,
-        grpcTls: listeners.grpcsAddress !== undefined,
-        httpUrl: listeners.httpUrl,
-        weight: cluster.weight,
-        zone: cluster.zone,
-        version: packageVersion,
-        clusterId,
-      },
-    },
-    { clock, random, logger, metrics, views },
+async function startMembership(enter: EnterGossip): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
+  const { config, parts, clusterId, calls } = enter;
+  const { name, dataDir, listeners, keptPorts, avoidPorts, closing } = parts;
+  const { advertisement } = listeners;
+  const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
+  const { weight, zone, requireId } = config.cluster;
+  const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
+  const facts = { ...addresses, weight, zone, version: packageVersion, clusterId };
+  // What is announced later must fit as well.
+  encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
+  const meta = encodeNodeMeta({ ...facts, state: "warming" });
+  const guard = createClusterGuard({ clusterId: () => clusterId, requireId }, clusterIdCodec);
+  const wanted = wantedAddress(config.gossip, keptPorts?.gossip, avoidPorts);
+  const gossip = await openGossip(
+    { name, config, wanted, avoidPorts, meta },
+    { ...parts, guard, ownHost: advertisement.host, resolve: calls.resolve },
   );
+  const { ring, onInherited } = initialRing(enter);
+  const membership = closing.use("gossip", new Membership({ ring, facts }, { ...parts, member: gossip.member, onInherited }), disposeAsync);
+  const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
+    membership.setEndpoints(endpoints);
+    persist("the advertised address", parts, () => keepHost(dataDir, advertisement.host.chosen));
+  });
+  return { membership, own, gossip };
 }
 
-/** Gossip itself tries again the members that do not answer now. */
+/** The ring settings in this order: configured, a member's, inherited at an earlier start. Only a node that joins nobody takes the defaults. */
+function initialRing({ config, parts, place, answer, clusterId }: EnterGossip): {
+  ring: DecidedRing;
+  onInherited: (ring: DecidedRing) => void;
+} {
+  const { cluster } = config;
+  const onInherited = ({ replicas, hashSeed }: DecidedRing) => {
+    const inherited = {
+      replicas: cluster.replicas === undefined ? replicas : undefined,
+      hashSeed: cluster.hashSeed === undefined ? hashSeed : undefined,
+    };
+    persist("the ring settings", parts, () => keepRing(parts.dataDir, clusterId, inherited));
+  };
+  const earlier = readKeptRing(parts.dataDir, clusterId) ?? (answer ? undefined : place);
+  const known = firstDecided(cluster, answer?.decidedRing, earlier);
+  if (parts.targets.length === 0) return { ring: firstDecided(known, defaultRing), onInherited };
+  onInherited(known);
+  return { ring: known, onInherited };
+}
+
+/** A node on a full disk can still serve reads. */
+function persist(what: string, { logger }: NodeParts, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    logger.warn("a setting is not persisted for the next start", { what, error });
+  }
+}
+
+/** Gossip itself retries the members that do not respond now. */
 async function joinKeptPeers(membership: Membership, { parts, clusterId }: EnterGossip, signal: AbortSignal): Promise<void> {
   const peers = (readKeptPeers(parts.dataDir, clusterId)?.gossip ?? []).filter((address) => address !== membership.address);
   if (peers.length === 0) return;
@@ -96,7 +167,7 @@ async function joinKeptPeers(membership: Membership, { parts, clusterId }: Enter
     if (CodedError.is(error, "failed_precondition")) throw error;
     if (CodedError.is(error, "cluster_mismatch"))
       parts.logger.error("the members that this node knew before it stopped refuse it", { error });
-    else parts.logger.warn("the members that this node knew before it stopped do not answer", { error });
+    else parts.logger.warn("the members that this node knew before it stopped do not respond", { peers, error });
   }
 }
 
@@ -108,13 +179,9 @@ async function checkToken({ parts, calls }: EnterGossip, signal: AbortSignal): P
   const members = parts.views.current.members.filter(({ name, status }) => name !== parts.name && status === "ready");
   if (members.length === 0) return;
   using deadline = startDeadline(parts.clock, keptPeersTimeoutMs, signal);
-  await askMembers(
-    members.map(({ grpcAddress, grpcTls }) => ({ ...parsePeerAddress(grpcAddress), tls: grpcTls })),
-    calls,
-    deadline.signal,
-  ).catch((error: unknown) => {
+  await askMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
     signal.throwIfAborted();
     if (isRefusal(error)) throw error;
-    parts.logger.warn("the members that this node knows by gossip do not answer its calls", { error });
+    parts.logger.warn("the members that this node knows by gossip do not respond to its requests", { error });
   });
 }

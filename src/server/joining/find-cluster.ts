@@ -1,7 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import { BackOff } from "../back-off.ts";
-import { type AskPeersDeps, askPeer, isRefusal, type PeerAnswer } from "./ask-peers.ts";
+import { isRefusal } from "../peer-client.ts";
+import { type AskPeersDeps, askPeer, explainJoinFailure, type PeerAnswer } from "./ask-peers.ts";
 
 const reminderIntervalMs = 60_000;
 
@@ -21,6 +22,7 @@ export async function findCluster(
   for (;;) {
     const failures: string[] = [];
     let refusal: CodedError | undefined;
+    let hasResponse = false;
     for (const target of targets) {
       try {
         return await askPeer(target, deps, signal);
@@ -28,24 +30,18 @@ export async function findCluster(
         signal.throwIfAborted();
         if (CodedError.is(error, "cluster_mismatch")) throw error;
         if (isRefusal(error)) refusal = error;
-        failures.push(`${target.text}: ${reasonOf(error)}`);
+        hasResponse ||= CodedError.is(error) && "node" in error.fields;
+        failures.push(explainJoinFailure(target, error));
       }
     }
     if (refusal) throw refusal;
     onWaiting(`no member answers yet (${failures.join("; ")})`);
     if (deps.clock.monotonic() - remindedAtMs >= reminderIntervalMs) {
       remindedAtMs = deps.clock.monotonic();
-      deps.logger.warn(
-        "waiting for a member that knows the cluster's store: one node must be started without --join-addr or with object_storage.url",
-        { failures },
-      );
+      // A node that responds and names no store is waiting too.
+      const remedy = hasResponse ? ": one node must be started without --join-addr or with object_storage.url" : "";
+      deps.logger.warn(`waiting for a member that knows the cluster's store${remedy}`, { failures });
     }
     await backOff.wait(signal);
   }
-}
-
-function reasonOf(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
-  const tls = CodedError.is(error) ? error.fields["tls"] : undefined;
-  return tls === undefined ? message : `${message}: ${String(tls)}`;
 }

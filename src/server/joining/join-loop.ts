@@ -1,80 +1,159 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, startDeadline } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import type { Counter } from "../../observability/index.ts";
 import { BackOff } from "../back-off.ts";
-import { type AskPeersDeps, askPeer, checkCluster } from "./ask-peers.ts";
+import { isRefusal } from "../peer-client.ts";
+import {
+  type AskPeersDeps,
+  askAddress,
+  checkCluster,
+  explainJoinFailure,
+  maxAddressesPerTarget,
+  type PeerAnswer,
+  resolveTarget,
+  type SeedAddress,
+} from "./ask-peers.ts";
 
 export interface JoinLoopDeps extends AskPeersDeps {
   readonly clusterId: string;
   readonly self: string;
-  /** Exchanges state with gossip members and returns how many answered. */
-  readonly join: (addresses: readonly string[], signal: AbortSignal) => Promise<number>;
+  /** Whether this node or a live member is at the address. */
+  readonly isKnown: (target: JoinAddress, address: SeedAddress) => boolean;
+  /** Whether the response comes from this node or from a live member. */
+  readonly isMember: (answer: PeerAnswer) => boolean;
+  /**
+   * Verifies the paths to and from the responding node, and joins it. False if that failed for a reason that is reported elsewhere.
+   * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`, `node_unavailable`.
+   */
+  readonly join: (answer: PeerAnswer, signal: AbortSignal) => Promise<boolean>;
   /** Whether no other live member is known. */
   readonly alone: () => boolean;
   readonly refused: Counter;
 }
 
-/** How often a node that has joined checks whether it is alone again. */
+/** Why an address of a join target was not joined. */
+interface JoinFailure {
+  /** Undefined if the failure is reported elsewhere. */
+  readonly message: string | undefined;
+  /** Whether a node responded there. If not, it may simply be down. */
+  readonly hasResponded: boolean;
+}
+
+/** How often the names are resolved again, and the longest pause between two attempts. */
+const intervalMs = 10_000;
+/** How often a node checks whether it has become alone. */
 const watchIntervalMs = 1000;
+const attemptTimeoutMs = 30_000;
 
 /**
- * Joins through every target once, and again whenever no other member is alive. Parts of the cluster that were started while a target
- * was down become one cluster as soon as it is up.
+ * Joins every node behind the join targets that is not a member yet, for as long as the node runs. So parts of a cluster that formed
+ * separately merge as soon as a join address of one part leads to the other.
  */
 export class JoinLoop {
   readonly #targets: readonly JoinAddress[];
   readonly #deps: JoinLoopDeps;
-  readonly #reached = new Set<JoinAddress>();
+  readonly #failures = new Map<JoinAddress, readonly JoinFailure[]>();
 
   constructor(targets: readonly JoinAddress[], deps: JoinLoopDeps) {
     this.#targets = targets;
     this.#deps = deps;
   }
 
+  /** The failures that leave this node outside of a cluster that it should be in. */
+  get problems(): readonly string[] {
+    const isAlone = this.#deps.alone();
+    return this.#messages(({ hasResponded }) => hasResponded || isAlone);
+  }
+
+  /** The join addresses that do not respond, for a node that has peers. */
+  get notes(): readonly string[] {
+    return this.#messages(({ hasResponded }) => !hasResponded);
+  }
+
   /**
-   * Tries each target that was not reached yet once. With `strict`, rejects with `cluster_mismatch` for a target of another cluster and
-   * with `failed_precondition` if another live node has this name. Without it, logs and counts these and tries them again later.
+   * Tries each target once. With `strict`, rejects with `cluster_mismatch` for a target of another cluster and with `failed_precondition`
+   * if another live node has this name. Without it, these are reported as problems.
    */
   async round(strict: boolean, signal: AbortSignal): Promise<void> {
-    await Promise.all(this.#targets.filter((target) => !this.#reached.has(target)).map((target) => this.#attempt(target, strict, signal)));
+    await Promise.all(this.#targets.map(async (target) => this.#record(target, await this.#tryTarget(target, strict, signal))));
   }
 
-  /** Runs until `signal` aborts, and rejects with its reason. */
+  /** Takes the errors of an earlier request to each target in place of a first round. */
+  startWith(errors: ReadonlyMap<JoinAddress, unknown>): void {
+    for (const [target, error] of errors) {
+      // A target may lead to this node, which cannot respond before it has started.
+      const isSelf = CodedError.is(error) && error.fields["node"] === this.#deps.self;
+      this.#record(target, [{ message: isSelf ? undefined : cannotJoin(target, error), hasResponded: false }]);
+    }
+  }
+
+  /** Runs until `signal` aborts, and rejects with its reason. The first round is the caller's. */
   async run(signal: AbortSignal): Promise<void> {
-    const backOff = new BackOff({ firstMs: 500, maxMs: 30_000 }, this.#deps);
+    const backOff = new BackOff({ firstMs: 500, maxMs: intervalMs }, this.#deps);
     for (;;) {
-      // Even if some target was never reached: it may stay down for good.
-      if (this.#deps.alone()) this.#reached.clear();
+      const hasFailures = [...this.#failures.values()].some((failures) => failures.length > 0);
+      if (!hasFailures) backOff.reset();
+      await (hasFailures ? backOff.wait(signal) : this.#pause(signal));
       await this.round(false, signal);
-      if (this.#reached.size < this.#targets.length) {
-        await backOff.wait(signal);
-        continue;
-      }
-      backOff.reset();
-      await this.#deps.clock.sleep(watchIntervalMs, signal);
     }
   }
 
-  async #attempt(target: JoinAddress, strict: boolean, signal: AbortSignal): Promise<void> {
-    const { clusterId, logger, self } = this.#deps;
-    try {
-      const answer = await askPeer(target, this.#deps, signal);
-      checkCluster(answer, target, clusterId);
-      // A target may be another address of this node itself.
-      if (answer.node !== self) {
-        if ((await this.#deps.join(answer.gossipAddresses, signal)) === 0) return;
-        logger.info("joined the cluster through a join address", { target: target.text, member: answer.node });
-      }
-      this.#reached.add(target);
-    } catch (error) {
-      if (signal.aborted) throw error;
-      const mismatch = CodedError.is(error, "cluster_mismatch");
-      if (strict && (mismatch || CodedError.is(error, "failed_precondition"))) throw error;
-      if (mismatch) this.#deps.refused.add();
-      logger.warn(mismatch ? "a join address belongs to another cluster" : "cannot join through a join address", {
-        target: target.text,
-        error,
-      });
+  /** Waits for the interval, or until this node has lost its last peer. */
+  async #pause(signal: AbortSignal): Promise<void> {
+    const { clock, alone } = this.#deps;
+    const wasAlone = alone();
+    for (let waitedMs = 0; waitedMs < intervalMs && (wasAlone || !alone()); waitedMs += watchIntervalMs) {
+      await clock.sleep(watchIntervalMs, signal);
     }
   }
+
+  async #tryTarget(target: JoinAddress, strict: boolean, signal: AbortSignal): Promise<readonly JoinFailure[]> {
+    let addresses: readonly SeedAddress[];
+    try {
+      addresses = await resolveTarget(target, this.#deps, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      return [{ message: cannotJoin(target, error), hasResponded: false }];
+    }
+    const unknown = addresses.filter((address) => !this.#deps.isKnown(target, address)).slice(0, maxAddressesPerTarget);
+    const failures = await Promise.all(unknown.map((address) => this.#tryAddress(target, address, strict, signal)));
+    return failures.filter((failure) => failure !== undefined);
+  }
+
+  async #tryAddress(target: JoinAddress, address: SeedAddress, strict: boolean, signal: AbortSignal): Promise<JoinFailure | undefined> {
+    const { clock, clusterId, logger, isMember, join, refused } = this.#deps;
+    using deadline = startDeadline(clock, attemptTimeoutMs, signal);
+    let answer: PeerAnswer | undefined;
+    try {
+      answer = await askAddress(target, address, this.#deps, deadline.signal);
+      checkCluster(answer, target, clusterId);
+      if (isMember(answer)) return undefined;
+      if (!(await join(answer, deadline.signal))) return { message: undefined, hasResponded: true };
+      logger.info("joined the cluster through a join address", { target: target.text, member: answer.node });
+      return undefined;
+    } catch (error) {
+      signal.throwIfAborted();
+      const isMismatch = CodedError.is(error, "cluster_mismatch");
+      if (strict && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
+      if (isMismatch) refused.add();
+      return { message: cannotJoin(target, error), hasResponded: answer !== undefined || isMismatch || isRefusal(error) };
+    }
+  }
+
+  #record(target: JoinAddress, failures: readonly JoinFailure[]): void {
+    const logged = new Set([...this.problems, ...this.notes]);
+    this.#failures.set(target, failures);
+    // The membership check logs the problems.
+    const fresh = this.#deps.alone() ? [] : this.notes.filter((note) => !logged.has(note));
+    for (const reason of fresh) this.#deps.logger.warn("a join address does not respond", { target: target.text, reason });
+  }
+
+  #messages(isWanted: (failure: JoinFailure) => boolean): readonly string[] {
+    const wanted = [...this.#failures.values()].flat().filter(isWanted);
+    return [...new Set(wanted.flatMap(({ message }) => message ?? []))].sort();
+  }
+}
+
+function cannotJoin(target: JoinAddress, error: unknown): string {
+  return `cannot join ${explainJoinFailure(target, error)}`;
 }

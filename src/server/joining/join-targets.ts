@@ -1,21 +1,30 @@
-import type { Config, JoinAddress } from "../../config/index.ts";
+import { type Config, isLoopback, isWildcard, type JoinAddress } from "../../config/index.ts";
 import type { KeptPorts } from "../data-dir/kept-addresses.ts";
-
-const loopback = /^(localhost|127\.\d+\.\d+\.\d+|::1)$/;
 
 /**
  * The join addresses without those of this node itself, so that all nodes can share one configuration that lists every node. An address
- * is this node's own if it has the host and the port, configured or of the last start, of one of its listeners.
+ * is this node's own if it is the bound or the advertised one of a listener, with the configured port or that of the last start.
  */
 export function joinTargets(config: Config, kept: KeptPorts | undefined): readonly JoinAddress[] {
-  return config.joinAddrs.filter((target) => {
-    const wanted = { gossip: config.gossip, grpc: config.grpc, grpcs: config.grpcOverTls }[target.scheme];
+  const { advertiseHost, advertisePorts = {}, grpcOverTls } = config;
+  return config.joinAddrs.filter(({ scheme, host, port }) => {
+    const wanted = { gossip: config.gossip, grpc: config.grpc, grpcs: grpcOverTls }[scheme];
     if (!wanted) return true;
-    const keptPort = { gossip: kept?.gossip, grpc: kept?.grpc, grpcs: undefined }[target.scheme];
-    const ownPort = wanted.explicit && wanted.port !== 0 ? wanted.port : keptPort;
-    const ownHosts = [wanted.host, config.advertiseHost];
-    return !(target.port === ownPort && (ownHosts.includes(target.host) || (loopback.test(target.host) && loopback.test(wanted.host))));
+    const keptPort = { gossip: kept?.gossip, grpc: kept?.grpc, grpcs: undefined }[scheme];
+    const boundPort = wanted.explicit && wanted.port !== 0 ? wanted.port : keptPort;
+    const mappedPort = { gossip: advertisePorts.gossip, grpc: grpcOverTls ? undefined : advertisePorts.grpc, grpcs: advertisePorts.grpc }[
+      scheme
+    ];
+    const isBound = port === boundPort && leadsTo(host, wanted.host);
+    const isAdvertised = port === (mappedPort ?? boundPort) && host === advertiseHost;
+    return !isBound && !isAdvertised;
   });
+}
+
+/** Whether a connection to `host` arrives at a listener on `bound`. Each address of 127.0.0.0/8 is a host of its own. */
+function leadsTo(host: string, bound: string): boolean {
+  const isLocalhost = (name: string, other: string) => name.toLowerCase() === "localhost" && ["127.0.0.1", "::1"].includes(other);
+  return host === bound || isLocalhost(host, bound) || isLocalhost(bound, host) || (isWildcard(bound) && isLoopback(host));
 }
 
 /**
@@ -24,5 +33,5 @@ export function joinTargets(config: Config, kept: KeptPorts | undefined): readon
  */
 export function reservedPorts({ grpcOverTls, https }: Config, targets: readonly JoinAddress[]): ReadonlySet<number> {
   const own = [grpcOverTls, https].flatMap((address) => (address?.explicit ? [address.port] : []));
-  return new Set([...targets.filter(({ host }) => loopback.test(host)).map(({ port }) => port), ...own]);
+  return new Set([...targets.filter(({ host }) => isLoopback(host)).map(({ port }) => port), ...own]);
 }

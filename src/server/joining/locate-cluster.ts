@@ -20,7 +20,6 @@ export interface ClusterPlace {
   readonly database: DatabasePlace | undefined;
   readonly replicas: number | undefined;
   readonly hashSeed: bigint | undefined;
-  readonly gossipAddresses: readonly string[];
 }
 
 /**
@@ -40,7 +39,7 @@ export async function locateCluster(
   const answer = await findCluster(targets, deps, deps.onWaiting, signal);
   checkReachable(answer);
   writeClusterFile(dataDir, clusterFactsOf(answer));
-  return placeOf(answer, answer.gossipAddresses);
+  return placeOf(answer);
 }
 
 /** The store according to configuration and data directory alone. Undefined if a node that `joins` has to ask the members. */
@@ -56,15 +55,14 @@ export function knownPlace(config: Config, dataDir: string, joins: boolean): Clu
       database: undefined,
       replicas: undefined,
       hashSeed: undefined,
-      gossipAddresses: [],
     };
   }
   if (!kept) return undefined;
   checkReachable(kept);
-  return placeOf(kept, []);
+  return placeOf(kept);
 }
 
-function placeOf(facts: ClusterFacts, gossipAddresses: readonly string[]): ClusterPlace {
+function placeOf(facts: ClusterFacts): ClusterPlace {
   return {
     storeUrl: facts.objectStorageUrl,
     storeEmbedded: facts.objectStorageEmbedded,
@@ -72,7 +70,6 @@ function placeOf(facts: ClusterFacts, gossipAddresses: readonly string[]): Clust
     database: databaseOf(facts),
     replicas: facts.replicas,
     hashSeed: BigInt(facts.hashSeed),
-    gossipAddresses,
   };
 }
 

@@ -1,14 +1,19 @@
-import dns, { lookup } from "node:dns/promises";
-import { type Clock, CodedError, grpcUrl, hostPort, type Random, randomHex } from "../../base/index.ts";
-import { GitalyClient } from "../../client/index.ts";
+import dns from "node:dns/promises";
+import { type Clock, CodedError, hostPort, type Random, randomHex } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
-import type { ClientTls } from "../../network/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { BootstrapResponse__Output } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import { clusterFactsOf } from "../data-dir/cluster-file.ts";
 import { gossipEncryption } from "../membership/gossip-encryption.ts";
 import { decodeNodeMeta } from "../membership/node-meta.ts";
-import { type AskPeersDeps, isRefusal, type PeerAnswer, parsePeerAddress } from "./ask-peers.ts";
+import { type GrpcPeer, grpcPeerOf, isRefusal, type PeerCredentials, peerClient } from "../peer-client.ts";
+import { explainCause } from "../reachability/explain-failure.ts";
+import type { Path } from "../reachability/paths.ts";
+import { endpointsOf } from "../reachability/probe-messages.ts";
+import { sharedLookups } from "../reachability/shared-lookups.ts";
+import { testConnection } from "../reachability/test-connection.ts";
+import type { AskPeersDeps, PeerAnswer } from "./ask-peers.ts";
 
 interface PeerCallsDeps {
   readonly clock: Clock;
@@ -16,35 +21,28 @@ interface PeerCallsDeps {
   readonly logger: Logger;
 }
 
-interface PeerCallsOptions {
+interface PeerCallsOptions extends PeerCredentials {
   readonly self: string;
   readonly cluster: Config["cluster"];
-  /** The secret that members ask for; undefined if this node has none. */
-  readonly token: string | undefined;
-  readonly tls: () => ClientTls;
 }
 
 /** The network calls of a node that joins. */
 export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPeersDeps {
   return {
     ...deps,
-    resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
+    resolve: sharedLookups(),
     resolveServices: (name) => dns.resolveSrv(name),
-    bootstrap: async ({ host, port, tls, name }, signal): Promise<PeerAnswer> => {
-      await using client = new GitalyClient({
-        addresses: grpcUrl(hostPort(host, port), tls),
-        connectTimeoutMs: 1000,
-        tls: () => ({ ...options.tls(), ...(name === undefined ? {} : { servername: name }) }),
-        ...(options.token === undefined ? {} : { token: options.token }),
+    bootstrap: async (peer, signal) => {
+      await checkConnection(peer, "grpc", signal);
+      await using client = peerClient(peer, options);
+      const response = await client.cluster.bootstrap({ node: options.self }, { signal }).catch((error: unknown) => {
+        throw explained(error, peer);
       });
-      const answer = await client.cluster.bootstrap({ node: options.self }, { signal }).catch((error: unknown) => {
-        throw isRefusal(error) ? explained(error) : error;
-      });
-      const facts = clusterFactsOf({ ...answer, replicas: Math.max(1, answer.replicas) });
-      return { ...facts, node: answer.node, gossipAddresses: answer.gossipAddresses };
+      return answerOf(response, peer);
     },
     gossipMembers: async (host, port, signal) => {
-      // A separate member asks, so that this node's own member merges nothing of the answer.
+      await checkConnection({ host, port }, "gossip_tcp", signal);
+      // A separate member asks, so that this node's own member merges nothing of the response.
       const member = await createMember(
         {
           name: `query-${randomHex(deps.random, 8)}`,
@@ -59,7 +57,7 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPe
         const { members } = await member.queryMembers({ host, port }, signal);
         return members.flatMap(({ meta, state }) => {
           const node = state === "alive" ? decodeNodeMeta(meta) : undefined;
-          return node ? [{ ...parsePeerAddress(node.grpcAddress), tls: node.grpcTls }] : [];
+          return node ? [grpcPeerOf(node)] : [];
         });
       } finally {
         await member.destroy();
@@ -68,11 +66,41 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPe
   };
 }
 
-/** The refusal in words for the operator of a node that joins. */
-function explained(refusal: CodedError): CodedError {
-  const message =
-    refusal.code === "unauthenticated"
-      ? "the cluster asks for a token; give this node the same auth.token"
-      : "the cluster refuses this node's auth.token; it is another one, or the clocks differ by more than 30 seconds";
-  return new CodedError(refusal.code, message, { address: refusal.fields["address"], answer: refusal.message }, { cause: refusal });
+/** The gRPC client does not say why a connection fails. Errors: `node_unavailable` with the cause and its remedy. */
+async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, path: Path, signal: AbortSignal): Promise<void> {
+  const cause = await testConnection(host, port, signal);
+  if (cause !== "ok") throw new CodedError("node_unavailable", explainCause(hostPort(host, port), { path, cause }));
+}
+
+function answerOf(response: BootstrapResponse__Output, via: GrpcPeer): PeerAnswer {
+  const { node, gossipAddresses, replicasUndecided, hashSeedUndecided } = response;
+  const facts = clusterFactsOf({ ...response, replicas: Math.max(1, response.replicas) });
+  const grpcAddress = hostPort(via.host, via.port);
+  const older = { name: node, grpcAddress, grpcTls: via.tls, httpUrl: "", gossipAddress: gossipAddresses[0] ?? "" };
+  return {
+    ...facts,
+    node,
+    gossipAddresses,
+    decidedRing: {
+      replicas: replicasUndecided ? undefined : facts.replicas,
+      hashSeed: hashSeedUndecided ? undefined : BigInt(facts.hashSeed),
+    },
+    endpoints: endpointsOf(response.endpoints) ?? older,
+    via,
+  };
+}
+
+/** The error of a request to a port that accepts connections, in words for the operator of a node that joins. */
+function explained(error: unknown, { host, port }: GrpcPeer): unknown {
+  if (isRefusal(error)) {
+    const message =
+      error.code === "unauthenticated"
+        ? "the cluster asks for a token; give this node the same auth.token"
+        : "the cluster refuses this node's auth.token; it is another one, or the clocks differ by more than 30 seconds";
+    return new CodedError(error.code, message, { address: error.fields["address"], answer: error.message }, { cause: error });
+  }
+  const isFromNode = CodedError.is(error) && ("node" in error.fields || "tls" in error.fields);
+  if (isFromNode) return error;
+  const message = `${explainCause(hostPort(host, port), { path: "grpc", cause: "no_response" })}; a join address names the gRPC port`;
+  return new CodedError("node_unavailable", message, {}, { cause: error });
 }

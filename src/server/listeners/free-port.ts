@@ -1,4 +1,4 @@
-import { CodedError, errnoOf } from "../../base/index.ts";
+import { CodedError, errnoOf, hostPort } from "../../base/index.ts";
 
 /** How many ports after its default one a listener tries. */
 const span = 200;
@@ -26,21 +26,24 @@ export async function listenOnFree<T>(
     try {
       return await listen(wanted.host, port);
     } catch (error) {
-      if (!isAddressInUse(error)) throw error;
+      // A kernel without IPv6 has only the IPv4 part of "every interface".
+      if (wanted.host === "::" && hasErrno(error, "EAFNOSUPPORT"))
+        return await listenOnFree(name, { ...wanted, host: "0.0.0.0" }, avoid, listen);
+      if (!hasErrno(error, "EADDRINUSE")) throw error;
       if (port >= last)
         throw new CodedError(
           "failed_precondition",
           "the listener's port is taken",
-          { listener: name, address: `${wanted.host}:${wanted.port}` },
+          { listener: name, address: hostPort(wanted.host, wanted.port) },
           { cause: error },
         );
     }
   }
 }
 
-function isAddressInUse(error: unknown): boolean {
+function hasErrno(error: unknown, errno: string): boolean {
   for (let current: unknown = error; current instanceof Error; current = current.cause) {
-    if (errnoOf(current) === "EADDRINUSE") return true;
+    if (errnoOf(current) === errno) return true;
   }
   return false;
 }

@@ -3,14 +3,13 @@ import type { AddressInfo } from "node:net";
 import { createServer as createTcpServer } from "node:net";
 import { createGrpcAccess, type HttpAccess } from "../../access/index.ts";
 import type { AuditLog } from "../../audit/index.ts";
-import type { Late } from "../../base/index.ts";
-import { type Clock, hostPort, type Random } from "../../base/index.ts";
+import type { Clock, Late, Random } from "../../base/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import { createGateway, type Gateway } from "../../gateway/index.ts";
 import type { LargeFileService } from "../../lfs/index.ts";
 import type { CallLimits } from "../../limits/index.ts";
-import type { ListenerAddress, NodeTls } from "../../network/index.ts";
+import type { NodeTls } from "../../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
 import type { ReadSpread } from "../../routing/index.ts";
 import { createRpcServer, type RpcServer } from "../../rpc/index.ts";
@@ -19,10 +18,11 @@ import type { PublicObjects } from "../../storage/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
 import type { KeptPorts } from "../data-dir/kept-addresses.ts";
 import type { NodeStatus } from "../node-status.ts";
+import { Advertisement } from "./advertisement.ts";
 import { listenOnFree, type WantedAddress } from "./free-port.ts";
 import { openHttpAccess } from "./http-access.ts";
 import { openMetricsListener } from "./metrics-listener.ts";
-import { reachableHost } from "./reachable-host.ts";
+import type { OwnHost } from "./own-host.ts";
 import { addRoleRoutes } from "./role-routes.ts";
 import { makeRoomForSocket } from "./unix-socket.ts";
 import { warnOfUnusedLimits } from "./unused-limits.ts";
@@ -35,6 +35,7 @@ interface ListenersDeps {
   readonly metrics: MetricsRegistry;
   readonly tracer: Tracer | undefined;
   readonly tls: NodeTls;
+  readonly ownHost: OwnHost;
   readonly closing: CloseStack;
   readonly services: ServicesDeps;
   readonly spread: ReadSpread;
@@ -52,16 +53,7 @@ interface ListenersDeps {
 export interface Listeners {
   readonly rpc: RpcServer;
   readonly gateway: Gateway;
-  /** HOST:PORT for clients; without a plain port `grpcs://HOST:PORT`, or `unix:PATH` if gRPC listens on a socket alone. */
-  readonly grpcAddress: string;
-  readonly httpAddress: string;
-  /** HOST:PORT of the listeners over TLS; undefined if there are none. */
-  readonly grpcsAddress: string | undefined;
-  readonly httpsAddress: string | undefined;
-  /** Where other nodes send clients: over TLS if the node has it. */
-  readonly httpUrl: string;
-  readonly grpcPort: number | undefined;
-  readonly httpPort: number;
+  readonly advertisement: Advertisement;
 }
 
 /** The configured address; if no port is configured, with the port of the last start. */
@@ -113,31 +105,7 @@ export async function openListeners(
     config.https && (await listenOnFree("https", config.https, avoid, (host, port) => gateway.listenForTls({ host, port }, tls)));
 
   if (config.prometheus) deps.closing.use("prometheus", await openMetricsListener(config.prometheus, deps.metrics), disposeAsync);
-  return { rpc, gateway, grpcPort: grpc?.port, httpPort: http.port, ...addressesOf(config, { grpc, grpcs, http, https }) };
-}
-
-interface Bound {
-  readonly grpc: ListenerAddress | undefined;
-  readonly grpcs: ListenerAddress | undefined;
-  readonly http: ListenerAddress;
-  readonly https: ListenerAddress | undefined;
-}
-
-/** The addresses by which others know the listeners. */
-function addressesOf(config: Config, { grpc, grpcs, http, https }: Bound): Omit<Listeners, "rpc" | "gateway" | "grpcPort" | "httpPort"> {
-  const advertised = ({ host, port }: ListenerAddress) => hostPort(config.advertiseHost ?? reachableHost(host), port);
-  // Beside a listener over TLS, the plain one is not for those who know the node by its advertised name.
-  const local = ({ host, port }: ListenerAddress) => hostPort(reachableHost(host), port);
-  const grpcsAddress = grpcs && advertised(grpcs);
-  const httpsAddress = https && advertised(https);
-  const withoutPlainPort = grpcsAddress === undefined ? `unix:${config.socketPath}` : `grpcs://${grpcsAddress}`;
-  return {
-    grpcAddress: grpc ? (grpcs ? local : advertised)(grpc) : withoutPlainPort,
-    httpAddress: (https ? local : advertised)(http),
-    ...{ grpcsAddress, httpsAddress },
-    httpUrl:
-      config.advertiseHttp?.replace(/\/+$/, "") ?? (httpsAddress === undefined ? `http://${advertised(http)}` : `https://${httpsAddress}`),
-  };
+  return { rpc, gateway, advertisement: new Advertisement(config, { grpc, grpcs, http, https }, deps.ownHost) };
 }
 
 function createGrpc(
@@ -153,12 +121,12 @@ function createGrpc(
       ...{ limits, audit, clock, random, logger, metrics, tracer },
       access: token === undefined ? undefined : createGrpcAccess({ token, transitioning }, { clock, metrics }),
       services: served,
-      view: () => services.view(),
+      view: () => services.routingView("grpc"),
       placementOf: (path) => services.placementOf(path),
       spread,
       nodeName: services.node.name,
       storageNames: services.storageNames,
-      state: () => ({ state: status.state, serves: status.serves, reason: status.waitingFor }),
+      state: () => ({ state: status.state, serves: status.serves, withdrawn: status.withdrawal !== "", reason: status.waitingFor }),
     },
   );
 }
@@ -178,7 +146,7 @@ async function createHttp(config: Config, deps: ListenersDeps): Promise<Gateway>
       smartHttp: services.smartHttp,
       openObject: (path, query, signal) => publicObjects.value.open(path, query, signal),
       consistency: (name, given, signal) => tokenAfterChange(services, name, given, signal),
-      view: () => services.view(),
+      view: () => services.routingView("http"),
       placementOf: (path) => services.placementOf(path),
       spread: deps.spread,
       sites: createWebSites(config, deps),

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { performance } from "node:perf_hooks";
 import type { Clock } from "../../base/index.ts";
+import { type CpuQuota, readCpuQuotas } from "./cpu-quotas.ts";
 
 /** How busy a node is, by what may be short: 0 is idle, 1 or more is full. */
 export interface LoadFigures {
@@ -84,7 +85,7 @@ export class LoadMeter {
       machine: (stat === undefined ? undefined : timesOfStat(stat)) ?? times(),
       loop: loopTimes(),
       waitingForDisk: Number(/^procs_blocked (\d+)$/m.exec(stat ?? "")?.[1] ?? 0),
-      quota: readQuota(readFile),
+      quotas: readCpuQuotas(readFile),
     };
   }
 }
@@ -95,13 +96,7 @@ interface Counters {
   readonly machine: Times;
   readonly loop: Times;
   readonly waitingForDisk: number;
-  readonly quota: Quota | undefined;
-}
-
-/** The processor time that a container may use. */
-interface Quota {
-  readonly processors: number;
-  readonly usedMs: number;
+  readonly quotas: readonly CpuQuota[];
 }
 
 function busyPart(last: Times, now: Times): number {
@@ -110,9 +105,14 @@ function busyPart(last: Times, now: Times): number {
   return allMs > 0 ? Math.max(0, busyMs / allMs) : 0;
 }
 
+/** The used share of the tightest CPU quota. */
 function quotaPart(last: Counters, now: Counters): number {
-  if (!last.quota || !now.quota || now.atMs <= last.atMs) return 0;
-  return Math.max(0, now.quota.usedMs - last.quota.usedMs) / (now.atMs - last.atMs) / now.quota.processors;
+  if (now.atMs <= last.atMs) return 0;
+  const shares = now.quotas.map(({ cgroup, cpus, usedMs }) => {
+    const usedBeforeMs = last.quotas.find((quota) => quota.cgroup === cgroup)?.usedMs ?? usedMs;
+    return (usedMs - usedBeforeMs) / (now.atMs - last.atMs) / cpus;
+  });
+  return Math.max(0, ...shares);
 }
 
 /** Work of low priority, such as compaction, makes room for calls, so it counts as idle time, like waits for a disk. */
@@ -121,14 +121,6 @@ function timesOfStat(stat: string): Times | undefined {
   if (!ticks) return undefined;
   const [user = 0, nice = 0, system = 0, idle = 0, disk = 0, interrupts = 0, softInterrupts = 0, stolen = 0] = ticks;
   return { busyMs: (user + system + interrupts + softInterrupts + stolen) * tickMs, idleMs: (nice + idle + disk) * tickMs };
-}
-
-/** The limit that Kubernetes and others set through cgroup version 2; undefined without one. */
-function readQuota(readFile: Machine["readFile"]): Quota | undefined {
-  const [, quota, period] = /^(\d+) (\d+)/.exec(readFile("/sys/fs/cgroup/cpu.max") ?? "") ?? [];
-  const used = /^usage_usec (\d+)$/m.exec(readFile("/sys/fs/cgroup/cpu.stat") ?? "")?.[1];
-  if (!Number(quota) || !Number(period) || used === undefined) return undefined;
-  return { processors: Number(quota) / Number(period), usedMs: Number(used) / 1000 };
 }
 
 const thisMachine: Machine = {

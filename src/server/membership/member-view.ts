@@ -1,7 +1,9 @@
 import { compareUtf8, hostPort } from "../../base/index.ts";
 import { Ring, ringHashVersion, type Site } from "../../ring/index.ts";
-import { type MemberInfo, type MemberStatus, type MemberView, maxWeight } from "../../routing/index.ts";
+import { type MemberInfo, type MemberStatus, type MemberView, maxWeight, ringWithout } from "../../routing/index.ts";
 import { type AnnouncedFacts, decodeNodeMeta } from "./node-meta.ts";
+import { defaultRing, type RingSettings } from "./ring-settings.ts";
+import { conflictsBetween } from "./setting-conflicts.ts";
 
 /** A gossip record, as far as the view needs it. */
 export interface GossipRecord {
@@ -12,25 +14,19 @@ export interface GossipRecord {
   readonly state: "alive" | "suspect" | "dead" | "left";
 }
 
-export interface RingSettings {
-  readonly replicas: number;
-  readonly hashSeed: bigint;
-}
-
-/** The ring of a new cluster if nothing is configured. */
-export const defaultRing: RingSettings = { replicas: 1, hashSeed: 0n };
-
 const statusOf = { suspect: "suspect", dead: "failed", left: "left" } as const;
 
 /** The view that requests read, built from the gossip records. Only nodes that are ready own repositories, also while they are suspects. */
 export function toMemberView(self: string, records: readonly GossipRecord[], settings: RingSettings): MemberView {
   const sites: Site[] = [];
+  const own = decodeNodeMeta(records.find(({ name }) => name === self)?.meta ?? new Uint8Array())?.settings;
   const members = records.map((record): MemberInfo => {
     const node = decodeNodeMeta(record.meta);
     const { weight, note } = placeOf(record, node);
     const alive = record.state === "alive" || record.state === "suspect";
     if (node?.state === "ready" && alive) sites.push({ name: record.name, weight, zone: node.zone });
     const status: MemberStatus = record.state === "alive" ? liveStatusOf(node) : statusOf[record.state];
+    const conflicts = alive && own && node?.settings ? conflictsBetween(own, node.settings) : [];
     return {
       name: record.name,
       status,
@@ -43,6 +39,8 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
       version: node?.version ?? "",
       loadPercent: node?.loadPercent,
       note,
+      supportsProbe: node?.settings && true,
+      conflicts: conflicts.length > 0 ? conflicts : undefined,
     };
   });
   members.sort((a, b) => compareUtf8(a.name, b.name));
@@ -92,26 +90,52 @@ function noteOf({ state, warmedPercent }: AnnouncedFacts): string {
   return `it fetches the repositories that it will own, ${warmedPercent} % are there`;
 }
 
-/** Holds the newest view. Only the membership publishes views; requests read `current`. */
+type Protocol = "grpc" | "http";
+
+/** Holds the newest view. Only the membership publishes views; requests read them. */
 export class MemberViews {
   #current: MemberView;
+  #unreachable: Readonly<Record<Protocol, readonly string[]>> = { grpc: [], http: [] };
+  #routing: Readonly<Record<Protocol, MemberView>>;
   readonly #listeners = new Set<() => void>();
 
   constructor(self: string, settings: RingSettings = defaultRing) {
     this.#current = toMemberView(self, [], settings);
+    this.#routing = { grpc: this.#current, http: this.#current };
   }
 
+  /** What gossip says. All nodes agree on its ring. */
   get current(): MemberView {
     return this.#current;
   }
 
+  /** The view by which requests are routed: its ring lacks the members that this node cannot reach over `protocol`. */
+  routing(protocol: Protocol): MemberView {
+    return this.#routing[protocol];
+  }
+
   publish(view: MemberView): void {
     this.#current = view;
+    this.#routing = { grpc: without(view, this.#unreachable.grpc), http: without(view, this.#unreachable.http) };
     for (const listener of [...this.#listeners]) listener();
+  }
+
+  /** Sets the names of the members that this node cannot reach. */
+  setUnreachable(names: Readonly<Record<Protocol, readonly string[]>>): void {
+    if (JSON.stringify(names) === JSON.stringify(this.#unreachable)) return;
+    this.#unreachable = names;
+    this.publish(this.#current);
   }
 
   onChange(listener: () => void): Disposable {
     this.#listeners.add(listener);
     return { [Symbol.dispose]: () => void this.#listeners.delete(listener) };
   }
+}
+
+/** If no owner would be left, the ring stays as it is: clients may reach what this node cannot. */
+function without(view: MemberView, unreachable: readonly string[]): MemberView {
+  if (unreachable.length === 0) return view;
+  const ring = ringWithout(view.ring, new Set(unreachable));
+  return ring.sites.length === 0 ? view : Object.freeze({ ...view, ring });
 }

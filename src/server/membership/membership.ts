@@ -1,33 +1,30 @@
-import { type Clock, CodedError, hostPort, type Random } from "../../base/index.ts";
-import type { Config } from "../../config/index.ts";
-import { bindUdpTcp, createClusterGuard, createMember, type Member } from "../../gossip/index.ts";
+import { type Clock, hostPort, Semaphore, startDeadline } from "../../base/index.ts";
+import type { GossipAddress, LocalMember } from "../../gossip/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
-import { parsePeerAddress } from "../joining/ask-peers.ts";
-import { listenOnFree, type WantedAddress } from "../listeners/free-port.ts";
-import { gossipEncryption } from "./gossip-encryption.ts";
-import { type MemberViews, type RingSettings, toMemberView } from "./member-view.ts";
+import { parsePeerAddress } from "../peer-client.ts";
+import type { Endpoints } from "../reachability/paths.ts";
+import { type MemberViews, toMemberView } from "./member-view.ts";
 import { membershipMetrics } from "./membership-metrics.ts";
-import { clusterIdCodec, encodeNodeMeta, type NodeFacts, type NodeState } from "./node-meta.ts";
+import { decodeNodeMeta, encodeNodeMeta, type NodeFacts, type NodeState } from "./node-meta.ts";
+import { type DecidedRing, firstDecided, withDefaults } from "./ring-settings.ts";
 import { ShareWarnings } from "./share-warnings.ts";
 import { sharedRecordFormat } from "./shared-record-format.ts";
 
 interface MembershipDeps {
   readonly clock: Clock;
-  readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly views: MemberViews;
+  /** A member that has joined nobody yet. The membership closes it. */
+  readonly member: LocalMember;
+  /** Called when the node takes over ring settings from a peer. */
+  readonly onInherited: (ring: DecidedRing) => void;
 }
 
 export interface MembershipOptions {
-  readonly name: string;
-  readonly wanted: WantedAddress;
-  readonly avoidPorts: ReadonlySet<number>;
-  readonly advertiseHost: string | undefined;
-  readonly cluster: Config["cluster"];
-  readonly ring: RingSettings;
+  readonly ring: DecidedRing;
   /** What the node announces about itself, without its state. */
-  readonly facts: Omit<NodeFacts, "state">;
+  readonly facts: Omit<NodeFacts, "state" | "settings">;
 }
 
 /** What a node's load means to the others. */
@@ -38,63 +35,36 @@ export interface NodeLoad {
   readonly weightShare: number;
 }
 
+const leavePushTimeoutMs = 1000;
+const maxConcurrentPushes = 16;
+
 /** This node as a gossip member: publishes the view that requests read, and announces the node's state to the others. */
 export class Membership implements AsyncDisposable {
-  readonly #member: Member;
-  readonly #facts: Omit<NodeFacts, "state">;
-  readonly #publish: () => void;
+  readonly #deps: MembershipDeps;
+  readonly #member: LocalMember;
+  readonly #shares: ShareWarnings;
+  #facts: MembershipOptions["facts"];
+  #ring: DecidedRing;
+  #databaseId: string | undefined;
   #state: NodeState = "warming";
   #isOwner = true;
   #warmedPercent = 0;
   #load: NodeLoad = { percent: 0, weightShare: 1 };
 
-  private constructor(member: Member, facts: Omit<NodeFacts, "state">, publish: () => void) {
-    this.#member = member;
+  /** The node starts in the state `warming`. */
+  constructor({ ring, facts }: MembershipOptions, deps: MembershipDeps) {
+    this.#deps = deps;
+    this.#member = deps.member;
+    this.#shares = new ShareWarnings(deps.logger);
     this.#facts = facts;
-    this.#publish = publish;
-  }
-
-  /**
-   * Binds the gossip port. The new member is alone and in the state `warming`. Errors: `limit_exceeded` if the facts do not fit into gossip's
-   * metadata.
-   */
-  static async start(options: MembershipOptions, deps: MembershipDeps): Promise<Membership> {
-    const { facts, cluster, ring } = options;
-    const { views, ...parts } = deps;
-    // What is announced later must fit as well.
-    encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
-    const guard = createClusterGuard({ clusterId: () => facts.clusterId, requireId: cluster.requireId }, clusterIdCodec);
-    const member = await listenOnFree("gossip", options.wanted, options.avoidPorts, (bindHost, bindPort) =>
-      createMember(
-        {
-          name: options.name,
-          bindHost,
-          bindPort,
-          meta: encodeNodeMeta({ ...facts, state: "warming" }),
-          preset: cluster.gossipPreset,
-          label: cluster.label,
-          ...gossipEncryption(cluster),
-          ...(options.advertiseHost === undefined ? {} : { advertiseHost: options.advertiseHost }),
-          ...(cluster.suspicionMultiplier === undefined ? {} : { suspicionMultiplier: cluster.suspicionMultiplier }),
-          ...(cluster.suspicionMaxMultiplier === undefined ? {} : { suspicionMaxMultiplier: cluster.suspicionMaxMultiplier }),
-          ...(cluster.probeIntervalMs === undefined ? {} : { probeIntervalMs: cluster.probeIntervalMs }),
-          ...(cluster.probeTimeoutMs === undefined ? {} : { probeTimeoutMs: cluster.probeTimeoutMs }),
-        },
-        { ...parts, transport: (bind) => bindUdpTcp(bind, parts), guard },
-      ),
-    );
-    const shares = new ShareWarnings(deps.logger);
-    const publish = () => {
-      const view = toMemberView(options.name, member.members(), ring);
-      shares.check(view);
-      views.publish(view);
-    };
-    member.subscribe((event) => {
-      if (event.type !== "message") publish();
+    this.#ring = ring;
+    deps.member.subscribe((event) => {
+      if (event.type === "message") return;
+      if (event.type === "joined" || event.type === "updated") this.inherit(decodeNodeMeta(event.member.meta)?.settings ?? {});
+      this.#publish();
     });
-    membershipMetrics(deps.metrics, views);
-    publish();
-    return new Membership(member, facts, publish);
+    membershipMetrics(deps.metrics, deps.views);
+    this.#announce();
   }
 
   /** HOST:PORT for peers. */
@@ -103,8 +73,9 @@ export class Membership implements AsyncDisposable {
     return hostPort(host, port);
   }
 
-  get port(): number {
-    return this.#member.address.port;
+  /** The ring settings that are configured or inherited. */
+  get ring(): DecidedRing {
+    return this.#ring;
   }
 
   /** Whether no other live member is known. */
@@ -117,7 +88,7 @@ export class Membership implements AsyncDisposable {
     return sharedRecordFormat(this.#member.members());
   }
 
-  /** HOST:PORT of the live members, this node included. */
+  /** HOST:PORT of the live members, this node first. */
   get liveAddresses(): string[] {
     return [this.address, ...this.livePeers];
   }
@@ -154,30 +125,53 @@ export class Membership implements AsyncDisposable {
     this.#announce();
   }
 
-  #announce(): void {
-    const { percent: loadPercent, weightShare } = this.#load;
-    const weight = this.#isOwner ? this.#facts.weight * weightShare : 0;
-    const warmedPercent = this.#state === "warming" ? this.#warmedPercent : 0;
-    this.#member.setMeta(encodeNodeMeta({ ...this.#facts, weight, state: this.#state, warmedPercent, loadPercent }));
-    this.#publish();
+  /** Announces which database this node uses. */
+  setDatabaseId(id: string | undefined): void {
+    if (id === this.#databaseId) return;
+    this.#databaseId = id;
+    this.#announce();
+  }
+
+  /** Advertises other addresses. */
+  setEndpoints({ grpcAddress, httpUrl, gossipAddress }: Endpoints): void {
+    this.#facts = { ...this.#facts, grpcAddress, httpUrl };
+    this.#member.setAdvertiseHost(parsePeerAddress(gossipAddress).host);
+    this.#announce();
+  }
+
+  /** Takes over those of a peer's ring settings that are not decided for this node. */
+  inherit(theirs: DecidedRing): void {
+    const ring = firstDecided(this.#ring, theirs);
+    if (ring.replicas === this.#ring.replicas && ring.hashSeed === this.#ring.hashSeed) return;
+    this.#ring = ring;
+    this.#deps.onInherited(ring);
+    this.#announce();
   }
 
   /**
-   * Exchanges state with members. Returns how many answered. Errors: `failed_precondition` if another live node has this name,
+   * Exchanges state with members. Errors: `node_unavailable` if none responds, `failed_precondition` if another live node has this name,
    * `cluster_mismatch`.
    */
-  async join(addresses: readonly string[], signal: AbortSignal): Promise<number> {
-    try {
-      return await this.#member.join(addresses.map(parsePeerAddress), signal);
-    } catch (error) {
-      if (CodedError.is(error, "node_unavailable")) return 0;
-      throw error;
-    }
+  async join(addresses: readonly string[], signal: AbortSignal): Promise<void> {
+    await this.#member.join(addresses.map(parsePeerAddress), signal);
   }
 
-  /** Announces that this node leaves, and waits until the others know or `signal` aborts. */
+  /** Exchanges state with one member over TCP. Errors: those of the network. */
+  async pushPull(to: GossipAddress, signal: AbortSignal): Promise<void> {
+    await this.#member.pushPull(to, signal);
+  }
+
+  /** Announces that this node leaves, over UDP and TCP, and waits until that is sent or `signal` aborts. */
   async leave(signal: AbortSignal): Promise<void> {
-    await this.#member.leave(signal);
+    const peers = this.livePeers.map(parsePeerAddress);
+    const leaving = this.#member.leave(signal);
+    const permits = new Semaphore(maxConcurrentPushes);
+    using deadline = startDeadline(this.#deps.clock, leavePushTimeoutMs, signal);
+    const push = async (peer: GossipAddress) => {
+      using _permit = await permits.acquire(deadline.signal);
+      await this.pushPull(peer, deadline.signal);
+    };
+    await Promise.allSettled([leaving, ...peers.map(push)]);
   }
 
   async destroy(): Promise<void> {
@@ -186,5 +180,20 @@ export class Membership implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#member.close();
+  }
+
+  #announce(): void {
+    const { percent: loadPercent, weightShare } = this.#load;
+    const weight = this.#isOwner ? this.#facts.weight * weightShare : 0;
+    const warmedPercent = this.#state === "warming" ? this.#warmedPercent : 0;
+    const settings = { ...this.#ring, databaseId: this.#databaseId };
+    this.#member.setMeta(encodeNodeMeta({ ...this.#facts, weight, state: this.#state, warmedPercent, loadPercent, settings }));
+    this.#publish();
+  }
+
+  #publish(): void {
+    const view = toMemberView(this.#member.name, this.#member.members(), withDefaults(this.#ring));
+    this.#shares.check(view);
+    this.#deps.views.publish(view);
   }
 }

@@ -1,10 +1,11 @@
 import { CodedError } from "../../base/index.ts";
-import type { ClusterIdCodec } from "../../gossip/index.ts";
+import { type ClusterIdCodec, maxMetaBytes } from "../../gossip/index.ts";
 import type { NodeMeta, NodeMeta__Output } from "../../proto/gen/gitaly_gossip/v1/NodeMeta.ts";
 import type { PushPullState, PushPullState__Output } from "../../proto/gen/gitaly_gossip/v1/PushPullState.ts";
 import { messageCodec } from "../../proto/index.ts";
 import { ringHashVersion } from "../../ring/index.ts";
 import { newestRecordFormat } from "../../storage/index.ts";
+import type { SharedSettings } from "./setting-conflicts.ts";
 
 export type NodeState = "warming" | "ready" | "draining";
 
@@ -24,10 +25,15 @@ export interface NodeFacts {
   readonly warmedPercent?: number;
   /** How busy the node is, from 0 to 100. Default 0. */
   readonly loadPercent?: number;
+  /** Undefined for version 0.1.0. */
+  readonly settings?: SharedSettings | undefined;
 }
 
 const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta");
 const stateCodec = messageCodec<PushPullState, PushPullState__Output>("gitaly_gossip.v1.PushPullState");
+
+/** The configuration allows no more. */
+const maxReplicas = 1000;
 
 const wireStates = { warming: "STATE_WARMING", ready: "STATE_READY", draining: "STATE_DRAINING" } as const;
 const states: Record<string, NodeState> = { STATE_WARMING: "warming", STATE_READY: "ready", STATE_DRAINING: "draining" };
@@ -52,9 +58,28 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
     recordFormat: newestRecordFormat,
     warmedPercent: facts.warmedPercent ?? 0,
     loadPercent: facts.loadPercent ?? 0,
+    ...(facts.settings && { settings: settingsMessage(facts.settings) }),
   });
-  if (bytes.length > 512) throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
-  return bytes;
+  if (bytes.length <= maxMetaBytes) return bytes;
+  // Addresses that leave no room for the settings still work; peers then treat the node like one of version 0.1.0.
+  if (facts.settings) return encodeNodeMeta({ ...facts, settings: undefined });
+  throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
+}
+
+function settingsMessage({ replicas, hashSeed, databaseId = "" }: SharedSettings): NonNullable<NodeMeta["settings"]> {
+  return {
+    ...(replicas !== undefined && { replicas }),
+    ...(hashSeed !== undefined && { hashSeed: String(hashSeed) }),
+    databaseId: Buffer.from(databaseId, "hex"),
+  };
+}
+
+function settingsOf({ replicas, hashSeed, databaseId }: NonNullable<NodeMeta__Output["settings"]>): SharedSettings {
+  return {
+    replicas: replicas !== undefined && replicas >= 1 && replicas <= maxReplicas ? replicas : undefined,
+    hashSeed: hashSeed === undefined ? undefined : BigInt(hashSeed),
+    databaseId: databaseId.toString("hex") || undefined,
+  };
 }
 
 /** What another node's metadata says. */
@@ -95,6 +120,7 @@ export function decodeNodeMeta(bytes: Uint8Array): AnnouncedFacts | undefined {
     recordFormat: message.recordFormat || 1,
     warmedPercent: Math.min(message.warmedPercent, 100),
     loadPercent: message.loadPercent === undefined ? undefined : Math.min(message.loadPercent, 100),
+    settings: message.settings ? settingsOf(message.settings) : undefined,
   };
 }
 

@@ -1,18 +1,22 @@
 import type { ClusterNode, NodeReport } from "../../admin/index.ts";
 import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
-import type { MemberInfo } from "../../routing/index.ts";
+import { fullNote, type MemberInfo } from "../../routing/index.ts";
 import type { MemberAnswer } from "./member-reports.ts";
 import { reportOf } from "./report-of.ts";
 import type { RingShares } from "./ring-shares.ts";
 
 /** Puts together what is known about a member. */
-export function clusterNode(
-  { name, status, httpUrl, zone, version, weight, loadPercent, note }: MemberInfo,
-  answer: MemberAnswer<NodeReport> | undefined,
-  shares: RingShares,
-): ClusterNode {
+export function clusterNode(member: MemberInfo, answer: MemberAnswer<NodeReport> | undefined, shares: RingShares): ClusterNode {
+  const { name, status, httpUrl, zone, version, weight, loadPercent } = member;
   return {
-    ...{ name, status, httpUrl, zone, version, weight, loadPercent, note },
+    name,
+    status,
+    httpUrl,
+    zone,
+    version,
+    weight,
+    loadPercent,
+    note: fullNote(member),
     share: shares.shares.get(name) ?? 0,
     nextShare: status === "warming" && weight > 0 ? shares.nextShare({ name, weight, zone }) : undefined,
     answers: answer?.answers,

@@ -1,20 +1,14 @@
 import type { ClusterFacts, ClusterSnapshot, NodeReport, RepositoryOwners } from "../../admin/index.ts";
-import { type Clock, grpcUrl, type RepositoryName } from "../../base/index.ts";
-import { type ClientOptions, GitalyClient } from "../../client/index.ts";
+import type { Clock, RepositoryName } from "../../base/index.ts";
 import type { Ring } from "../../ring/index.ts";
 import { explainOwners, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
 import { nodeStatus, type ServicesDeps } from "../../services/index.ts";
+import { grpcPeerOf, type PeerCredentials, peerClient } from "../peer-client.ts";
 import { clusterNode, loneNode } from "./cluster-node.ts";
 import { MemberLog } from "./member-log.ts";
 import { MemberReports } from "./member-reports.ts";
 import { reportOf } from "./report-of.ts";
 import { RingShares } from "./ring-shares.ts";
-
-export interface ClusterOverviewOptions {
-  /** The cluster's token; undefined if it has none. */
-  readonly token: string | undefined;
-  readonly tls: ClientOptions["tls"];
-}
 
 export interface ClusterOverviewDeps {
   readonly services: ServicesDeps;
@@ -34,14 +28,13 @@ export class ClusterOverview implements ClusterFacts, AsyncDisposable {
   #shares: RingShares | undefined;
   #newest: { readonly atMs: number; readonly snapshot: Promise<ClusterSnapshot> } | undefined;
 
-  constructor({ token, tls }: ClusterOverviewOptions, deps: ClusterOverviewDeps) {
+  constructor(credentials: PeerCredentials, deps: ClusterOverviewDeps) {
     const { services, clock } = deps;
     this.#deps = deps;
     this.#log = new MemberLog(clock);
     this.#subscription = services.onViewChange(() => this.#log.note(services.view().members));
-    const ask = async ({ grpcAddress, grpcTls }: MemberInfo, signal: AbortSignal) => {
-      const addresses = grpcUrl(grpcAddress, grpcTls);
-      await using client = new GitalyClient({ addresses, ...(tls && { tls }), ...(token !== undefined && { token }) });
+    const ask = async (member: MemberInfo, signal: AbortSignal) => {
+      await using client = peerClient(grpcPeerOf(member), credentials);
       return reportOf(await client.cluster.status({}, { signal }));
     };
     this.#reports = new MemberReports({ ask, clock });

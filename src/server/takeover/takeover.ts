@@ -1,4 +1,4 @@
-import type { Placement } from "../../base/index.ts";
+import { abortable, type Placement } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
@@ -75,6 +75,12 @@ export class Takeover {
     await whenWarm(this.#options.cluster.warmUp.timeoutMs, { ...this.#deps.node, warm: this.#warm }, signal);
   }
 
+  /** Fetches what this node will own when it returns to the ring. Never rejects. */
+  async warmUpAgain(signal: AbortSignal): Promise<void> {
+    await abortable(this.#warm, signal).catch(() => {});
+    await this.#warmUp.run(signal);
+  }
+
   /** Has the next owners fetch what this node owns and uses. Returns when they have it, or when `signal` aborts. Never rejects. */
   async handOver(signal: AbortSignal): Promise<void> {
     // Another node that leaves at the same time must not give this one anything.
@@ -99,7 +105,8 @@ export class Takeover {
     const { storageName, cluster } = this.#options;
     const { ring, members, self } = views.current;
     const { weight = 0, zone = "" } = members.find(({ name }) => name === self) ?? {};
-    const next = ringWith(ring, { name: self, weight, zone });
+    // A withdrawn node announces the weight 0.
+    const next = ringWith(ring, { name: self, weight: weight || cluster.weight, zone });
     const isWanted = (path: string, placement: Placement) =>
       ownersOf(next, { storageName, relativePath: path }, placement).some(({ name }) => name === self);
     const scan = new RepositoryScan({ store, clock, random });

@@ -1,13 +1,9 @@
-import { grpcUrl } from "../../base/index.ts";
-import { type ClientOptions, GitalyClient } from "../../client/index.ts";
 import type { WarmedRepository } from "../../maintenance/index.ts";
 import type { MemberInfo } from "../../routing/index.ts";
+import { grpcPeerOf, type PeerCredentials, peerClient } from "../peer-client.ts";
 
-export interface WarmCalls {
+export interface WarmCalls extends PeerCredentials {
   readonly storageName: string;
-  /** The cluster's token; undefined if it has none. */
-  readonly token: string | undefined;
-  readonly tls: ClientOptions["tls"];
 }
 
 /** A request must stay below gRPC's 4 MiB. Only very long paths reach this with 10,000 repositories. */
@@ -18,15 +14,10 @@ const entryBytes = 32;
 export async function* warmOnMember(
   member: MemberInfo,
   paths: readonly string[],
-  { storageName, token, tls }: WarmCalls,
+  { storageName, ...credentials }: WarmCalls,
   signal: AbortSignal,
 ): AsyncGenerator<Pick<WarmedRepository, "relativePath" | "problem">> {
-  await using client = new GitalyClient({
-    addresses: grpcUrl(member.grpcAddress, member.grpcTls),
-    connectTimeoutMs: 1000,
-    ...(tls && { tls }),
-    ...(token !== undefined && { token }),
-  });
+  await using client = peerClient(grpcPeerOf(member), credentials);
   let leftBytes = maxRequestBytes;
   const fitting = paths.filter((path) => {
     leftBytes -= Buffer.byteLength(path) + entryBytes;

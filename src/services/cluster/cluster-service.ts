@@ -6,6 +6,7 @@ import { checkRepository } from "./check-repository.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { createRepositoryToken } from "./create-repository-token.ts";
 import { databaseStatus } from "./database-status.ts";
+import { dialBack } from "./dial-back.ts";
 import { drain } from "./drain.ts";
 import { getRepository } from "./get-repository.ts";
 import { listGenerations } from "./list-generations.ts";
@@ -13,6 +14,7 @@ import { listMembers } from "./list-members.ts";
 import { listRepositories } from "./list-repositories.ts";
 import { onlyInCluster } from "./only-in-cluster.ts";
 import { previewRing } from "./preview-ring.ts";
+import { probe } from "./probe.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { route } from "./route.ts";
 import { setDefaultBranch } from "./set-default-branch.ts";
@@ -27,6 +29,8 @@ import { watchRing } from "./watch-ring.ts";
 export function clusterService(deps: ServicesDeps): ServiceHandlers {
   return {
     Bootstrap: onlyInCluster(deps, bootstrap(deps)),
+    Probe: onlyInCluster(deps, probe(deps)),
+    DialBack: onlyInCluster(deps, dialBack(deps)),
     ListMembers: onlyInCluster(deps, listMembers(deps)),
     Route: onlyInCluster(deps, route(deps)),
     Status: status(deps),

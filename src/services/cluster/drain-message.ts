@@ -9,6 +9,6 @@ const steps = {
 } as const;
 
 /** Converts the progress of a drain to its message. */
-export function drainMessage(node: string, { step, runningCalls }: DrainProgress): DrainResponse {
-  return { node, step: steps[step], runningCalls };
+export function drainMessage(node: string, { step, runningCalls, unconfirmedPeers = [] }: DrainProgress): DrainResponse {
+  return { node, step: steps[step], runningCalls, unconfirmedPeers: [...unconfirmedPeers] };
 }

@@ -9,9 +9,10 @@ export function drain(deps: Pick<ServicesDeps, "drain" | "node" | "clock">) {
   return async function* (_request: unknown, { signal }: { readonly signal: AbortSignal }): AsyncGenerator<DrainResponse> {
     const progress = deps.drain();
     for (let last = ""; ; await deps.clock.sleep(lookEveryMs, signal)) {
-      const { step, runningCalls } = progress();
+      const current = progress();
+      const { step, runningCalls } = current;
       const now = `${step} ${runningCalls}`;
-      if (now !== last) yield drainMessage(deps.node.name, { step, runningCalls });
+      if (now !== last) yield drainMessage(deps.node.name, current);
       if (step === "done") return;
       last = now;
     }

@@ -8,10 +8,10 @@ import type { ServicesDeps } from "../services-deps.ts";
  * Route: the owners of a repository in order, and the figures behind that order. The repository need not exist. The
  * call ignores `gitaly-replicas`, which only affects routed calls.
  */
-export function route(deps: Pick<ServicesDeps, "view" | "placementOf" | "storageNames">) {
+export function route(deps: Pick<ServicesDeps, "routingView" | "placementOf" | "storageNames">) {
   return async (request: RouteRequest__Output): Promise<RouteResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const { members, ring } = deps.view();
+    const { members, ring } = deps.routingView("grpc");
     const placement = deps.placementOf(name.relativePath);
     const { keyHash, owners, replicas, usualReplicas } = explainOwners(ring, name, placement);
     const byName = new Map(members.map((member) => [member.name, member]));

@@ -9,7 +9,7 @@ import { memberMessage } from "./member-message.ts";
  * WatchRing: sends the ring now, and again whenever it or a fact about its sites changes, until the call ends. A slow
  * reader may miss steps, but always gets the newest ring.
  */
-export function watchRing(deps: Pick<ServicesDeps, "view" | "onViewChange">) {
+export function watchRing(deps: Pick<ServicesDeps, "routingView" | "onViewChange">) {
   let newest: { readonly view: MemberView; readonly message: WatchRingResponse; readonly text: string } | undefined;
   /** Describes each view once for all watchers. */
   const describe = (view: MemberView) => {
@@ -39,7 +39,7 @@ export function watchRing(deps: Pick<ServicesDeps, "view" | "onViewChange">) {
           continue;
         }
         changed = false;
-        const { message, text } = describe(deps.view());
+        const { message, text } = describe(deps.routingView("grpc"));
         if (text === sent) continue;
         sent = text;
         yield message;
@@ -57,6 +57,6 @@ function ringMessage({ members, ring }: MemberView): WatchRingResponse {
     replicas: ring.replicas,
     hashSeed: String(ring.seed),
     // The load changes all the time, and each change would go to every client.
-    sites: members.filter(({ name }) => sites.has(name)).map((member) => memberMessage({ ...member, loadPercent: 0 })),
+    sites: members.filter(({ name }) => sites.has(name)).map((member) => memberMessage({ ...member, loadPercent: 0, conflicts: [] })),
   };
 }

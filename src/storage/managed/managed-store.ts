@@ -64,6 +64,10 @@ export class ManagedStore implements ObjectStore {
     return this.#requests.trouble;
   }
 
+  probe(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined> {
+    return this.#requests.probe(maxAgeMs, signal);
+  }
+
   get direct(): DirectAccess | undefined {
     const { direct } = this.#driver;
     return (
@@ -244,6 +248,7 @@ export class ManagedStore implements ObjectStore {
         throw new CodedError("store_unavailable", "the object store stopped sending", { op: "get", key, transient: true });
       }
       if (next.done) return;
+      this.#requests.noteResponse();
       yield next.value;
     }
   }

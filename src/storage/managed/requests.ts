@@ -30,6 +30,9 @@ type Send<T> = (signal: AbortSignal) => Promise<T>;
 
 /** A request without an answer after this time counts as one that the store does not answer, also if its caller gives up then. */
 const silenceMs = 3000;
+/** A timer that fires later than this shows that this process stalled, and may not have read a response that has arrived. */
+const stallMs = 500;
+const silentStore = "the object store does not respond";
 
 /** Sends requests with a deadline, limits how many run at a time, repeats them while that may help, and counts them. */
 export class Requests implements AsyncDisposable {
@@ -42,6 +45,9 @@ export class Requests implements AsyncDisposable {
   readonly #seconds: Histogram;
   readonly #answers: Gauge;
   #trouble = "";
+  /** Whether `#trouble` says that the store cannot be reached, so that any response ends it. */
+  #isUnreachable = false;
+  #respondedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: RequestOptions, deps: RequestDeps) {
     this.#options = options;
@@ -56,13 +62,43 @@ export class Requests implements AsyncDisposable {
       ["op"],
       [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
     );
-    this.#answers = deps.metrics.gauge("gitaly_storage_answers", "1 if the object store answered the last request, 0 if that failed.");
+    this.#answers = deps.metrics.gauge(
+      "gitaly_storage_answers",
+      "1 if the last request to the object store succeeded, else 0. An idle node sends one every 3 seconds.",
+    );
     this.#answers.set(1);
   }
 
   /** Why the last request failed; "" if it was answered. */
   get trouble(): string {
     return this.#trouble;
+  }
+
+  /** See `ObjectStore.probe`. */
+  async probe(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined> {
+    const { clock, ask } = this.#deps;
+    const startedMs = clock.monotonic();
+    if (startedMs - this.#respondedAtMs < maxAgeMs) return "";
+    using deadline = startDeadline(clock, silenceMs, signal);
+    try {
+      await ask(deadline.signal);
+    } catch (error) {
+      if (signal.aborted || clock.monotonic() - startedMs > silenceMs + stallMs) return undefined;
+      const hasFailed = deadline.signal.aborted || (CodedError.is(error, "store_unavailable") && !isOverload(error));
+      // If other requests get responses meanwhile, only this one is slow.
+      if (hasFailed && this.#respondedAtMs < startedMs) {
+        this.#setTrouble(deadline.signal.aborted || !CodedError.is(error) ? silentStore : describeFailure(error), true);
+        return this.#trouble;
+      }
+    }
+    this.noteResponse();
+    return "";
+  }
+
+  /** Call this when data arrives from the store. */
+  noteResponse(): void {
+    this.#respondedAtMs = this.#deps.clock.monotonic();
+    if (this.#isUnreachable) this.#setTrouble("");
   }
 
   /** Makes one attempt. */
@@ -110,7 +146,8 @@ export class Requests implements AsyncDisposable {
     }
   }
 
-  #setTrouble(trouble: string): void {
+  #setTrouble(trouble: string, isUnreachable = false): void {
+    this.#isUnreachable = isUnreachable;
     if ((trouble === "") !== (this.#trouble === "")) this.#answers.set(trouble === "" ? 1 : 0);
     this.#trouble = trouble;
   }
@@ -174,19 +211,27 @@ export class Requests implements AsyncDisposable {
       const created = op === "create" ? (answer as CreateResult) : undefined;
       if (created) outcome = created.outcome;
       this.#setTrouble(created?.outcome === "unknown" ? `the outcome of a write is unknown: ${created.detail}` : "");
-      if (outcome !== "unknown") this.#outage.answered();
+      if (outcome !== "unknown") {
+        this.#outage.answered();
+        this.noteResponse();
+      }
       return answer;
     } catch (error) {
       outcome = CodedError.is(error) ? error.code : "error";
       failure = error;
       const late = !signal.aborted && CodedError.is(error, "deadline_exceeded");
       const endedMs = clock.monotonic();
-      if (late || isSilence(error) || (signal.aborted && isSmall(op) && endedMs - startedMs >= silenceMs)) {
+      const isAbandoned = signal.aborted && isSmall(op) && endedMs - startedMs >= silenceMs;
+      if (isOverload(error)) this.#respondedAtMs = endedMs;
+      if (late || isSilence(error) || isAbandoned) {
         // The store has taken data for most of the time of an upload.
         this.#outage.silent(isSmall(op) ? startedMs : endedMs);
       }
-      // An aborted or invalid request says nothing about the store.
-      if (!signal.aborted && outcome !== "invalid_argument") this.#setTrouble(error instanceof Error ? error.message : String(error));
+      if (isAbandoned && this.#respondedAtMs < startedMs) this.#setTrouble(silentStore, true);
+      // Other aborted requests, and invalid ones, say nothing about the store.
+      if (!signal.aborted && outcome !== "invalid_argument") {
+        this.#setTrouble(error instanceof Error ? error.message : String(error), late || isSilence(error));
+      }
       if (late && op !== "create") {
         throw new CodedError("store_unavailable", "the object store does not answer in time", { op, timeoutMs, transient: true });
       }
@@ -206,6 +251,14 @@ function isSmall(op: RequestKind["op"]): boolean {
 
 function isSilence(error: unknown): boolean {
   return CodedError.is(error, "store_unavailable") && error.fields["transient"] === true && error.fields["overloaded"] !== true;
+}
+
+function isOverload(error: unknown): boolean {
+  return CodedError.is(error) && error.fields["overloaded"] === true;
+}
+
+function describeFailure({ message, fields }: CodedError): string {
+  return typeof fields["answer"] === "string" ? `${message} (${fields["answer"]})` : message;
 }
 
 function slowDownOfCreate(result: CreateResult): number | undefined {

@@ -29,6 +29,16 @@ tests:
         eval_time: 5m
         exp_samples: [{ labels: '{job="gitaly-eu"}', value: 1 }]
 
+  - name: a membership problem that stays, and one during a restart
+    interval: 1m
+    input_series:
+      - { series: 'gitaly_cluster_membership_problems{job="gitaly",instance="a"}', values: "0 2x10" }
+      - { series: 'gitaly_cluster_membership_problems{job="gitaly",instance="b"}', values: "0 1 0x10" }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="GitalyMembershipProblem",alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{ labels: '{instance="a"}', value: 1 }]
+
   - name: a store that is silent, and one that failed once
     interval: 1m
     input_series:

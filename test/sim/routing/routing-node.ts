@@ -7,7 +7,8 @@ import { type MemberView, ringKey } from "../../../src/routing/index.ts";
 import { callStatusOf, statusTrailers } from "../../../src/rpc/errors.ts";
 import { redirect } from "../../../src/rpc/interceptors/redirect.ts";
 import type { ServerCall } from "../../../src/rpc/server-call.ts";
-import { MemberViews, type RingSettings, toMemberView } from "../../../src/server/membership/member-view.ts";
+import { MemberViews, toMemberView } from "../../../src/server/membership/member-view.ts";
+import type { RingSettings } from "../../../src/server/membership/ring-settings.ts";
 import { watchRing } from "../../../src/services/cluster/watch-ring.ts";
 import type { SimNode } from "../sim-node.ts";
 
@@ -66,7 +67,7 @@ export class RoutingNode {
     if (path.endsWith("/WatchRing")) {
       yield { event: "metadata", value: header };
       const onViewChange = (listener: () => void) => this.#views.onChange(listener);
-      const rings = watchRing({ view: () => this.view, onViewChange })({}, { signal } as never);
+      const rings = watchRing({ routingView: () => this.view, onViewChange })({}, { signal } as never);
       for await (const ring of rings) yield { event: "message", value: Buffer.from(ringCodec.encode(ring)) };
       return;
     }

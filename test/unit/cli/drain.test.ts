@@ -7,9 +7,9 @@ import { fakeConnect } from "../../support/fake-cluster.ts";
 
 type Step = DrainResponse__Output["step"];
 
-function draining(steps: readonly [Step, runningCalls: number][], error?: CodedError) {
+function draining(steps: readonly [Step, runningCalls: number][], error?: CodedError, unconfirmedPeers: string[] = []) {
   const drain: CliClient["cluster"]["drain"] = async function* () {
-    for (const [step, runningCalls] of steps) yield { node: "n1", step, runningCalls };
+    for (const [step, runningCalls] of steps) yield { node: "n1", step, runningCalls, unconfirmedPeers };
     if (error) throw error;
   };
   return { deps: { connect: fakeConnect({ cluster: { drain } }) } };
@@ -34,7 +34,16 @@ test("drain names each step once, and ends well when the node has finished its c
     "n1: it takes no new calls and finishes the last ones",
     "",
   ]);
-  expect(JSON.parse((await runFakeCli("drain --json", draining(steps))).stdout)).toEqual({ node: "n1", drained: true });
+  expect(JSON.parse((await runFakeCli("drain --json", draining(steps))).stdout)).toEqual({
+    node: "n1",
+    drained: true,
+    unconfirmed_peers: [],
+  });
+});
+
+test("drain fails and names the peers that have not confirmed it", async () => {
+  const { code, stderr } = await runFakeCli("drain", draining([["STEP_DONE", 0]], undefined, ["n2", "n3"]));
+  expect([code, stderr]).toEqual([1, expect.stringContaining("these peers have not confirmed the drain: n2, n3\n")]);
 });
 
 test("drain fails if the node cut calls off, and says how many", async () => {

@@ -27,6 +27,7 @@ create a repository  npx gitaly repo create demo/app.git
 push to it           git push http://127.0.0.1:8076/demo/app.git main
 see it               http://127.0.0.1:8076/ in a browser
 add a node           npx gitaly serve --join-addr http://127.0.0.1:8075
+                     on this machine only; for other hosts, begin with: npx gitaly config init --help
 stop                 Ctrl-C, or SIGTERM; a second one stops at once
 draining; a second signal stops at once
 `);

@@ -48,7 +48,7 @@ test.each(["", "repo", "config"])("`gitaly %s` names no command: help on stderr,
 test("every flag that the configuration knows is a flag of serve, check and config show", () => {
   const known = Object.values(keys).flatMap((spec) => ("flag" in spec ? [`--${spec.flag}`] : []));
   const program = createProgram(() => {}, {});
-  const show = program.commands.find((command) => command.name() === "config")?.commands[0];
+  const show = program.commands.find((command) => command.name() === "config")?.commands.find((command) => command.name() === "show");
   for (const command of [...program.commands.filter((command) => ["serve", "check"].includes(command.name())), show]) {
     const flags = command?.options.map((option) => option.long).filter((flag) => !["--json", "--config"].includes(flag ?? ""));
     expect([...(flags ?? [])].sort()).toEqual([...known].sort());

@@ -27,6 +27,17 @@ test("a node ignores its own address among the join addresses, by whatever loopb
   expect(joinTargets(config(peers, true), undefined)).toEqual([address("node-2.example", 8075)]);
 });
 
+test("another loopback address with the same port is another node, unless this one listens on every interface", () => {
+  const peers = [address("127.0.0.41", 8075), address("::1", 8075)];
+  const bound = (host: string) => ({ ...config(peers), grpc: { host, port: 8075, explicit: true } });
+  expect([joinTargets(bound("127.0.0.42"), undefined), joinTargets(bound("::"), undefined)]).toEqual([peers, []]);
+});
+
+test("behind port mapping, the advertised host with the bound port is another node", () => {
+  const peers = [address("node-1.example", 8075), address("node-1.example", 18075)];
+  expect(joinTargets({ ...config(peers, true), advertisePorts: { grpc: 18075 } }, undefined)).toEqual([peers[0]]);
+});
+
 test("an address with the default port is not this node's own: another node may have the port", () => {
   expect(joinTargets(config([address("127.0.0.1", 8075)]), undefined)).toHaveLength(1);
 });

@@ -19,6 +19,9 @@ const answer: PeerAnswer = {
   replicas: 1,
   hashSeed: "0",
   gossipAddresses: ["127.0.0.1:7946"],
+  decidedRing: {},
+  endpoints: { name: "founder", grpcAddress: "127.0.0.1:8075", grpcTls: false, httpUrl: "", gossipAddress: "127.0.0.1:7946" },
+  via: { host: "127.0.0.1", port: 8075, tls: false },
 };
 const target = (text: string): JoinAddress => ({ scheme: "grpc", host: text, port: 8075, text });
 const refuse = () => Promise.reject(new CodedError("node_unavailable", "connection refused"));
@@ -59,7 +62,7 @@ test("a node without a store keeps trying while connections are refused and name
   const found = findCluster([target("later"), target("down")], deps, (reason) => reasons.push(reason), stop.signal);
   hosts.set("down", refuse);
   await clock.advance(10_000);
-  expect(reasons.at(-1)).toMatch(/later: not found; down: connection refused/);
+  expect(reasons.at(-1)).toMatch(/later: the host name does not resolve \(ENOTFOUND\); .*; down: connection refused/);
   expect(asked.length).toBeGreaterThan(3);
   hosts.set("later", async () => answer);
   await clock.advance(3000);
@@ -125,49 +128,67 @@ test("a start fails if a join address belongs to another cluster, and the error 
   });
 });
 
-function loopFor(targets: JoinAddress[], options: { alone?: () => boolean; joining?: () => void } = {}) {
-  const joined: string[][] = [];
+/** A loop whose node is "me". A node is a member once it is joined, and is known at the address that has its name. */
+function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {}) {
+  const joined: string[] = [];
+  const members = new Set<string>();
   let refused = 0;
   const loop = new JoinLoop(targets, {
     ...deps,
     clusterId,
     self: "me",
-    join: async (addresses) => {
+    isKnown: (_target, { host }) => members.has(host),
+    isMember: ({ node }) => node === "me" || members.has(node),
+    join: async ({ node }) => {
       options.joining?.();
-      return joined.push([...addresses]);
+      joined.push(node);
+      members.add(node);
+      return true;
     },
-    alone: options.alone ?? (() => false),
+    alone: () => members.size === 0,
     refused: { ...noMetrics.counter("", ""), add: () => void refused++ },
   });
-  return { loop, joined, refusals: () => refused };
+  const start = async () => {
+    await loop.round(true, stop.signal);
+    loop.run(stop.signal).catch(() => {});
+  };
+  return { loop, start, joined, members, refusals: () => refused };
 }
 
-test("a node that serves joins through an address that was down at its start as soon as it answers", async () => {
+test("a node that serves joins through an address that was down at its start soon after it responds", async () => {
   hosts.set("late", refuse);
-  const { loop, joined } = loopFor([target("late")]);
-  await loop.round(true, stop.signal);
-  const running = loop.run(stop.signal);
+  const { loop, start, joined } = loopFor([target("late")]);
+  await start();
   await clock.advance(120_000);
-  expect(joined).toEqual([]);
+  expect([joined, loop.problems]).toEqual([[], ["cannot join late: connection refused"]]);
   hosts.set("late", async () => answer);
-  await clock.advance(31_000);
-  expect(joined).toEqual([["127.0.0.1:7946"]]);
-  stop.abort(new Error("test over"));
-  await expect(running).rejects.toThrow("test over");
+  await clock.advance(10_000);
+  expect([joined, loop.problems]).toEqual([["founder"], []]);
 });
 
 test("a node that is alone again joins through the addresses that it had reached before", async () => {
-  let alone = false;
   hosts.set("a", async () => answer);
-  const { loop, joined } = loopFor([target("a")], { alone: () => alone });
-  const running = loop.run(stop.signal);
-  await clock.advance(5000);
+  const { start, joined, members } = loopFor([target("a")]);
+  await start();
+  await clock.advance(25_000);
   expect(joined).toHaveLength(1);
-  alone = true;
+  members.clear();
   await clock.advance(1000);
-  expect(joined.length).toBeGreaterThan(1);
-  stop.abort(new Error("test over"));
-  await expect(running).rejects.toThrow("test over");
+  expect(joined).toHaveLength(2);
+});
+
+test("a name is resolved again after a successful join, and only its new addresses are asked", async () => {
+  const add = (host: string) => hosts.set(host, async () => ({ ...answer, node: host }));
+  add("all/1");
+  const { start, joined } = loopFor([target("all")]);
+  await start();
+  await clock.advance(60_000);
+  add("all/2");
+  await clock.advance(10_000);
+  expect([joined, asked]).toEqual([
+    ["all/1", "all/2"],
+    ["all/1", "all/2"],
+  ]);
 });
 
 test("a node that serves refuses and counts a join address of another cluster, and goes on", async () => {
@@ -175,17 +196,15 @@ test("a node that serves refuses and counts a join address of another cluster, a
   const { loop, joined, refusals } = loopFor([target("other")]);
   await expect(loop.round(true, stop.signal)).rejects.toMatchObject({ code: "cluster_mismatch" });
   await loop.round(false, stop.signal);
-  expect(refusals()).toBe(1);
+  expect([refusals(), loop.problems]).toEqual([1, [expect.stringContaining("belongs to another cluster")]]);
   expect(joined).toEqual([]);
 });
 
-test("a join address that leads to the node itself counts as reached", async () => {
+test("a join address that leads to the node itself is no problem", async () => {
   hosts.set("mirror", async () => ({ ...answer, node: "me" }));
   const { loop, joined } = loopFor([target("mirror")]);
   await loop.round(true, stop.signal);
-  await loop.round(true, stop.signal);
-  expect(asked).toHaveLength(1);
-  expect(joined).toEqual([]);
+  expect([joined, loop.problems, loop.notes]).toEqual([[], [], []]);
 });
 
 test("a start fails if another live node has the same name, but a node that serves goes on", async () => {
@@ -196,20 +215,24 @@ test("a start fails if another live node has the same name, but a node that serv
   const { loop } = loopFor([target("a")], { joining: taken });
   await expect(loop.round(true, stop.signal)).rejects.toMatchObject({ code: "failed_precondition" });
   await loop.round(false, stop.signal);
+  expect(loop.problems).toEqual(["cannot join a: another live node uses this name"]);
 });
 
-test("a node that is alone joins through the other addresses although one never answers", async () => {
-  let alone = false;
+test("an address that never responds is only a note for a node with peers, and does not keep it from joining again", async () => {
   hosts.set("a", async () => answer).set("never", refuse);
-  const { loop, joined } = loopFor([target("a"), target("never")], { alone: () => alone });
-  const running = loop.run(stop.signal);
-  await clock.advance(5000);
-  expect(joined).toHaveLength(1);
-  alone = true;
-  await clock.advance(31_000);
-  expect(joined.length).toBeGreaterThan(1);
-  stop.abort(new Error("test over"));
-  await expect(running).rejects.toThrow("test over");
+  const { loop, start, joined, members } = loopFor([target("a"), target("never")]);
+  await start();
+  await clock.advance(60_000);
+  expect([joined.length, loop.problems, loop.notes]).toEqual([1, [], ["cannot join never: connection refused"]]);
+  members.clear();
+  await clock.advance(10_000);
+  expect(joined).toHaveLength(2);
+});
+
+test("a silent name server is named after six seconds", async () => {
+  const asking = askPeer(target("a"), { ...deps, resolve: () => new Promise(() => {}) }, stop.signal).catch(String);
+  await clock.advance(6000);
+  expect(await asking).toContain("the name server does not respond");
 });
 
 test("a node that is stopped ends its search for a cluster at once", async () => {

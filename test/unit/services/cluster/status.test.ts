@@ -35,7 +35,7 @@ test("a node that drains says how far it is", async () => {
   const fixture = new ServicesFixture();
   expect(await status(fixture.deps)()).not.toHaveProperty("drain");
   fixture.drainProgress = { step: "finish_calls", runningCalls: 3 };
-  expect((await status(fixture.deps)()).drain).toEqual({ node: "n1", step: "STEP_FINISH_CALLS", runningCalls: 3 });
+  expect((await status(fixture.deps)()).drain).toEqual({ node: "n1", step: "STEP_FINISH_CALLS", runningCalls: 3, unconfirmedPeers: [] });
 });
 
 test("failed checks are reported, and the node's own check replaces the general one", async () => {

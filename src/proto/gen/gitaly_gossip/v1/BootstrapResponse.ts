@@ -1,5 +1,6 @@
 // Original file: proto/gitaly_gossip/v1/cluster.proto
 
+import type { Endpoints as _gitaly_gossip_v1_Endpoints, Endpoints__Output as _gitaly_gossip_v1_Endpoints__Output } from '../../gitaly_gossip/v1/Endpoints.ts';
 import type { Long } from '@grpc/proto-loader';
 
 export interface BootstrapResponse {
@@ -12,6 +13,9 @@ export interface BootstrapResponse {
   'gossipAddresses'?: (string)[];
   'replicas'?: (number);
   'hashSeed'?: (number | string | Long);
+  'replicasUndecided'?: (boolean);
+  'hashSeedUndecided'?: (boolean);
+  'endpoints'?: (_gitaly_gossip_v1_Endpoints | null);
 }
 
 export interface BootstrapResponse__Output {
@@ -24,4 +28,7 @@ export interface BootstrapResponse__Output {
   'gossipAddresses': (string)[];
   'replicas': (number);
   'hashSeed': (string);
+  'replicasUndecided': (boolean);
+  'hashSeedUndecided': (boolean);
+  'endpoints': (_gitaly_gossip_v1_Endpoints__Output | null);
 }

@@ -14,6 +14,8 @@ import type { CreateRepositoryTokenRequest as _gitaly_gossip_v1_CreateRepository
 import type { CreateRepositoryTokenResponse as _gitaly_gossip_v1_CreateRepositoryTokenResponse, CreateRepositoryTokenResponse__Output as _gitaly_gossip_v1_CreateRepositoryTokenResponse__Output } from '../../gitaly_gossip/v1/CreateRepositoryTokenResponse.ts';
 import type { DatabaseStatusRequest as _gitaly_gossip_v1_DatabaseStatusRequest, DatabaseStatusRequest__Output as _gitaly_gossip_v1_DatabaseStatusRequest__Output } from '../../gitaly_gossip/v1/DatabaseStatusRequest.ts';
 import type { DatabaseStatusResponse as _gitaly_gossip_v1_DatabaseStatusResponse, DatabaseStatusResponse__Output as _gitaly_gossip_v1_DatabaseStatusResponse__Output } from '../../gitaly_gossip/v1/DatabaseStatusResponse.ts';
+import type { DialBackRequest as _gitaly_gossip_v1_DialBackRequest, DialBackRequest__Output as _gitaly_gossip_v1_DialBackRequest__Output } from '../../gitaly_gossip/v1/DialBackRequest.ts';
+import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackResponse__Output as _gitaly_gossip_v1_DialBackResponse__Output } from '../../gitaly_gossip/v1/DialBackResponse.ts';
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from '../../gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from '../../gitaly_gossip/v1/DrainResponse.ts';
 import type { GetRepositoryRequest as _gitaly_gossip_v1_GetRepositoryRequest, GetRepositoryRequest__Output as _gitaly_gossip_v1_GetRepositoryRequest__Output } from '../../gitaly_gossip/v1/GetRepositoryRequest.ts';
@@ -26,6 +28,8 @@ import type { ListRepositoriesRequest as _gitaly_gossip_v1_ListRepositoriesReque
 import type { ListRepositoriesResponse as _gitaly_gossip_v1_ListRepositoriesResponse, ListRepositoriesResponse__Output as _gitaly_gossip_v1_ListRepositoriesResponse__Output } from '../../gitaly_gossip/v1/ListRepositoriesResponse.ts';
 import type { PreviewRingRequest as _gitaly_gossip_v1_PreviewRingRequest, PreviewRingRequest__Output as _gitaly_gossip_v1_PreviewRingRequest__Output } from '../../gitaly_gossip/v1/PreviewRingRequest.ts';
 import type { PreviewRingResponse as _gitaly_gossip_v1_PreviewRingResponse, PreviewRingResponse__Output as _gitaly_gossip_v1_PreviewRingResponse__Output } from '../../gitaly_gossip/v1/PreviewRingResponse.ts';
+import type { ProbeRequest as _gitaly_gossip_v1_ProbeRequest, ProbeRequest__Output as _gitaly_gossip_v1_ProbeRequest__Output } from '../../gitaly_gossip/v1/ProbeRequest.ts';
+import type { ProbeResponse as _gitaly_gossip_v1_ProbeResponse, ProbeResponse__Output as _gitaly_gossip_v1_ProbeResponse__Output } from '../../gitaly_gossip/v1/ProbeResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from '../../gitaly_gossip/v1/RestoreRepositoryResponse.ts';
 import type { RouteRequest as _gitaly_gossip_v1_RouteRequest, RouteRequest__Output as _gitaly_gossip_v1_RouteRequest__Output } from '../../gitaly_gossip/v1/RouteRequest.ts';
@@ -100,6 +104,15 @@ export interface ClusterServiceClient extends grpc.Client {
   databaseStatus(argument: _gitaly_gossip_v1_DatabaseStatusRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DatabaseStatusResponse__Output>): grpc.ClientUnaryCall;
   databaseStatus(argument: _gitaly_gossip_v1_DatabaseStatusRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DatabaseStatusResponse__Output>): grpc.ClientUnaryCall;
   
+  DialBack(argument: _gitaly_gossip_v1_DialBackRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  DialBack(argument: _gitaly_gossip_v1_DialBackRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  DialBack(argument: _gitaly_gossip_v1_DialBackRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  DialBack(argument: _gitaly_gossip_v1_DialBackRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  dialBack(argument: _gitaly_gossip_v1_DialBackRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  dialBack(argument: _gitaly_gossip_v1_DialBackRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  dialBack(argument: _gitaly_gossip_v1_DialBackRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  dialBack(argument: _gitaly_gossip_v1_DialBackRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_DialBackResponse__Output>): grpc.ClientUnaryCall;
+  
   Drain(argument: _gitaly_gossip_v1_DrainRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
   Drain(argument: _gitaly_gossip_v1_DrainRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
   drain(argument: _gitaly_gossip_v1_DrainRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
@@ -137,6 +150,15 @@ export interface ClusterServiceClient extends grpc.Client {
   PreviewRing(argument: _gitaly_gossip_v1_PreviewRingRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_PreviewRingResponse__Output>;
   previewRing(argument: _gitaly_gossip_v1_PreviewRingRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_PreviewRingResponse__Output>;
   previewRing(argument: _gitaly_gossip_v1_PreviewRingRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_PreviewRingResponse__Output>;
+  
+  Probe(argument: _gitaly_gossip_v1_ProbeRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  Probe(argument: _gitaly_gossip_v1_ProbeRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  Probe(argument: _gitaly_gossip_v1_ProbeRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  Probe(argument: _gitaly_gossip_v1_ProbeRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  probe(argument: _gitaly_gossip_v1_ProbeRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  probe(argument: _gitaly_gossip_v1_ProbeRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  probe(argument: _gitaly_gossip_v1_ProbeRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
+  probe(argument: _gitaly_gossip_v1_ProbeRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
   
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -226,6 +248,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   DatabaseStatus: grpc.handleUnaryCall<_gitaly_gossip_v1_DatabaseStatusRequest__Output, _gitaly_gossip_v1_DatabaseStatusResponse>;
   
+  DialBack: grpc.handleUnaryCall<_gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse>;
+  
   Drain: grpc.handleServerStreamingCall<_gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse>;
   
   GetRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_GetRepositoryRequest__Output, _gitaly_gossip_v1_GetRepositoryResponse>;
@@ -237,6 +261,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   ListRepositories: grpc.handleServerStreamingCall<_gitaly_gossip_v1_ListRepositoriesRequest__Output, _gitaly_gossip_v1_ListRepositoriesResponse>;
   
   PreviewRing: grpc.handleServerStreamingCall<_gitaly_gossip_v1_PreviewRingRequest__Output, _gitaly_gossip_v1_PreviewRingResponse>;
+  
+  Probe: grpc.handleUnaryCall<_gitaly_gossip_v1_ProbeRequest__Output, _gitaly_gossip_v1_ProbeResponse>;
   
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
   
@@ -265,12 +291,14 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   CollectGarbage: MethodDefinition<_gitaly_gossip_v1_CollectGarbageRequest, _gitaly_gossip_v1_CollectGarbageResponse, _gitaly_gossip_v1_CollectGarbageRequest__Output, _gitaly_gossip_v1_CollectGarbageResponse__Output>
   CreateRepositoryToken: MethodDefinition<_gitaly_gossip_v1_CreateRepositoryTokenRequest, _gitaly_gossip_v1_CreateRepositoryTokenResponse, _gitaly_gossip_v1_CreateRepositoryTokenRequest__Output, _gitaly_gossip_v1_CreateRepositoryTokenResponse__Output>
   DatabaseStatus: MethodDefinition<_gitaly_gossip_v1_DatabaseStatusRequest, _gitaly_gossip_v1_DatabaseStatusResponse, _gitaly_gossip_v1_DatabaseStatusRequest__Output, _gitaly_gossip_v1_DatabaseStatusResponse__Output>
+  DialBack: MethodDefinition<_gitaly_gossip_v1_DialBackRequest, _gitaly_gossip_v1_DialBackResponse, _gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse__Output>
   Drain: MethodDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse__Output>
   GetRepository: MethodDefinition<_gitaly_gossip_v1_GetRepositoryRequest, _gitaly_gossip_v1_GetRepositoryResponse, _gitaly_gossip_v1_GetRepositoryRequest__Output, _gitaly_gossip_v1_GetRepositoryResponse__Output>
   ListGenerations: MethodDefinition<_gitaly_gossip_v1_ListGenerationsRequest, _gitaly_gossip_v1_ListGenerationsResponse, _gitaly_gossip_v1_ListGenerationsRequest__Output, _gitaly_gossip_v1_ListGenerationsResponse__Output>
   ListMembers: MethodDefinition<_gitaly_gossip_v1_ListMembersRequest, _gitaly_gossip_v1_ListMembersResponse, _gitaly_gossip_v1_ListMembersRequest__Output, _gitaly_gossip_v1_ListMembersResponse__Output>
   ListRepositories: MethodDefinition<_gitaly_gossip_v1_ListRepositoriesRequest, _gitaly_gossip_v1_ListRepositoriesResponse, _gitaly_gossip_v1_ListRepositoriesRequest__Output, _gitaly_gossip_v1_ListRepositoriesResponse__Output>
   PreviewRing: MethodDefinition<_gitaly_gossip_v1_PreviewRingRequest, _gitaly_gossip_v1_PreviewRingResponse, _gitaly_gossip_v1_PreviewRingRequest__Output, _gitaly_gossip_v1_PreviewRingResponse__Output>
+  Probe: MethodDefinition<_gitaly_gossip_v1_ProbeRequest, _gitaly_gossip_v1_ProbeResponse, _gitaly_gossip_v1_ProbeRequest__Output, _gitaly_gossip_v1_ProbeResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
   Route: MethodDefinition<_gitaly_gossip_v1_RouteRequest, _gitaly_gossip_v1_RouteResponse, _gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse__Output>
   SetDefaultBranch: MethodDefinition<_gitaly_gossip_v1_SetDefaultBranchRequest, _gitaly_gossip_v1_SetDefaultBranchResponse, _gitaly_gossip_v1_SetDefaultBranchRequest__Output, _gitaly_gossip_v1_SetDefaultBranchResponse__Output>

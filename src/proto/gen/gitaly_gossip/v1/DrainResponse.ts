@@ -29,10 +29,12 @@ export interface DrainResponse {
   'node'?: (string);
   'step'?: (_gitaly_gossip_v1_DrainResponse_Step);
   'runningCalls'?: (number);
+  'unconfirmedPeers'?: (string)[];
 }
 
 export interface DrainResponse__Output {
   'node': (string);
   'step': (_gitaly_gossip_v1_DrainResponse_Step__Output);
   'runningCalls': (number);
+  'unconfirmedPeers': (string)[];
 }

@@ -1,5 +1,22 @@
 // Original file: proto/gitaly_gossip/v1/cluster.proto
 
+import type { Long } from '@grpc/proto-loader';
+
+export interface _gitaly_gossip_v1_NodeMeta_Settings {
+  'replicas'?: (number);
+  'hashSeed'?: (number | string | Long);
+  'databaseId'?: (Buffer | Uint8Array | string);
+  '_replicas'?: "replicas";
+  '_hashSeed'?: "hashSeed";
+}
+
+export interface _gitaly_gossip_v1_NodeMeta_Settings__Output {
+  'replicas'?: (number);
+  'hashSeed'?: (string);
+  'databaseId': (Buffer);
+  '_replicas'?: "replicas";
+  '_hashSeed'?: "hashSeed";
+}
 
 // Original file: proto/gitaly_gossip/v1/cluster.proto
 
@@ -35,6 +52,7 @@ export interface NodeMeta {
   'recordFormat'?: (number);
   'warmedPercent'?: (number);
   'loadPercent'?: (number);
+  'settings'?: (_gitaly_gossip_v1_NodeMeta_Settings | null);
   '_loadPercent'?: "loadPercent";
 }
 
@@ -51,5 +69,6 @@ export interface NodeMeta__Output {
   'recordFormat': (number);
   'warmedPercent': (number);
   'loadPercent'?: (number);
+  'settings': (_gitaly_gossip_v1_NodeMeta_Settings__Output | null);
   '_loadPercent'?: "loadPercent";
 }

@@ -1,0 +1,164 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
+import { GitalyClient } from "../client/index.ts";
+import { type Config, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
+import { createClusterGuard } from "../gossip/index.ts";
+import { type ListenerAddress, NodeTls } from "../network/index.ts";
+import type { Logger, Metrics } from "../observability/index.ts";
+import { CloseStack } from "./close-stack.ts";
+import { type AskPeersDeps, askAddress, explainJoinFailure, maxAddressesPerTarget, resolveTarget } from "./joining/ask-peers.ts";
+import { type BoundSchemes, checkNotOnLoopback, isOwnAddress } from "./joining/join-seed.ts";
+import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
+import { peerCalls } from "./joining/peer-calls.ts";
+import { Advertisement } from "./listeners/advertisement.ts";
+import { listenOnFree } from "./listeners/free-port.ts";
+import { OwnHost } from "./listeners/own-host.ts";
+import { joinProblems } from "./membership/membership-check.ts";
+import { clusterIdCodec } from "./membership/node-meta.ts";
+import { openGossip } from "./membership/open-gossip.ts";
+import { type PeerCredentials, parsePeerAddress } from "./peer-client.ts";
+import { explainInbound, explainOutbound } from "./reachability/explain-failure.ts";
+import { InboundTest, type OwnEndpoints } from "./reachability/inbound-test.ts";
+import { NodeEndpoints } from "./reachability/node-endpoints.ts";
+import { failuresOf } from "./reachability/paths.ts";
+import { type PeerNetwork, peerNetwork } from "./reachability/peer-network.ts";
+import { testPaths } from "./reachability/test-paths.ts";
+
+interface CheckMembershipDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+}
+
+/** The listeners of a node that does not run, held only for the check. */
+interface StandIn {
+  readonly own: OwnEndpoints;
+  readonly bound: BoundSchemes;
+  readonly network: PeerNetwork;
+}
+
+/** What was found out about one node behind a join address. */
+interface Finding {
+  readonly problems: readonly string[];
+  readonly note?: string;
+}
+
+/**
+ * Verifies in both directions that a node with this configuration could join through its join addresses, without joining. If that node
+ * runs already, reports its own membership check. Errors: `failed_precondition` with every problem and its remedy.
+ */
+export async function checkMembership(config: Config, deps: CheckMembershipDeps, signal: AbortSignal): Promise<string> {
+  using tls = await NodeTls.open(config.tls, deps);
+  const credentials = { token: config.auth.token, tls: tls.forCalls };
+  const name = `check-${randomHex(deps.random, 8)}`;
+  const calls = peerCalls({ ...credentials, self: name, cluster: config.cluster }, deps);
+  const targets = joinTargets(config, undefined);
+  const closing = new CloseStack(deps.logger);
+  try {
+    const standIn = await openStandIn({ config, name, targets, credentials }, { ...deps, ...calls, closing }).catch((error: unknown) => {
+      if (CodedError.is(error) && "listener" in error.fields) return error;
+      throw error;
+    });
+    if (CodedError.is(standIn)) return await askRunningNode(config, credentials, standIn, signal);
+    const inbound = new InboundTest({ ...deps, ...standIn });
+    const findings = (await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...standIn, inbound }, signal)))).flat();
+    const problems = [...new Set(findings.flatMap((finding) => finding.problems))];
+    if (problems.length > 0) throw new CodedError("failed_precondition", joinProblems(problems));
+    const { grpcAddress, httpUrl, gossipAddress } = standIn.own.current;
+    const notes = findings.length === 0 ? ["no other node to join"] : new Set(findings.flatMap(({ note }) => note ?? []));
+    const addresses = `advertises gRPC ${grpcAddress}, HTTP ${httpUrl}, gossip ${gossipAddress}`;
+    const hasDefaults = [config.grpc, config.http, config.gossip].some((address) => address?.explicit === false);
+    return [...(hasDefaults ? [] : [addresses]), ...notes].join("; ");
+  } finally {
+    await closing.close();
+  }
+}
+
+async function openStandIn(
+  options: { config: Config; name: string; targets: readonly JoinAddress[]; credentials: PeerCredentials },
+  deps: CheckMembershipDeps & Pick<AskPeersDeps, "resolve"> & { readonly closing: CloseStack },
+): Promise<StandIn> {
+  const { config, name, targets, credentials } = options;
+  const avoidPorts = reservedPorts(config, targets);
+  const listen = (listener: string, wanted: ListenAddress) =>
+    listenOnFree(listener, standInAddress(wanted), avoidPorts, (host, port) => acceptConnections(host, port, deps.closing));
+  const grpc = config.grpc && (await listen("grpc", config.grpc));
+  const grpcs = config.grpcOverTls && (await listen("grpcs", config.grpcOverTls));
+  const http = await listen("http", config.http);
+  const https = config.https && (await listen("https", config.https));
+  const advertisement = new Advertisement(config, { grpc, grpcs, http, https }, new OwnHost(undefined));
+  // With a cluster id of its own, the stand-in never becomes a member.
+  const clusterId = randomHex(deps.random, 16);
+  const guard = createClusterGuard({ clusterId: () => clusterId, requireId: true }, clusterIdCodec);
+  const gossip = await openGossip(
+    { name, config, wanted: standInAddress(config.gossip), avoidPorts, meta: new Uint8Array() },
+    { ...deps, guard, ownHost: advertisement.host },
+  );
+  deps.closing.use("gossip", gossip.member, (member) => member.destroy());
+  return {
+    own: new NodeEndpoints({ ...gossip, name, supportsProbe: false }, advertisement, () => {}),
+    bound: { grpc, grpcs, gossip: { host: config.gossip.host, port: gossip.boundPort } },
+    network: peerNetwork(credentials, { resolve: deps.resolve, ping: (to, ping) => gossip.member.ping(to, ping) }),
+  };
+}
+
+/** A default address is on loopback, where any port does, and a node that starts meanwhile should find its port free. */
+function standInAddress(configured: ListenAddress): ListenAddress {
+  return configured.explicit ? configured : { ...configured, port: 0 };
+}
+
+async function acceptConnections(host: string, port: number, closing: CloseStack): Promise<ListenerAddress> {
+  const server = createServer((socket) => socket.destroy());
+  server.listen({ host, port, exclusive: true });
+  await once(server, "listening");
+  closing.use("listener", server, (open) => new Promise<void>((resolve) => open.close(() => resolve())));
+  const { address, port: boundPort } = server.address() as AddressInfo;
+  return { host: address, port: boundPort };
+}
+
+async function checkTarget(
+  target: JoinAddress,
+  deps: AskPeersDeps & StandIn & { readonly inbound: InboundTest },
+  signal: AbortSignal,
+): Promise<readonly Finding[]> {
+  const { own, bound, inbound } = deps;
+  const failed = (error: unknown): Finding => ({ problems: [`cannot join ${explainJoinFailure(target, error)}`] });
+  const checkAddress = async (address: Parameters<typeof askAddress>[1]): Promise<Finding> => {
+    const answer = await askAddress(target, address, deps, signal);
+    checkNotOnLoopback(answer, own);
+    const { node, endpoints, via } = answer;
+    const [{ results }, dialed] = await Promise.all([
+      testPaths(endpoints, {}, deps, signal),
+      endpoints.supportsProbe ? inbound.run(via, parsePeerAddress(endpoints.gossipAddress).host, signal) : undefined,
+    ]);
+    const problems = [
+      ...failuresOf(dialed ?? {}).map((failure) => explainInbound(node, own.current, failure)),
+      ...failuresOf(results).map((failure) => explainOutbound(endpoints, failure)),
+    ];
+    return { problems, note: dialed ? `${node} and this host reach each other` : `${node} is reachable, but cannot verify the way back` };
+  };
+  try {
+    const others = (await resolveTarget(target, deps, signal)).filter((address) => !isOwnAddress(target, address, bound, own));
+    const findings = await Promise.all(others.slice(0, maxAddressesPerTarget).map((address) => checkAddress(address).catch(failed)));
+    // A name may have addresses that no node listens on, such as those of another address family.
+    const responded = findings.filter(({ note }) => note !== undefined);
+    return responded.length > 0 ? responded : findings;
+  } catch (error) {
+    return [failed(error)];
+  }
+}
+
+/** `taken` is the error for a configured port that is in use, perhaps by the node itself. */
+async function askRunningNode(config: Config, { token, tls }: PeerCredentials, taken: CodedError, signal: AbortSignal): Promise<string> {
+  await using client = new GitalyClient({ addresses: localGrpcUrl(config), tls, ...(token === undefined ? {} : { token }) });
+  const { node, checks } = await client.cluster.status({}, { signal }).catch(() => {
+    throw new CodedError("failed_precondition", `${String(taken.fields["address"])} is in use, but not by a node with this configuration`);
+  });
+  const { ok = true, message = "it reports no membership check" } =
+    checks.find(({ name }) => name === "membership" || name === "start") ?? {};
+  const text = `the node ${node} runs${message === "" ? " and reaches its peers" : `: ${message}`}`;
+  if (!ok) throw new CodedError("failed_precondition", text);
+  return text;
+}

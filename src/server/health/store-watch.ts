@@ -1,0 +1,72 @@
+import { type Clock, neverAborted, Running } from "../../base/index.ts";
+
+export interface StoreWatchDeps {
+  readonly clock: Clock;
+  /** See `ObjectStore.probe`. */
+  readonly probe: (maxAgeMs: number, signal: AbortSignal) => Promise<string | undefined>;
+}
+
+const intervalMs = 1000;
+/** A response that is not older than this saves the probe, so a node under load sends none. */
+const maxAgeMs = 2000;
+
+/**
+ * Finds out whether this node reaches the object store, and whether a failure is its own. It is its own only in this order: a probe fails,
+ * a peer then reaches the store, and a probe that starts after that fails too. Neither the start nor the end of a shared outage looks so.
+ */
+export class StoreWatch {
+  readonly #deps: StoreWatchDeps;
+  readonly #confirmations = new Running();
+  #signal = neverAborted;
+  /** The current failure. A success ends it, so that the results of older probes cannot apply to the next one. */
+  #outage: { message: string; isOwn: boolean; isConfirming: boolean } | undefined;
+
+  constructor(deps: StoreWatchDeps) {
+    this.#deps = deps;
+  }
+
+  /** Why the store cannot be reached; "" if it can. */
+  get failure(): string {
+    return this.#outage?.message ?? "";
+  }
+
+  /** The same, but only if a peer has reached the store meanwhile. */
+  get ownFault(): string {
+    return this.#outage?.isOwn ? `${this.#outage.message}, although a peer reaches it` : "";
+  }
+
+  /** Whether a new request to the store succeeds. */
+  async reachesNow(signal: AbortSignal): Promise<boolean> {
+    return !this.#outage && (await this.#probe(0, signal)) === "";
+  }
+
+  /** Call this when a peer has reached the store after it learned of this node's failure. */
+  reachedByPeer(): void {
+    const outage = this.#outage;
+    if (!outage || outage.isOwn || outage.isConfirming) return;
+    outage.isConfirming = true;
+    const confirm = async () => {
+      outage.isOwn = Boolean(await this.#probe(0, this.#signal));
+      outage.isConfirming = false;
+    };
+    void this.#confirmations.track(confirm());
+  }
+
+  /** Probes until `signal` aborts. Never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    this.#signal = signal;
+    while (!signal.aborted) {
+      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
+      await this.#probe(this.#outage ? 0 : maxAgeMs, signal);
+    }
+    await this.#confirmations.settled();
+  }
+
+  async #probe(ageMs: number, signal: AbortSignal): Promise<string | undefined> {
+    const message = signal.aborted ? undefined : await this.#deps.probe(ageMs, signal);
+    if (message === "") this.#outage = undefined;
+    else if (message !== undefined && this.#outage) this.#outage.message = message;
+    else if (message !== undefined) this.#outage = { message, isOwn: false, isConfirming: false };
+    return message;
+  }
+}

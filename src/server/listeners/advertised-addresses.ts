@@ -1,0 +1,46 @@
+import { hostPort } from "../../base/index.ts";
+import type { Config } from "../../config/index.ts";
+import type { ListenerAddress } from "../../network/index.ts";
+
+/** Where the listeners are bound. */
+export interface BoundListeners {
+  readonly grpc: ListenerAddress | undefined;
+  readonly grpcs: ListenerAddress | undefined;
+  readonly http: ListenerAddress;
+  readonly https: ListenerAddress | undefined;
+}
+
+/** The addresses by which others know the listeners. */
+export interface AdvertisedAddresses {
+  /** HOST:PORT for clients; without a plain port `grpcs://HOST:PORT`, or `unix:PATH` if gRPC listens on a socket alone. */
+  readonly grpcAddress: string;
+  readonly httpAddress: string;
+  /** HOST:PORT of the listeners over TLS; undefined if there are none. */
+  readonly grpcsAddress: string | undefined;
+  readonly httpsAddress: string | undefined;
+  /** Where other nodes send clients: over TLS if the node has it. */
+  readonly httpUrl: string;
+}
+
+/** `hostFor` returns the host at which others reach a listener that is bound to the given one. */
+export function advertisedAddresses(
+  config: Config,
+  { grpc, grpcs, http, https }: BoundListeners,
+  hostFor: (bound: string) => string,
+): AdvertisedAddresses {
+  const { advertiseHost, advertiseHttp, advertisePorts = {}, socketPath } = config;
+  const advertised = ({ host, port }: ListenerAddress, mappedPort = port) => hostPort(advertiseHost ?? hostFor(host), mappedPort);
+  // Beside a listener over TLS, the plain one is not for those who know the node by its advertised name.
+  const local = ({ host, port }: ListenerAddress) => hostPort(hostFor(host), port);
+  const grpcsAddress = grpcs && advertised(grpcs, advertisePorts.grpc);
+  const httpsAddress = https && advertised(https, advertisePorts.http);
+  const plainGrpc = grpc && (grpcs ? local(grpc) : advertised(grpc, advertisePorts.grpc));
+  const httpAddress = https ? local(http) : advertised(http, advertisePorts.http);
+  return {
+    grpcAddress: plainGrpc ?? (grpcsAddress === undefined ? `unix:${socketPath}` : `grpcs://${grpcsAddress}`),
+    httpAddress,
+    grpcsAddress,
+    httpsAddress,
+    httpUrl: advertiseHttp?.replace(/\/+$/, "") ?? (httpsAddress === undefined ? `http://${httpAddress}` : `https://${httpsAddress}`),
+  };
+}

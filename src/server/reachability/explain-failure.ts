@@ -1,0 +1,39 @@
+import { addressText } from "./path-address.ts";
+import type { Cause, Endpoints, Path, PathFailure } from "./paths.ts";
+
+const pathNames: Readonly<Record<Path, { readonly name: string; readonly protocol: string; readonly key: string }>> = {
+  grpc: { name: "gRPC", protocol: "TCP", key: "listen_addr" },
+  http: { name: "HTTP", protocol: "TCP", key: "http_addr" },
+  gossip_tcp: { name: "gossip", protocol: "TCP", key: "cluster.gossip_addr" },
+  gossip_udp: { name: "gossip", protocol: "UDP", key: "cluster.gossip_addr" },
+};
+
+/** The remedy for a node whose listeners have their default addresses. */
+export const loopbackRemedy = 'nodes listen on loopback by default; for several hosts, give each the file that "gitaly config init" writes';
+
+/** Says how a request to `address` (HOST:PORT) failed, with the likely remedy. */
+export function explainCause(address: string, { path, cause }: PathFailure): string {
+  const { name, protocol, key } = pathNames[path];
+  const port = `${protocol} port ${address.slice(address.lastIndexOf(":") + 1)}`;
+  const texts: Readonly<Record<Cause, string>> = {
+    refused: `connection refused; check that the node runs, its ${key} and advertise_host, and that no firewall rejects ${port} (${loopbackRemedy})`,
+    timeout: `timed out; allow ${port} between the hosts, or correct advertise_host`,
+    no_route: "no route to the host; check that the host is up, and its advertise_host",
+    dns: "the host name does not resolve; correct DNS or the hosts file, or use an IP address",
+    no_response: `connected, but no response; check what listens on ${port}${name === "gossip" ? ", cluster.encryption_keys and cluster.label" : ""}`,
+    other_node: "another node responds there; set advertise_host to an address of the right host",
+    tls: "the TLS handshake failed; check the certificate's names and tls.ca_path",
+    token: "the token is refused; give all nodes the same auth.token, and synchronize their clocks",
+  };
+  return `${address} (${name}, ${protocol}): ${texts[cause]}`;
+}
+
+/** Describes a path from this node to `peer` that does not work. */
+export function explainOutbound(peer: Endpoints, failure: PathFailure): string {
+  return `cannot reach ${peer.name} at ${explainCause(addressText(peer, failure.path), failure)}`;
+}
+
+/** Describes a path from the peer named `peer` to this node that does not work. */
+export function explainInbound(peer: string, own: Endpoints, failure: PathFailure): string {
+  return `${peer} cannot reach this node at ${explainCause(addressText(own, failure.path), failure)}`;
+}

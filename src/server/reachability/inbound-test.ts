@@ -1,0 +1,76 @@
+import { startDeadline } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { GrpcPeer } from "../peer-client.ts";
+import { addressText } from "./path-address.ts";
+import { type Endpoints, failuresOf, type PathResults } from "./paths.ts";
+import { pathTimeoutMs, type TestPathsDeps } from "./test-paths.ts";
+
+/** This node's addresses, and those that it could advertise instead. */
+export interface OwnEndpoints {
+  readonly current: Endpoints;
+  /** One for each other address of this machine that would change an advertised address. */
+  alternatives(): readonly { readonly endpoints: Endpoints; readonly advertise: () => void }[];
+  /** Whether an IP address is one of this machine's. */
+  isLocal(host: string): boolean;
+}
+
+export interface InboundTestDeps extends TestPathsDeps {
+  readonly own: OwnEndpoints;
+  readonly logger: Logger;
+}
+
+/** The peer's test, and the time for the request around it. */
+const dialBackTimeoutMs = pathTimeoutMs + 1500;
+
+/** Has peers test the paths to this node, and advertises another of the machine's addresses if only that one is reachable. */
+export class InboundTest {
+  readonly #deps: InboundTestDeps;
+  /** Another host has reached the advertised address, so a failure is an outage and not a wrong address. */
+  #isProven = false;
+
+  constructor(deps: InboundTestDeps) {
+    this.#deps = deps;
+  }
+
+  /** Returns the peer's results; undefined if the peer did not respond. `peerHost` is the IP address that it gossips on. */
+  async run(peer: GrpcPeer, peerHost: string, signal: AbortSignal): Promise<PathResults | undefined> {
+    const { own } = this.#deps;
+    const tested = own.current;
+    let results = await this.#dialBack(peer, tested, signal);
+    if (results && !this.#isProven && failuresOf(results).length > 0) results = (await this.#findAddress(peer, results, signal)) ?? results;
+    else if (tested !== own.current) return undefined;
+    if (results && isReached(results) && !own.isLocal(peerHost)) this.#isProven = true;
+    return results;
+  }
+
+  async #findAddress(peer: GrpcPeer, before: PathResults, signal: AbortSignal): Promise<PathResults | undefined> {
+    const { own, logger } = this.#deps;
+    const { current } = own;
+    const failed = failuresOf(before).filter(({ path }) => path !== "gossip_udp");
+    const candidates = own
+      .alternatives()
+      .filter(({ endpoints }) => failed.some(({ path }) => addressText(endpoints, path) !== addressText(current, path)));
+    const tests = await Promise.all(candidates.map(({ endpoints }) => this.#dialBack(peer, endpoints, signal)));
+    const index = tests.findIndex((results) => results && isReached(results) && failuresOf(results).length < failuresOf(before).length);
+    const found = candidates[index];
+    // A test with another peer may have settled the address meanwhile.
+    if (!found || this.#isProven || current !== own.current) return undefined;
+    found.advertise();
+    const { grpcAddress: grpc, gossipAddress: gossip } = found.endpoints;
+    logger.info("advertising another address, because a peer cannot reach the first", { grpc, gossip, unreachable: current.gossipAddress });
+    return tests[index];
+  }
+
+  async #dialBack(peer: GrpcPeer, endpoints: Endpoints, signal: AbortSignal): Promise<PathResults | undefined> {
+    using deadline = startDeadline(this.#deps.clock, dialBackTimeoutMs, signal);
+    return await this.#deps.network.dialBack(peer, endpoints, deadline.signal).catch(() => {
+      signal.throwIfAborted();
+      return undefined;
+    });
+  }
+}
+
+/** Only a gossip ping is proof: it is acknowledged by name, while another host may accept connections at the same address. */
+function isReached(results: PathResults): boolean {
+  return results.gossip_tcp === "ok" || results.gossip_udp === "ok";
+}

@@ -1,0 +1,36 @@
+import type { MemberInfo } from "../../routing/index.ts";
+
+/** The network paths to a node. */
+export const paths = ["grpc", "http", "gossip_tcp", "gossip_udp"] as const;
+export type Path = (typeof paths)[number];
+
+/** Why a path does not work. `no_response`: the connection is accepted. `other_node`: the address leads to another node. */
+export const causes = ["refused", "timeout", "no_route", "dns", "no_response", "other_node", "tls", "token"] as const;
+export type Cause = (typeof causes)[number];
+
+/** The outcome of one test of each path. A path is absent if the test proved nothing, for example because a process was overloaded. */
+export type PathResults = Partial<Record<Path, "ok" | Cause>>;
+
+export interface PathFailure {
+  readonly path: Path;
+  readonly cause: Cause;
+}
+
+/** The addresses that a node advertises. */
+export interface Endpoints extends Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls" | "httpUrl" | "gossipAddress"> {
+  /** Whether the node implements `Probe` and `DialBack`. Version 0.1.0 does not. */
+  readonly supportsProbe?: boolean | undefined;
+}
+
+/** Whether clients would fail on this path too. A TLS or token error may come from the credentials of the node that tested it. */
+export function blocksClients({ path, cause }: PathFailure): boolean {
+  return (path === "grpc" || path === "http") && cause !== "tls" && cause !== "token";
+}
+
+/** The failed paths among the results. */
+export function failuresOf(results: PathResults): PathFailure[] {
+  return paths.flatMap((path) => {
+    const result = results[path];
+    return result === undefined || result === "ok" ? [] : [{ path, cause: result }];
+  });
+}

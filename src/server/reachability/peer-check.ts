@@ -1,0 +1,91 @@
+import { startDeadline } from "../../base/index.ts";
+import type { GossipAddress } from "../../gossip/index.ts";
+import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
+import type { StoreWatch } from "../health/store-watch.ts";
+import type { GrpcPeer } from "../peer-client.ts";
+import type { InboundTest, OwnEndpoints } from "./inbound-test.ts";
+import { addressOf } from "./path-address.ts";
+import { PathHealth } from "./path-health.ts";
+import type { Peer } from "./peer.ts";
+import { endpointsMessage } from "./probe-messages.ts";
+import { pathTimeoutMs, type TestPathsDeps, testPaths } from "./test-paths.ts";
+
+export interface PeerCheckDeps extends TestPathsDeps {
+  readonly clusterId: string;
+  readonly own: Pick<OwnEndpoints, "current">;
+  readonly inbound: Pick<InboundTest, "run">;
+  readonly store: Pick<StoreWatch, "reachesNow">;
+  /** The members that other nodes should check too. */
+  readonly suspects: readonly string[];
+  /** Exchanges gossip state over TCP. */
+  readonly pushPull: (to: GossipAddress, signal: AbortSignal) => Promise<void>;
+}
+
+/** A joiner gets this long to join by itself. */
+const joinGraceMs = 2000;
+
+/** Tests the paths to a peer, and those from it if they are in doubt, and records the results. Rejects only if `signal` aborts. */
+export async function checkPeer(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
+  const { clock, own } = deps;
+  const isInboundInDoubt = !peer.inbound || peer.inbound.isSuspect || peer.report?.suspects.includes(own.current.name);
+  await Promise.all([checkOutbound(peer, deps, signal), isInboundInDoubt && checkInbound(peer, deps, signal)]);
+  if (peer.role !== "member" && peer.report?.clusterId === deps.clusterId) peer.heardAtMs = clock.monotonic();
+  await Promise.all([notify(peer, deps, signal), synchronize(peer, deps, signal)]);
+}
+
+async function checkOutbound(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
+  const { results, report } = await testPaths(peer.endpoints, probeRequest(deps), deps, signal);
+  peer.outbound.record(results, deps.clock.monotonic(), peer.isRumored);
+  peer.isRumored = false;
+  peer.report = report;
+}
+
+async function checkInbound(peer: Peer, { clock, inbound }: PeerCheckDeps, signal: AbortSignal): Promise<void> {
+  const to = grpcPeer(peer);
+  if (!to) return;
+  const results = await inbound.run(to, addressOf(peer.endpoints, "gossip_udp")?.host ?? "", signal);
+  // A dial-back follows a first contact or the peer's own failed test, so one failure is enough.
+  peer.inbound = results && (peer.inbound ?? new PathHealth());
+  if (results) peer.inbound?.record(results, clock.monotonic(), true);
+}
+
+/**
+ * Tells a peer what it cannot find out by itself: that the store is up although it cannot reach it, or that this node tries to join
+ * although the peer's advertised address does not work.
+ */
+async function notify(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
+  const to = grpcPeer(peer);
+  const storeReached = peer.report?.storeFailing === true && (await deps.store.reachesNow(signal));
+  if (!to || !(storeReached || (peer.role === "seed" && !peer.report))) return;
+  using deadline = startDeadline(deps.clock, pathTimeoutMs, signal);
+  // The next check repeats it.
+  await deps.network.probe(to, { ...probeRequest(deps), storeReached }, deadline.signal).catch(() => {});
+}
+
+/** Gossips over TCP where UDP does not carry state changes, and with a node that runs but is missing from the view. */
+async function synchronize(peer: Peer, { clock, clusterId, pushPull }: PeerCheckDeps, signal: AbortSignal): Promise<void> {
+  const to = addressOf(peer.endpoints, "gossip_tcp");
+  const lacksUdp = [...peer.outbound.failures, ...(peer.inbound?.failures ?? [])].some(({ path }) => path === "gossip_udp");
+  const isMissing = peer.report?.clusterId === clusterId && clock.monotonic() - peer.roleSinceMs >= joinGraceMs;
+  // The join loop joins a seed, because only a join detects that another node has this node's name.
+  const isNeeded = peer.role === "member" ? lacksUdp : peer.role !== "seed" && isMissing && !isCutOff(peer);
+  if (!to || !isNeeded || !peer.outbound.works("gossip_tcp")) return;
+  using deadline = startDeadline(clock, pathTimeoutMs, signal);
+  await pushPull(to, deadline.signal).catch(() => {});
+}
+
+/** Whether the peer cannot gossip to this node at all. As a member, this node would fail and return again and again. */
+export function isCutOff({ inbound }: Peer): boolean {
+  return inbound?.failures.filter(({ path }) => path === "gossip_tcp" || path === "gossip_udp").length === 2;
+}
+
+function probeRequest({ own, clusterId, suspects }: PeerCheckDeps): ProbeRequest {
+  return { caller: endpointsMessage(own.current), clusterId, suspects: [...suspects] };
+}
+
+/** Undefined for a peer that does not implement the requests. */
+function grpcPeer({ endpoints, via, role }: Peer): GrpcPeer | undefined {
+  const advertised = addressOf(endpoints, "grpc");
+  if (!endpoints.supportsProbe || !advertised) return undefined;
+  return role === "seed" && via ? via : { ...advertised, tls: endpoints.grpcTls };
+}

@@ -1,0 +1,213 @@
+import { type Random, Running } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { StoreWatch } from "../health/store-watch.ts";
+import type { MemberViews } from "../membership/member-view.ts";
+import type { NodeStatus } from "../node-status.ts";
+import type { GrpcPeer } from "../peer-client.ts";
+import { explainInbound, explainOutbound } from "./explain-failure.ts";
+import { blocksClients, type Endpoints } from "./paths.ts";
+import type { Peer } from "./peer.ts";
+import { checkPeer, isCutOff, type PeerCheckDeps } from "./peer-check.ts";
+import { PeerTable } from "./peer-table.ts";
+
+export interface PeerMonitorDeps extends Omit<PeerCheckDeps, "suspects"> {
+  readonly store: Pick<StoreWatch, "reachesNow" | "failure">;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly views: Pick<MemberViews, "current" | "onChange" | "setUnreachable">;
+  readonly status: Pick<NodeStatus, "state">;
+}
+
+const tickMs = 500;
+const checkIntervalMs = 3000;
+/** The interval while a failure awaits confirmation. */
+const recheckIntervalMs = 1000;
+const maxConcurrentChecks = 8;
+/** The most names in a request or response. */
+const maxSuspects = 8;
+/** A new suspicion goes to this many peers at once, and the same one is followed up only this often. */
+const rumorFanOut = 4;
+const rumorIntervalMs = 15_000;
+/** A node that runs and is still no member after this time is a problem, even if every path works. */
+const joinTimeoutMs = 10_000;
+
+/**
+ * Tests the network paths between this node and its peers, and takes unreachable peers out of this node's routing. The cost does not grow
+ * with the cluster: a node checks its two neighbours, one random peer at a time, and the peers that it or another node suspects.
+ */
+export class PeerMonitor implements Disposable {
+  readonly #deps: PeerMonitorDeps;
+  readonly #table: PeerTable;
+  readonly #checks = new Running();
+  readonly #subscription: Disposable;
+
+  constructor(deps: PeerMonitorDeps) {
+    this.#deps = deps;
+    this.#table = new PeerTable(deps);
+    this.#table.update(deps.views.current);
+    this.#subscription = deps.views.onChange(() => this.#table.update(deps.views.current));
+  }
+
+  /** The confirmed failures, each with its address and remedy. */
+  get problems(): readonly string[] {
+    const peers = this.#table.all;
+    const isAlone = peers.every(({ role }) => role !== "member");
+    // A failed member is gossip's business, unless it still runs or this node may be the one that is cut off.
+    return peers.filter((peer) => peer.role === "member" || this.#table.isHeard(peer) || isAlone).flatMap((peer) => this.#problemsOf(peer));
+  }
+
+  /** The members that cannot test the paths to this node. */
+  get olderPeers(): readonly string[] {
+    return this.#members.filter(({ endpoints }) => !endpoints.supportsProbe).map(({ name }) => name);
+  }
+
+  /** The members that other nodes should check too. */
+  get suspects(): readonly string[] {
+    const suspects = this.#members.filter((peer) => peer.isRumored || this.#isSuspect(peer));
+    return suspects.slice(0, maxSuspects).map(({ name }) => name);
+  }
+
+  /** Why requests cannot reach this node, if that is its own fault: it reaches a peer on a path on which no peer reaches it. Else "". */
+  get ownFault(): string {
+    const members = this.#members;
+    const recent = members.filter(({ checkedAtMs }) => this.#deps.clock.monotonic() - checkedAtMs < 3 * checkIntervalMs);
+    for (const { name, inbound, outbound } of members) {
+      const failure = inbound?.failures
+        .filter(blocksClients)
+        .find(({ path }) => outbound.works(path) && !recent.some((other) => other.inbound?.works(path)));
+      if (failure) return explainInbound(name, this.#deps.own.current, failure);
+    }
+    return "";
+  }
+
+  /** Whether the member said in its last response that it cannot serve. */
+  cannotServe(name: string): boolean {
+    const { storeFailing = false, cacheFailing = false } = this.#table.get(name)?.report ?? {};
+    return storeFailing || cacheFailing;
+  }
+
+  /** Whether {@link problems} has a failed path to or from the node. */
+  hasFailuresWith(name: string): boolean {
+    const { outbound, inbound } = this.#table.get(name) ?? {};
+    return (outbound?.failures.length ?? 0) + (inbound?.failures.length ?? 0) > 0;
+  }
+
+  /** Notes a node of this cluster that has probed this one, and whom it suspects. */
+  probedBy(caller: Endpoints, suspects: readonly string[]): void {
+    this.#table.heard(caller, "caller");
+    this.#noteSuspects(suspects);
+  }
+
+  /** Verifies both directions with the node behind a join address. Returns false if that node cannot gossip to this one. */
+  async verifySeed(endpoints: Endpoints, via: GrpcPeer, signal: AbortSignal): Promise<boolean> {
+    const peer = this.#table.heard(endpoints, "seed");
+    if (!peer) return true;
+    peer.via = via;
+    await (peer.checking ?? this.#check(peer, signal));
+    signal.throwIfAborted();
+    return !isCutOff(peer);
+  }
+
+  /** Checks peers until `signal` aborts. Never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, status } = this.#deps;
+    for (let tick = 0; !signal.aborted; tick++) {
+      if (tick % (checkIntervalMs / tickMs) === 0) this.#checkRandomPeers(1);
+      if (status.state !== "draining") for (const peer of this.#due()) void this.#check(peer, signal);
+      this.#publish();
+      await clock.sleep(tickMs, signal).catch(() => {});
+    }
+    await this.#checks.settled();
+  }
+
+  [Symbol.dispose](): void {
+    this.#subscription[Symbol.dispose]();
+  }
+
+  get #members(): readonly Peer[] {
+    return this.#table.all.filter(({ role }) => role === "member");
+  }
+
+  /** During an outage of the store that this node shares, a peer's failure to reach the store is no news. */
+  #isSuspect({ outbound, report }: Peer): boolean {
+    return outbound.isSuspect || (report?.storeFailing === true && this.#deps.store.failure === "");
+  }
+
+  /** Tests the members that another node suspects, and passes the rumor on without waiting for the result. */
+  #noteSuspects(names: readonly string[]): void {
+    const nowMs = this.#deps.clock.monotonic();
+    for (const name of names.slice(0, maxSuspects)) {
+      const peer = this.#table.get(name);
+      if (!peer || this.#isSuspect(peer) || nowMs - peer.rumoredAtMs < rumorIntervalMs) continue;
+      peer.isRumored = true;
+      peer.rumoredAtMs = nowMs;
+      this.#checkRandomPeers(rumorFanOut);
+    }
+  }
+
+  #checkRandomPeers(count: number): void {
+    for (const peer of this.#table.sample(count)) peer.isWanted = true;
+  }
+
+  #due(): readonly Peer[] {
+    const nowMs = this.#deps.clock.monotonic();
+    const peers = this.#table.all;
+    const due = peers.filter((peer) => !peer.checking && nowMs - peer.checkedAtMs >= this.#intervalOf(peer, nowMs));
+    const room = maxConcurrentChecks - peers.filter(({ checking }) => checking).length;
+    const rank = (peer: Peer) => (this.#table.isNeighbour(peer) ? Number.NEGATIVE_INFINITY : peer.checkedAtMs);
+    return due.sort((a, b) => (rank(a) < rank(b) ? -1 : Number(rank(a) > rank(b)))).slice(0, Math.max(0, room));
+  }
+
+  /** NaN if the peer is not watched now. */
+  #intervalOf(peer: Peer, nowMs: number): number {
+    const { outbound, inbound, report, role } = peer;
+    const isNewlySuspected = report?.suspects.includes(this.#deps.own.current.name) && !inbound?.isSuspect;
+    if (outbound.isUndecided || inbound?.isUndecided || isNewlySuspected || peer.isRumored) return recheckIntervalMs;
+    const isRecovering = outbound.isAvoided("grpc", nowMs) || outbound.isAvoided("http", nowMs);
+    const isInDoubt = this.#isSuspect(peer) || inbound?.isSuspect || isRecovering || role !== "member";
+    return isInDoubt || peer.isWanted || this.#table.isNeighbour(peer) ? checkIntervalMs : Number.NaN;
+  }
+
+  /** Never rejects. */
+  #check(peer: Peer, signal: AbortSignal): Promise<void> {
+    const check = async () => {
+      peer.isWanted = false;
+      peer.checkedAtMs = this.#deps.clock.monotonic();
+      const wasSuspected = peer.isRumored || this.#isSuspect(peer);
+      await checkPeer(peer, { ...this.#deps, suspects: this.suspects }, signal);
+      this.#table.forgetIfGone(peer);
+      if (!wasSuspected && this.#isSuspect(peer)) this.#checkRandomPeers(rumorFanOut);
+      this.#noteSuspects(peer.report?.suspects ?? []);
+      this.#publish();
+    };
+    peer.checking = this.#checks.track(
+      check()
+        .catch((error: unknown) => {
+          if (!signal.aborted) this.#deps.logger.error("the check of a peer failed", { peer: peer.name, error });
+        })
+        .finally(() => {
+          peer.checking = undefined;
+        }),
+    );
+    return peer.checking;
+  }
+
+  #publish(): void {
+    const nowMs = this.#deps.clock.monotonic();
+    const members = this.#members;
+    const avoided = (path: "grpc" | "http") => members.filter(({ outbound }) => outbound.isAvoided(path, nowMs)).map(({ name }) => name);
+    this.#deps.views.setUnreachable({ grpc: avoided("grpc"), http: avoided("http") });
+  }
+
+  #problemsOf(peer: Peer): readonly string[] {
+    const { clock, own } = this.#deps;
+    const { name, endpoints, outbound, inbound, role, roleSinceMs } = peer;
+    const problems = [
+      ...(inbound?.failures ?? []).map((failure) => explainInbound(name, own.current, failure)),
+      ...outbound.failures.map((failure) => explainOutbound(endpoints, failure)),
+    ];
+    const isMissing = role !== "member" && this.#table.isHeard(peer) && clock.monotonic() - roleSinceMs > joinTimeoutMs;
+    if (problems.length > 0 || !isMissing) return problems;
+    return [`${name} runs but is no member of this node's gossip at ${endpoints.gossipAddress}; see "gitaly status" on that node`];
+  }
+}

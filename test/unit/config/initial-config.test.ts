@@ -1,0 +1,92 @@
+import { expect, test } from "vitest";
+import { systemRandom } from "../../../src/base/index.ts";
+import { initialConfig, loadClientConfig, loadConfig } from "../../../src/config/index.ts";
+import { configInput, problemsOf } from "../../support/config-input.ts";
+import { runFakeCli } from "../../support/fake-cli.ts";
+import { fakeConnect } from "../../support/fake-cluster.ts";
+
+const flags = { "object-storage": "s3://bucket/git?region=eu-1", database: ["postgres://db/git", "postgres://replica/git"] };
+const named = { GITALY_CONFIG_FILE: "gitaly.toml" };
+const throughVariable = (toml: string) => ({ ...configInput({ toml, env: named }), flags: {} });
+
+test("the initial file opens every listener without --insecure, and has new secrets each time", () => {
+  const load = () => loadConfig(configInput({ toml: initialConfig(configInput({ flags, env: named }), systemRandom) }));
+  const [config, other] = [load(), load()];
+  expect(config).toMatchObject({
+    insecure: false,
+    ignored: [],
+    grpc: { host: "::" },
+    http: { host: "::" },
+    gossip: { host: "::" },
+    objectStorage: { url: flags["object-storage"] },
+    database: { url: "postgres://db/git", replicas: ["postgres://replica/git"] },
+  });
+  const secrets = [config, other].flatMap(({ auth, cluster, httpAccess }) => [
+    auth.token,
+    ...cluster.encryptionKeys,
+    ...httpAccess.tokenKeys,
+  ]);
+  expect(new Set(secrets).size).toBe(6);
+});
+
+test("a URL with a password comes from the environment, and stays text in the file", () => {
+  const url = 'postgres://git:a"b\\c@db/git';
+  const env = { GITALY_DATABASE_URL: url, GITALY_OBJECT_STORAGE_URL: "file:///srv/git" };
+  expect(loadConfig(configInput({ toml: initialConfig(configInput({ env }), systemRandom) })).database.url).toBe(url);
+  expect(problemsOf(() => initialConfig(configInput({ flags: { ...flags, database: url } }), systemRandom))).toEqual([
+    expect.stringContaining("GITALY_DATABASE_URL"),
+  ]);
+});
+
+test("the initial file needs both URLs", () => {
+  expect(problemsOf(() => initialConfig(configInput(), systemRandom))).toEqual([
+    expect.stringContaining("--object-storage: is required"),
+    expect.stringContaining("--database: is required"),
+  ]);
+});
+
+test("GITALY_CONFIG_FILE names the file unless a flag does, and is named if the file is missing", () => {
+  expect(loadConfig(throughVariable('node_name = "a"'))).toMatchObject({ nodeName: "a", ignored: [] });
+  const env = { GITALY_CONFIG_FILE: "gone.toml" };
+  expect(loadConfig(configInput({ toml: 'node_name = "b"', env })).nodeName).toBe("b");
+  expect(problemsOf(() => loadConfig(configInput({ env })))).toEqual([
+    "bad_config environment GITALY_CONFIG_FILE: cannot read gone.toml: ENOENT",
+  ]);
+});
+
+test.each([
+  ['listen_addr = "[::]:9000"', "http://127.0.0.1:9000"],
+  ['listen_addr = "10.0.0.1:9000"', "http://10.0.0.1:9000"],
+  ['socket_path = "/run/g.sock"\n[[storage]]\nname = "a"\npath = "/a"', "unix:/run/g.sock"],
+])("commands find the node of the file %j", (toml, addr) => {
+  expect(loadClientConfig(throughVariable(toml)).addr).toBe(addr);
+});
+
+test("advertised ports cannot be shared by several processes", () => {
+  expect(problemsOf(() => loadConfig(configInput({ toml: "processes = 2\nadvertise_grpc_port = 9000" })))).toEqual([
+    expect.stringContaining("advertise_grpc_port: cannot name each of several processes"),
+  ]);
+});
+
+test.each([
+  ["members", {}, ["grpc://127.0.0.1:9000", "of-file"]],
+  ["members --addr http://other", {}, ["grpc://other:8075", "of-file"]],
+  ["members", { GITALY_AUTH_TOKEN: "of-env" }, ["grpc://127.0.0.1:9000", "of-env"]],
+  ["members", { GITALY_AUTH_TOKEN: "of-env", GITALY_CONFIG_FILE: "gone.toml" }, ["grpc://127.0.0.1:8075", "of-env"]],
+  ["members", { GITALY_CONFIG_FILE: "gone.toml" }, []],
+])("%s with %j connects to %j", async (line, env, expected) => {
+  const connected: unknown[] = [];
+  const open = fakeConnect({ cluster: { listMembers: async () => ({ members: [], ringFingerprint: "" }) } });
+  const { code } = await runFakeCli(line, {
+    env: { ...named, ...env },
+    files: { "gitaly.toml": 'listen_addr = "127.0.0.1:9000"\n[auth]\ntoken = "of-file"' },
+    deps: {
+      loadClientConfig,
+      connect: (address, token, tls) => {
+        connected.push(address, token);
+        return open(address, token, tls);
+      },
+    },
+  });
+  expect([code, connected]).toEqual([expected.length === 0 ? 2 : 0, expected]);
+});
