@@ -1,4 +1,5 @@
 export type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "./catalog.ts";
+export { locateBinaries } from "./embedded/binaries.ts";
 export {
   type EmbeddedPostgres,
   type EmbeddedPostgresDeps,

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CodedError, errnoOf, neverAborted, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { locateBinaries } from "../catalog/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
@@ -85,7 +86,11 @@ async function checkStore(config: Config, signal: AbortSignal): Promise<string> 
 
 async function checkDatabase(config: Config, signal: AbortSignal): Promise<string> {
   const { url, replicas } = config.database;
-  if (url === undefined) return "embedded";
+  if (url === undefined) {
+    // A joining node takes the cluster's database.
+    if (config.joinAddrs.length === 0) await locateBinaries();
+    return "embedded";
+  }
   const roles: string[] = [];
   for (const [server, wanted] of [[url, "primary"] as const, ...replicas.map((replica) => [replica, "replica"] as const)]) {
     const name = withoutUserInfo(server);
