@@ -32,7 +32,7 @@ import { benchForks, benchManyRepositories, benchRefs } from "./storage-sizes.ts
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff.
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff.
 // clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -149,6 +149,7 @@ const { values, positionals: wanted } = parseArgs({
     before: { type: "string" },
     addr: { type: "string" },
     pid: { type: "string" },
+    goals: { type: "boolean", default: false },
   },
 });
 const onlyByName = ["gossip-soak", "load"];
@@ -159,7 +160,7 @@ if (unknown.length > 0) {
 }
 for (const [name, bench] of Object.entries(benches)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
-  await printFigures(name, await bench(), write);
+  await printFigures(name, await bench(), { write, withGoals: values.goals });
 }
 if (wanted.includes("gossip-soak")) {
   const samples = Number(values.minutes) * 12;

@@ -39,16 +39,19 @@ export async function timed(work: () => unknown): Promise<number> {
   return Number(process.hrtime.bigint() - start) / 1e6;
 }
 
-/** Writes each figure as soon as it is available. */
+/** Writes a Markdown table for docs/benchmarks.md, each row as soon as it is available. With `withGoals`, a column has the goals. */
 export async function printFigures(
   title: string,
   figures: Iterable<Figure> | AsyncIterable<Figure>,
-  write: (line: string) => void,
+  { write, withGoals }: { readonly write: (line: string) => void; readonly withGoals: boolean },
 ): Promise<void> {
-  write(`\n${title}`);
+  const row = (cells: readonly string[], goal: string) => write(`| ${[...cells, ...(withGoals ? [goal] : [])].join(" | ")} |`);
   const number = (value: number) => (value >= 100 || value === 0 ? value.toFixed(0) : value.toPrecision(3));
+  write(`\n${title}\n`);
+  row(["Figure", "Ours", "Peer", "Ratio"], "Goal");
+  row(["---", "---", "---", "---"], "---");
   for await (const { name, unit, ours, peer, peerName, ratio, aim } of figures) {
-    const values = `${number(ours).padStart(8)} ${unit}  ${peerName} ${number(peer)} ${unit}`;
-    write(`  ${name.padEnd(34)} ${values}${ratio === undefined ? "" : `  ratio ${number(ratio)}`}  (aim ${aim})`);
+    const peerText = peer === 0 && ratio === undefined ? "" : `${number(peer)} ${unit}, ${peerName}`;
+    row([name.trim(), `${number(ours)} ${unit}`, peerText, ratio === undefined ? "" : number(ratio)], aim);
   }
 }

@@ -153,7 +153,7 @@ export class PeerMonitor implements Disposable {
     const nowMs = this.#deps.clock.monotonic();
     const peers = this.#table.all;
     const due = peers.filter((peer) => !peer.checking && nowMs - peer.checkedAtMs >= this.#intervalOf(peer, nowMs));
-    const room = maxConcurrentChecks - peers.filter(({ checking }) => checking).length;
+    const room = maxConcurrentChecks - peers.filter(({ checking }) => checking !== undefined).length;
     const rank = (peer: Peer) => (this.#table.isNeighbour(peer) ? Number.NEGATIVE_INFINITY : peer.checkedAtMs);
     return due.sort((a, b) => (rank(a) < rank(b) ? -1 : Number(rank(a) > rank(b)))).slice(0, Math.max(0, room));
   }

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { sized } from "../../support/soak.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 import { runJobs } from "../job-pool.ts";
 import type { HistoryJob, HistoryJobResult } from "./history-job.ts";
 import { mutants } from "./mutants.ts";
 import { applyEdits, copyProject } from "./mutated-project.ts";
-import { sized } from "../../support/soak.ts";
 
 const mostHistories = 10_000;
 /** Enough for all histories on a busy machine. Most mutants are found within seconds. */
