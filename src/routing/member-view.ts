@@ -24,6 +24,8 @@ export interface MemberInfo {
   readonly loadPercent: number | undefined;
   /** Why the member owns no repositories, or fewer than its announced weight asks for; else "". */
   readonly note: string;
+  /** Whether other hosts are not meant to reach its HTTP listener. */
+  readonly httpOnLoopback?: boolean | undefined;
   /** Whether it implements the requests that test the paths between nodes. */
   readonly supportsProbe?: boolean | undefined;
   /** The cluster-wide settings in which a live member differs from this node. */

@@ -68,7 +68,7 @@ export async function checkMembership(config: Config, deps: CheckMembershipDeps,
     if (problems.length > 0) throw new CodedError("failed_precondition", joinProblems(problems));
     const { grpcAddress, httpUrl, gossipAddress } = standIn.own.current;
     const notes = findings.length === 0 ? ["no other node to join"] : new Set(findings.flatMap(({ note }) => note ?? []));
-    const addresses = `advertises gRPC ${grpcAddress}, HTTP ${httpUrl}, gossip ${gossipAddress}`;
+    const addresses = `advertises gRPC ${grpcAddress}, HTTP ${httpUrl || "on loopback"}, gossip ${gossipAddress}`;
     const hasDefaults = [config.grpc, config.http, config.gossip].some((address) => address?.explicit === false);
     return [...(hasDefaults ? [] : [addresses]), ...notes].join("; ");
   } finally {

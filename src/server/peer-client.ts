@@ -19,10 +19,8 @@ export interface PeerCredentials {
   readonly tls: () => ClientTls;
 }
 
-const connectTimeoutMs = 1000;
-
 /** Opens a client for one other node. */
-export function peerClient({ host, port, tls, name }: GrpcPeer, credentials: PeerCredentials): GitalyClient {
+export function peerClient({ host, port, tls, name }: GrpcPeer, credentials: PeerCredentials, connectTimeoutMs = 1000): GitalyClient {
   const { token } = credentials;
   return new GitalyClient({
     addresses: grpcUrl(hostPort(host, port), tls),

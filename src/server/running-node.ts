@@ -11,8 +11,8 @@ const stopped = () => new CodedError("node_unavailable", "the node stops");
 
 /** How long a node that leaves waits until the other members know. */
 const leaveTimeoutMs = 5000;
-/** How long a drain waits for its peers to confirm it. */
-const confirmTimeoutMs = 10_000;
+/** A drain waits for its peers' confirmation for a quarter of `graceful_restart_timeout`, within these bounds. */
+const confirmTimeoutMs = { min: 2000, max: 10_000 };
 
 /** Opens what a node serves; see `startClustered`. */
 export type StartNode = (config: Config, parts: NodeParts, signal: AbortSignal) => Promise<NodePresence>;
@@ -181,7 +181,8 @@ export class RunningNode implements GitalyServer {
   async #leaveRing(presence: NodePresence): Promise<void> {
     const { clock, status, logger } = this.#parts;
     presence.announce("draining");
-    using deadline = startDeadline(clock, confirmTimeoutMs, this.#atOnce.signal);
+    const timeoutMs = Math.min(confirmTimeoutMs.max, Math.max(confirmTimeoutMs.min, this.#config.gracefulRestartTimeoutMs / 4));
+    using deadline = startDeadline(clock, timeoutMs, this.#atOnce.signal);
     const peers = await presence.confirmDrain(deadline.signal);
     status.unconfirmedPeers = peers;
     if (peers.length > 0) logger.warn("peers have not confirmed the drain and may still send requests here", { peers });

@@ -23,8 +23,8 @@ import { announceDatabase } from "./database/announce-database.ts";
 import { openDatabase } from "./database/open-database.ts";
 import { placeOfDatabase } from "./database/place-of-database.ts";
 import { reconcileCatalog } from "./database/reconcile-catalog.ts";
+import { CacheWatch } from "./health/cache-watch.ts";
 import { StoreWatch } from "./health/store-watch.ts";
-import { checkCache, watchCache } from "./health/watch-cache.ts";
 import { Withdrawal } from "./health/withdrawal.ts";
 import { meteredReads, openHeatWatch } from "./heat/open-heat-watch.ts";
 import { askOnce } from "./joining/ask-peers.ts";
@@ -35,6 +35,7 @@ import { peerCalls } from "./joining/peer-calls.ts";
 import { watchLoad } from "./load/watch-load.ts";
 import { liveNodes, livenessOf } from "./membership/live-nodes.ts";
 import { databaseConflict } from "./membership/setting-conflicts.ts";
+import { settleRing } from "./membership/settle-ring.ts";
 import { writableRecordFormat } from "./membership/shared-record-format.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
@@ -70,7 +71,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
 
   onWaiting("the other members");
   const contact = await askOnce(targets, clusterId, calls, signal);
-  await checkCache({ ...node, cache });
+  const cacheWatch = new CacheWatch({ ...node, trouble: () => cache.trouble() });
+  await cacheWatch.check(signal);
   const storeWatch = new StoreWatch({ clock, probe: async (maxAgeMs, limited) => await store.probe?.(maxAgeMs, limited) });
   const gossip = await enterGossip({ config, parts: node, place, ...contact, clusterId, calls, credentials, store: storeWatch }, signal);
   const { membership } = gossip;
@@ -115,7 +117,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     gossip.monitor.run(signal),
     gossip.check.run(signal),
     ...sweeps.map((sweep) => sweep.run(signal)),
-    watchCache({ ...node, cache }, signal),
+    settleRing({ clock, membership }, signal),
+    cacheWatch.run(signal),
     storeWatch.run(signal),
     createWithdrawal(config, node, { ...gossip, storeWatch, takeover }).run(signal),
     watchLoad(config.cluster, { node, membership, takeover }, signal),
@@ -151,8 +154,9 @@ function createWithdrawal(
       ...node,
       membership,
       ownFault: () => node.status.cacheTrouble || storeWatch.ownFault || monitor.ownFault,
-      reachesStore: () => storeWatch.failure === "",
+      canServe: () => node.status.cacheTrouble === "" && storeWatch.failure === "",
       cannotServe: (member) => monitor.cannotServe(member),
+      hasResponded: (member, sinceMs) => monitor.hasResponded(member, sinceMs),
       warmUp: (signal) => takeover.warmUpAgain(signal),
     },
   );

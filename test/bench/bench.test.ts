@@ -60,7 +60,7 @@ test("the benchmark storage runs and prints figures", async () => {
 test("the benchmark rpc runs and prints figures", async () => {
   const figures = await readAll(benchRpc({ commits: 20, calls: 2, warmUpMs: 1 }));
   expect(figures.length).toBeGreaterThan(30);
-  for (const { name, ours } of figures) if (!name.startsWith("  processor")) expect([name, ours > 0]).toEqual([name, true]);
+  for (const { name, ours } of figures) if (!name.startsWith("  CPU")) expect([name, ours > 0]).toEqual([name, true]);
 });
 
 test("the benchmark clones runs and prints figures", async () => {

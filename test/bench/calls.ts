@@ -120,7 +120,7 @@ async function* compare(call: Call, callers: number, ours: Target, peer: Target,
   const { peerName, ...aims } = options.before === undefined ? besideEcho : besideEarlier;
   for (const [name, unit, key, aim] of [
     [`${title}, ${callers} at once`, "/s", "perSecond", callers > 1 ? aims.many : aims.one],
-    ["  processor time, each", "ms", "processorMs", aims.processor],
+    ["  CPU time, each", "ms", "processorMs", aims.processor],
   ] as const) {
     const middle = (of: (pair: (typeof pairs)[number]) => number) => median(pairs.map(of));
     yield {

@@ -78,7 +78,7 @@ export async function benchClones(
     const mean = (costs: readonly Cost[]) =>
       costs.reduce((sum, { tookMs, processorMs }) => sum + processorMs - (tookMs * idle.processorMs) / idle.tookMs, 0) / costs.length;
     const figure = (name: string, ours: number, peer: number, peerName: string, aim: string): Figure => {
-      return { name: `${name}, processor`, unit: "ms", ours, peer, peerName, ratio: ours / peer, aim };
+      return { name: `${name}, CPU time`, unit: "ms", ours, peer, peerName, ratio: ours / peer, aim };
     };
     const one = mean(whole.map(({ first }) => first));
     const again = mean(whole.map(({ second }) => second));

@@ -187,7 +187,7 @@ function figuresOf({ ours, peer: peerName, concurrency, writeShare, aim, cpuAim 
   const added = middle((pair) => pair.ours.cpuUs - pair.peer.cpuUs);
   return [
     { name: load, unit: "/s", ...speed, peerName, aim },
-    { name: `  processor: ${added.toFixed(2)} us more`, unit: "us", ...cpu, peerName, aim: cpuAim ?? "none" },
+    { name: `  CPU time: ${added.toFixed(2)} us more`, unit: "us", ...cpu, peerName, aim: cpuAim ?? "none" },
   ];
 }
 

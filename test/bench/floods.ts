@@ -79,7 +79,7 @@ export async function* benchFloods({ commits, rounds, requestsPerSecond }: Optio
       () => processorTime(wrong),
       () => processorTime(healthy),
     );
-    yield { name: `node's processor for ${requestsPerSecond} of them`, unit: "ms", ...processor, peerName, aim: "none" };
+    yield { name: `node's CPU time for ${requestsPerSecond} of them`, unit: "ms", ...processor, peerName, aim: "none" };
     agent.destroy();
   } finally {
     await removeDataDirs(root);

@@ -86,7 +86,7 @@ const usageFigures: readonly [what: string, unit: string, read: (usage: Usage) =
   ["  UDP", "packets/s", ({ udpPackets }) => udpPackets, "none"],
   ["  TCP", "B/s", ({ tcpBytes }) => tcpBytes, "none"],
   ["  TCP", "streams/s", ({ tcpDials }) => tcpDials, "none"],
-  ["processor", "% of a core", ({ cpuMs }) => cpuMs / 10, "<= 0.1 % of a core"],
+  ["CPU", "% of a core", ({ cpuMs }) => cpuMs / 10, "<= 0.1 % of a core"],
 ];
 
 /** Counts false deaths and measures the detection of crashes while each member loses a share of its datagrams. */

@@ -74,7 +74,7 @@ export async function benchPacks(options: PacksOptions): Promise<Figure[]> {
       const processorMs = (side: Cost) => side.processorMs / options.rounds;
       for (const [title, unit, value, aim] of [
         [`${name}, ${options.packs} packs`, "/s", perSecond, ">= 0.95"],
-        ["  processor time, each", "ms", processorMs, "<= 1.05"],
+        ["  CPU time, each", "ms", processorMs, "<= 1.05"],
       ] as const) {
         const [ours, peer] = [value(sums.ours), value(sums.peer)];
         figures.push({ name: title, unit, ours, peer, peerName: "1 pack", ratio: ours / peer, aim });

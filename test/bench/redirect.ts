@@ -58,7 +58,7 @@ export async function* benchRedirect({ mb, rounds, calls }: RedirectOptions): As
   const middle = (results: typeof redirected, of: "ms" | "processorMs") => median((results ?? []).map((result) => result[of]));
   const cost = { ours: middle(redirected, "processorMs"), peer: middle(passedOn, "processorMs") };
   yield {
-    ...{ name: `redirect of a clone of ${mb} MB, processor`, unit: "ms", ...cost, peerName: "passed on" },
+    ...{ name: `redirect of a clone of ${mb} MB, CPU time`, unit: "ms", ...cost, peerName: "passed on" },
     ...{ ratio: cost.ours / cost.peer, aim: "<= 10 ms, ratio <= 0.02" },
   };
   const times = { ours: middle(redirected, "ms"), peer: median(direct) };

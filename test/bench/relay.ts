@@ -29,7 +29,7 @@ export async function benchRelay({ mb, rounds }: { mb: number; rounds: number })
     const [ours, peer] = [middle((result) => result.ours), middle((result) => result.peer)];
     const memory = { ours: middle(({ oursMb }) => oursMb), peer: middle(({ peerMb }) => peerMb) };
     return [
-      { name: `${name} of ${mb} MB, processor`, unit: "ms", ours, peer, peerName: "the owner", ratio: ours / peer, aim: "none" },
+      { name: `${name} of ${mb} MB, CPU time`, unit: "ms", ours, peer, peerName: "the owner", ratio: ours / peer, aim: "none" },
       { name: "the same, memory at its peak", unit: "MB", ...memory, peerName: "the owner", ratio: undefined, aim: "< 30" },
     ];
   };

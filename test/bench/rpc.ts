@@ -66,7 +66,7 @@ async function* measure(one: RpcCase, { node, pid, client, source }: Scene, { ca
   const perSecond = (1000 * calls) / ms;
   const more = { peerName: "git", ratio: undefined, aim: "none" };
   yield { name: "  calls of one client", unit: "/s", ours: perSecond, peer: 1000 / peer, ...more };
-  yield { name: "  processor time, each", unit: "ms", ours: processorMs, peer: 0, ...more };
+  yield { name: "  CPU time, each", unit: "ms", ours: processorMs, peer: 0, ...more };
 }
 
 /** How long the node worked on each call, as it wrote it to its log. */

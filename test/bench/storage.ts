@@ -90,7 +90,7 @@ function* compare(pushes: number, pairs: readonly (readonly [Clone, Clone])[]): 
   const ratio = median(pairs.map(([ours, peer]) => ours.ms / peer.ms));
   yield { name: `clone after ${pushes} pushes`, unit: "ms", ours: waited[0], peer: waited[1], peerName, ratio, aim: "<= 1.2" };
   const used = [0, 1].map((side) => sum(pairs.map((pair) => (pair[side] as Clone).processorMs)) / pairs.length) as [number, number];
-  yield { name: "  processor time", unit: "ms", ours: used[0], peer: used[1], peerName, ratio: used[0] / used[1], aim: "<= 1.2" };
+  yield { name: "  CPU time", unit: "ms", ours: used[0], peer: used[1], peerName, ratio: used[0] / used[1], aim: "<= 1.2" };
 }
 
 function* sizes(dataDir: string, stockDir: string, pushes: number): Generator<Figure> {

@@ -82,7 +82,7 @@ async function* measure(
       () => processorTime("http"),
       () => processorTime(""),
     );
-    yield { name: "node's processor, without downloads", unit: "ms", ...processor, peerName, aim: "<= 15 ms" };
+    yield { name: "node's CPU time, without downloads", unit: "ms", ...processor, peerName, aim: "<= 15 ms" };
   } finally {
     await removeDataDirs(root);
   }

@@ -9,6 +9,8 @@ export interface StoreWatchDeps {
 const intervalMs = 1000;
 /** A response that is not older than this saves the probe, so a node under load sends none. */
 const maxAgeMs = 2000;
+/** A node whose own probe has failed within this time cannot tell a peer that the store is sound. */
+const vouchAfterMs = 6000;
 
 /**
  * Finds out whether this node reaches the object store, and whether a failure is its own. It is its own only in this order: a probe fails,
@@ -18,6 +20,7 @@ export class StoreWatch {
   readonly #deps: StoreWatchDeps;
   readonly #confirmations = new Running();
   #signal = neverAborted;
+  #failedAtMs = Number.NEGATIVE_INFINITY;
   /** The current failure. A success ends it, so that the results of older probes cannot apply to the next one. */
   #outage: { message: string; isOwn: boolean; isConfirming: boolean } | undefined;
 
@@ -35,9 +38,10 @@ export class StoreWatch {
     return this.#outage?.isOwn ? `${this.#outage.message}, although a peer reaches it` : "";
   }
 
-  /** Whether a new request to the store succeeds. */
+  /** Whether a new request to the store succeeds, and none has failed lately. */
   async reachesNow(signal: AbortSignal): Promise<boolean> {
-    return !this.#outage && (await this.#probe(0, signal)) === "";
+    const isSteady = !this.#outage && this.#deps.clock.monotonic() - this.#failedAtMs >= vouchAfterMs;
+    return isSteady && (await this.#probe(0, signal)) === "";
   }
 
   /** Call this when a peer has reached the store after it learned of this node's failure. */
@@ -64,6 +68,7 @@ export class StoreWatch {
 
   async #probe(ageMs: number, signal: AbortSignal): Promise<string | undefined> {
     const message = signal.aborted ? undefined : await this.#deps.probe(ageMs, signal);
+    if (message) this.#failedAtMs = this.#deps.clock.monotonic();
     if (message === "") this.#outage = undefined;
     else if (message !== undefined && this.#outage) this.#outage.message = message;
     else if (message !== undefined) this.#outage = { message, isOwn: false, isConfirming: false };

@@ -17,10 +17,12 @@ export interface WithdrawalDeps {
   readonly membership: Pick<Membership, "setOwner">;
   /** Why this node cannot serve for a reason of its own; "" if it can. */
   readonly ownFault: () => string;
-  /** Whether this node reaches the store. During a shared outage it has no fault of its own, but has not recovered either. */
-  readonly reachesStore: () => boolean;
+  /** Whether this node can use its cache and the store. During a shared outage it cannot, although it has no fault of its own. */
+  readonly canServe: () => boolean;
   /** Whether a member has said that it cannot serve. */
   readonly cannotServe: (member: string) => boolean;
+  /** Whether a member has responded to a probe that began after `sinceMs`. */
+  readonly hasResponded: (member: string, sinceMs: number) => boolean;
   /** Fetches what the node will own. Never rejects. */
   readonly warmUp: (signal: AbortSignal) => Promise<void>;
 }
@@ -37,6 +39,7 @@ export class Withdrawal {
   readonly #deps: WithdrawalDeps;
   #holdMs = firstHoldMs;
   #returnedAtMs = Number.NEGATIVE_INFINITY;
+  #healthyAtMs = Number.NEGATIVE_INFINITY;
   #unhealthyAtMs = 0;
   #warmUp: { readonly stop: AbortController; readonly deadline: Deadline; readonly ended: Promise<void>; isOver: boolean } | undefined;
 
@@ -56,18 +59,22 @@ export class Withdrawal {
 
   /** Decides once. */
   async decide(): Promise<void> {
-    const { clock, status, views, ownFault, reachesStore, cannotServe } = this.#deps;
+    const { clock, status, views, ownFault, canServe, cannotServe, hasResponded } = this.#deps;
     // A member that leaves must not announce itself again.
     if (status.state === "draining") return await this.#stopWarmUp();
     const fault = ownFault();
     const { ring, self } = views.current;
     const others = ring.sites.filter(({ name }) => name !== self);
-    const othersServe = others.some(({ name }) => !cannotServe(name));
-    if (status.withdrawal === "") return fault !== "" && othersServe ? this.#withdraw(fault) : undefined;
-
-    const isHealthy = fault === "" && reachesStore();
-    // The ring is never empty, and a healthy node does not wait while nobody serves.
-    if (others.length === 0 || (isHealthy && !othersServe)) return await this.#return("no other node can serve");
+    const serving = others.filter(({ name }) => !cannotServe(name));
+    const isHealthy = fault === "" && canServe();
+    if (isHealthy) this.#healthyAtMs = clock.monotonic();
+    if (status.withdrawal === "") {
+      // An older response may predate a fault that the peer shares.
+      if (fault !== "" && serving.some(({ name }) => hasResponded(name, this.#healthyAtMs))) this.#withdraw(fault);
+      return;
+    }
+    // The ring must not stay empty, and a node that can serve does not wait while nobody does.
+    if (others.length === 0 || (canServe() && serving.length === 0)) return await this.#return("no other node can serve");
     if (!isHealthy) {
       this.#unhealthyAtMs = clock.monotonic();
       status.withdrawal = fault || status.withdrawal;

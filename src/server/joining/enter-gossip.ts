@@ -11,7 +11,7 @@ import { Membership } from "../membership/membership.ts";
 import { MembershipCheck } from "../membership/membership-check.ts";
 import { clusterIdCodec, encodeNodeMeta } from "../membership/node-meta.ts";
 import { type OpenedGossip, openGossip } from "../membership/open-gossip.ts";
-import { type DecidedRing, defaultRing, firstDecided } from "../membership/ring-settings.ts";
+import { type DecidedRing, defaultRing, firstDecided, isDecided } from "../membership/ring-settings.ts";
 import { ringConflicts } from "../membership/setting-conflicts.ts";
 import type { NodeParts } from "../node-parts.ts";
 import { grpcPeerOf, isRefusal, type PeerCredentials } from "../peer-client.ts";
@@ -20,7 +20,7 @@ import { NodeEndpoints } from "../reachability/node-endpoints.ts";
 import { PeerMonitor } from "../reachability/peer-monitor.ts";
 import { peerNetwork } from "../reachability/peer-network.ts";
 import { ProbeResponder } from "../reachability/probe-responder.ts";
-import { type AskPeersDeps, askMembers, type FirstContact } from "./ask-peers.ts";
+import { type AskPeersDeps, askMembers, type FirstContact, type PeerAnswer } from "./ask-peers.ts";
 import { JoinLoop } from "./join-loop.ts";
 import { isMember, isMemberAddress, isOwnAddress, joinSeed } from "./join-seed.ts";
 import type { ClusterPlace } from "./locate-cluster.ts";
@@ -71,9 +71,12 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
     ...calls,
     clusterId,
     self: parts.name,
-    isKnown: (target, address) => isOwnAddress(target, address, bound, own) || isMemberAddress(target, address, views.current),
+    // A member of version 0.1.0 names its ring settings only in a response.
+    isKnown: (target, address) =>
+      isOwnAddress(target, address, bound, own) || (isDecided(membership.ring) && isMemberAddress(target, address, views.current)),
     isMember: (answer) => isMember(answer, views.current),
     join: (answer, limited) => joinSeed(answer, { clock, own, membership, monitor, view: () => views.current }, limited),
+    inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
     refused: metrics.counter(
       "gitaly_cluster_join_refused_total",
@@ -95,7 +98,7 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
   else {
     // The node starts to serve, and the loop joins later.
     loop.startWith(enter.errors);
-    await checkToken(enter, signal);
+    membership.inherit((await askKnownMembers(enter, signal))?.decidedRing ?? {});
   }
   return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
 }
@@ -107,7 +110,7 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
   const { weight, zone, requireId } = config.cluster;
   const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
-  const facts = { ...addresses, weight, zone, version: packageVersion, clusterId };
+  const facts = { ...addresses, weight, zone, version: packageVersion, clusterId, httpOnLoopback: advertisement.httpOnLoopback };
   // What is announced later must fit as well.
   encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
   const meta = encodeNodeMeta({ ...facts, state: "warming" });
@@ -172,16 +175,17 @@ async function joinKeptPeers(membership: Membership, { parts, clusterId }: Enter
 }
 
 /**
- * Members that the node found by gossip alone may have another token. Clients could then not follow redirects between them. Errors:
- * `unauthenticated`, `permission_denied`.
+ * Asks the members that the node found by gossip alone; undefined if none responds. They may have another token, and clients could then
+ * not follow redirects between them. Errors: `unauthenticated`, `permission_denied`.
  */
-async function checkToken({ parts, calls }: EnterGossip, signal: AbortSignal): Promise<void> {
+async function askKnownMembers({ parts, calls }: EnterGossip, signal: AbortSignal): Promise<PeerAnswer | undefined> {
   const members = parts.views.current.members.filter(({ name, status }) => name !== parts.name && status === "ready");
-  if (members.length === 0) return;
+  if (members.length === 0) return undefined;
   using deadline = startDeadline(parts.clock, keptPeersTimeoutMs, signal);
-  await askMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
+  return await askMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
     signal.throwIfAborted();
     if (isRefusal(error)) throw error;
     parts.logger.warn("the members that this node knows by gossip do not respond to its requests", { error });
+    return undefined;
   });
 }

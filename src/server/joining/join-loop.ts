@@ -17,7 +17,7 @@ import {
 export interface JoinLoopDeps extends AskPeersDeps {
   readonly clusterId: string;
   readonly self: string;
-  /** Whether this node or a live member is at the address. */
+  /** Whether a request to the address would bring nothing new, because this node or a live member is there. */
   readonly isKnown: (target: JoinAddress, address: SeedAddress) => boolean;
   /** Whether the response comes from this node or from a live member. */
   readonly isMember: (answer: PeerAnswer) => boolean;
@@ -26,6 +26,8 @@ export interface JoinLoopDeps extends AskPeersDeps {
    * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`, `node_unavailable`.
    */
   readonly join: (answer: PeerAnswer, signal: AbortSignal) => Promise<boolean>;
+  /** Takes over the ring settings that a member names, as far as this node has none. */
+  readonly inherit: (answer: PeerAnswer) => void;
   /** Whether no other live member is known. */
   readonly alone: () => boolean;
   readonly refused: Counter;
@@ -121,15 +123,17 @@ export class JoinLoop {
   }
 
   async #tryAddress(target: JoinAddress, address: SeedAddress, strict: boolean, signal: AbortSignal): Promise<JoinFailure | undefined> {
-    const { clock, clusterId, logger, isMember, join, refused } = this.#deps;
+    const { clock, clusterId, logger, isMember, join, inherit, refused } = this.#deps;
     using deadline = startDeadline(clock, attemptTimeoutMs, signal);
     let answer: PeerAnswer | undefined;
     try {
       answer = await askAddress(target, address, this.#deps, deadline.signal);
       checkCluster(answer, target, clusterId);
-      if (isMember(answer)) return undefined;
-      if (!(await join(answer, deadline.signal))) return { message: undefined, hasResponded: true };
-      logger.info("joined the cluster through a join address", { target: target.text, member: answer.node });
+      if (!isMember(answer)) {
+        if (!(await join(answer, deadline.signal))) return { message: undefined, hasResponded: true };
+        logger.info("joined the cluster through a join address", { target: target.text, member: answer.node });
+      }
+      inherit(answer);
       return undefined;
     } catch (error) {
       signal.throwIfAborted();

@@ -12,7 +12,7 @@ export interface JoinSeedDeps {
   readonly clock: Clock;
   readonly own: OwnEndpoints;
   readonly view: () => MemberView;
-  readonly membership: Pick<Membership, "join" | "inherit">;
+  readonly membership: Pick<Membership, "join">;
   readonly monitor: Pick<PeerMonitor, "verifySeed" | "hasFailuresWith">;
 }
 
@@ -32,10 +32,7 @@ export async function joinSeed(answer: PeerAnswer, deps: JoinSeedDeps, signal: A
     if (CodedError.is(error, "failed_precondition") || CodedError.is(error, "cluster_mismatch")) throw error;
   });
   // A join also succeeds if the address leads to another member, or to this node.
-  if (isMember(answer, view())) {
-    membership.inherit(answer.decidedRing);
-    return true;
-  }
+  if (isMember(answer, view())) return true;
   if (monitor.hasFailuresWith(answer.node)) return false;
   const message = `${answer.node} does not take part in gossip at ${answer.endpoints.gossipAddress}; check cluster.encryption_keys, cluster.label and its advertise_host`;
   throw new CodedError("node_unavailable", message);

@@ -1,4 +1,4 @@
-import type { Config } from "../../config/index.ts";
+import { type Config, isLoopback } from "../../config/index.ts";
 import { type AdvertisedAddresses, advertisedAddresses, type BoundListeners } from "./advertised-addresses.ts";
 import type { OwnHost } from "./own-host.ts";
 
@@ -18,6 +18,12 @@ export class Advertisement {
 
   get current(): AdvertisedAddresses {
     return this.#current;
+  }
+
+  /** Whether gRPC is open to other hosts and HTTP is not, as in a cluster that serves only gRPC clients. */
+  get httpOnLoopback(): boolean {
+    const { grpc, grpcs, http, https } = this.bound;
+    return isLoopback((https ?? http).host) && !isLoopback((grpcs ?? grpc ?? http).host);
   }
 
   /** What the node would advertise if it preferred the address `chosen`. */

@@ -39,6 +39,7 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
       version: node?.version ?? "",
       loadPercent: node?.loadPercent,
       note,
+      httpOnLoopback: node?.httpOnLoopback,
       supportsProbe: node?.settings && true,
       conflicts: conflicts.length > 0 ? conflicts : undefined,
     };

@@ -134,7 +134,7 @@ export class Membership implements AsyncDisposable {
 
   /** Advertises other addresses. */
   setEndpoints({ grpcAddress, httpUrl, gossipAddress }: Endpoints): void {
-    this.#facts = { ...this.#facts, grpcAddress, httpUrl };
+    this.#facts = { ...this.#facts, grpcAddress, httpUrl: httpUrl || this.#facts.httpUrl };
     this.#member.setAdvertiseHost(parsePeerAddress(gossipAddress).host);
     this.#announce();
   }

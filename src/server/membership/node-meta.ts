@@ -25,6 +25,8 @@ export interface NodeFacts {
   readonly warmedPercent?: number;
   /** How busy the node is, from 0 to 100. Default 0. */
   readonly loadPercent?: number;
+  /** Whether other hosts are not meant to reach the HTTP listener. Default false. */
+  readonly httpOnLoopback?: boolean | undefined;
   /** Undefined for version 0.1.0. */
   readonly settings?: SharedSettings | undefined;
 }
@@ -58,6 +60,7 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
     recordFormat: newestRecordFormat,
     warmedPercent: facts.warmedPercent ?? 0,
     loadPercent: facts.loadPercent ?? 0,
+    ...(facts.httpOnLoopback && { httpOnLoopback: true }),
     ...(facts.settings && { settings: settingsMessage(facts.settings) }),
   });
   if (bytes.length <= maxMetaBytes) return bytes;
@@ -120,6 +123,7 @@ export function decodeNodeMeta(bytes: Uint8Array): AnnouncedFacts | undefined {
     recordFormat: message.recordFormat || 1,
     warmedPercent: Math.min(message.warmedPercent, 100),
     loadPercent: message.loadPercent === undefined ? undefined : Math.min(message.loadPercent, 100),
+    httpOnLoopback: message.httpOnLoopback || undefined,
     settings: message.settings ? settingsOf(message.settings) : undefined,
   };
 }

@@ -23,3 +23,7 @@ export function firstDecided(...sources: readonly (DecidedRing | undefined)[]): 
 export function withDefaults({ replicas = defaultRing.replicas, hashSeed = defaultRing.hashSeed }: DecidedRing): RingSettings {
   return { replicas, hashSeed };
 }
+
+export function isDecided({ replicas, hashSeed }: DecidedRing): boolean {
+  return replicas !== undefined && hashSeed !== undefined;
+}

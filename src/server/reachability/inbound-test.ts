@@ -2,8 +2,8 @@ import { startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { GrpcPeer } from "../peer-client.ts";
 import { addressText } from "./path-address.ts";
-import { type Endpoints, failuresOf, type PathResults } from "./paths.ts";
-import { pathTimeoutMs, type TestPathsDeps } from "./test-paths.ts";
+import { type Endpoints, failuresOf, type PathResults, pathTimeoutMs } from "./paths.ts";
+import type { TestPathsDeps } from "./test-paths.ts";
 
 /** This node's addresses, and those that it could advertise instead. */
 export interface OwnEndpoints {

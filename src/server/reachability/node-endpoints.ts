@@ -57,7 +57,7 @@ export class NodeEndpoints implements OwnEndpoints {
       name,
       grpcAddress: grpcsAddress ?? grpcAddress,
       grpcTls: grpcsAddress !== undefined,
-      httpUrl,
+      httpUrl: this.#advertisement.httpOnLoopback ? "" : httpUrl,
       gossipAddress: hostPort(gossipHost(chosen), gossipPort),
       supportsProbe,
     };

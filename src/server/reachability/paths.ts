@@ -4,6 +4,9 @@ import type { MemberInfo } from "../../routing/index.ts";
 export const paths = ["grpc", "http", "gossip_tcp", "gossip_udp"] as const;
 export type Path = (typeof paths)[number];
 
+/** The longest time of one test of all paths to a node. */
+export const pathTimeoutMs = 3000;
+
 /** Why a path does not work. `no_response`: the connection is accepted. `other_node`: the address leads to another node. */
 export const causes = ["refused", "timeout", "no_route", "dns", "no_response", "other_node", "tls", "token"] as const;
 export type Cause = (typeof causes)[number];
@@ -16,7 +19,7 @@ export interface PathFailure {
   readonly cause: Cause;
 }
 
-/** The addresses that a node advertises. */
+/** The addresses that a node advertises. `httpUrl` is "" if other hosts are not meant to reach its HTTP listener. */
 export interface Endpoints extends Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls" | "httpUrl" | "gossipAddress"> {
   /** Whether the node implements `Probe` and `DialBack`. Version 0.1.0 does not. */
   readonly supportsProbe?: boolean | undefined;

@@ -6,13 +6,14 @@ import type { GrpcPeer } from "../peer-client.ts";
 import type { InboundTest, OwnEndpoints } from "./inbound-test.ts";
 import { addressOf } from "./path-address.ts";
 import { PathHealth } from "./path-health.ts";
+import { pathTimeoutMs } from "./paths.ts";
 import type { Peer } from "./peer.ts";
 import { endpointsMessage } from "./probe-messages.ts";
-import { pathTimeoutMs, type TestPathsDeps, testPaths } from "./test-paths.ts";
+import { type TestPathsDeps, testPaths } from "./test-paths.ts";
 
 export interface PeerCheckDeps extends TestPathsDeps {
   readonly clusterId: string;
-  readonly own: Pick<OwnEndpoints, "current">;
+  readonly own: Pick<OwnEndpoints, "current" | "isLocal">;
   readonly inbound: Pick<InboundTest, "run">;
   readonly store: Pick<StoreWatch, "reachesNow">;
   /** The members that other nodes should check too. */
@@ -28,25 +29,23 @@ const joinGraceMs = 2000;
 export async function checkPeer(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
   const { clock, own } = deps;
   const isInboundInDoubt = !peer.inbound || peer.inbound.isSuspect || peer.report?.suspects.includes(own.current.name);
-  await Promise.all([checkOutbound(peer, deps, signal), isInboundInDoubt && checkInbound(peer, deps, signal)]);
-  if (peer.role !== "member" && peer.report?.clusterId === deps.clusterId) peer.heardAtMs = clock.monotonic();
-  await Promise.all([notify(peer, deps, signal), synchronize(peer, deps, signal)]);
-}
-
-async function checkOutbound(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
-  const { results, report } = await testPaths(peer.endpoints, probeRequest(deps), deps, signal);
-  peer.outbound.record(results, deps.clock.monotonic(), peer.isRumored);
+  const to = isInboundInDoubt ? grpcPeer(peer) : undefined;
+  const startedMs = clock.monotonic();
+  const [{ results, report }, dialed] = await Promise.all([
+    testPaths(peer.endpoints, probeRequest(deps), deps, signal),
+    to && deps.inbound.run(to, peer.host, signal),
+  ]);
+  // Both directions change together. Otherwise the end of a fault in both would look like a fault in one.
+  const nowMs = clock.monotonic();
+  peer.outbound.record(results, nowMs, peer.isRumored);
+  if (to) peer.inbound = dialed && (peer.inbound ?? new PathHealth());
+  // A dial-back follows a first contact or the peer's own failed test.
+  if (dialed) peer.inbound?.record(dialed, nowMs, true);
   peer.isRumored = false;
   peer.report = report;
-}
-
-async function checkInbound(peer: Peer, { clock, inbound }: PeerCheckDeps, signal: AbortSignal): Promise<void> {
-  const to = grpcPeer(peer);
-  if (!to) return;
-  const results = await inbound.run(to, addressOf(peer.endpoints, "gossip_udp")?.host ?? "", signal);
-  // A dial-back follows a first contact or the peer's own failed test, so one failure is enough.
-  peer.inbound = results && (peer.inbound ?? new PathHealth());
-  if (results) peer.inbound?.record(results, clock.monotonic(), true);
+  peer.reportAtMs = startedMs;
+  if (peer.role !== "member" && report?.clusterId === deps.clusterId) peer.heardAtMs = nowMs;
+  await Promise.all([notify(peer, deps, signal), synchronize(peer, deps, signal)]);
 }
 
 /**

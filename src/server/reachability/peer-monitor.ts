@@ -67,15 +67,21 @@ export class PeerMonitor implements Disposable {
     return suspects.slice(0, maxSuspects).map(({ name }) => name);
   }
 
-  /** Why requests cannot reach this node, if that is its own fault: it reaches a peer on a path on which no peer reaches it. Else "". */
+  /**
+   * Why requests cannot reach this node, if that is its own fault; else "". It is if the node reaches two hosts on a path on which they do
+   * not reach it, and no other host does. A single witness may have the fault itself.
+   */
   get ownFault(): string {
+    const { clock, own } = this.#deps;
     const members = this.#members;
-    const recent = members.filter(({ checkedAtMs }) => this.#deps.clock.monotonic() - checkedAtMs < 3 * checkIntervalMs);
-    for (const { name, inbound, outbound } of members) {
-      const failure = inbound?.failures
-        .filter(blocksClients)
-        .find(({ path }) => outbound.works(path) && !recent.some((other) => other.inbound?.works(path)));
-      if (failure) return explainInbound(name, this.#deps.own.current, failure);
+    const recent = members.filter((peer) => clock.monotonic() - peer.checkedAtMs < 3 * checkIntervalMs && !own.isLocal(peer.host));
+    for (const path of ["grpc", "http"] as const) {
+      const failureOf = ({ inbound }: Peer) => inbound?.failures.find((failure) => failure.path === path && blocksClients(failure));
+      const witnesses = members.filter((peer) => failureOf(peer) && peer.outbound.works(path));
+      const [first] = witnesses;
+      const failure = first && failureOf(first);
+      const isCertain = new Set(witnesses.map(({ host }) => host)).size >= 2 && !recent.some(({ inbound }) => inbound?.works(path));
+      if (failure && isCertain) return explainInbound(first.name, own.current, failure);
     }
     return "";
   }
@@ -84,6 +90,12 @@ export class PeerMonitor implements Disposable {
   cannotServe(name: string): boolean {
     const { storeFailing = false, cacheFailing = false } = this.#table.get(name)?.report ?? {};
     return storeFailing || cacheFailing;
+  }
+
+  /** Whether the member has responded to a probe that began after `sinceMs`. One of version 0.1.0 cannot, and need not. */
+  hasResponded(name: string, sinceMs: number): boolean {
+    const peer = this.#table.get(name);
+    return peer !== undefined && (!peer.endpoints.supportsProbe || (peer.report !== undefined && peer.reportAtMs > sinceMs));
   }
 
   /** Whether {@link problems} has a failed path to or from the node. */
@@ -164,7 +176,7 @@ export class PeerMonitor implements Disposable {
     const isNewlySuspected = report?.suspects.includes(this.#deps.own.current.name) && !inbound?.isSuspect;
     if (outbound.isUndecided || inbound?.isUndecided || isNewlySuspected || peer.isRumored) return recheckIntervalMs;
     const isRecovering = outbound.isAvoided("grpc", nowMs) || outbound.isAvoided("http", nowMs);
-    const isInDoubt = this.#isSuspect(peer) || inbound?.isSuspect || isRecovering || role !== "member";
+    const isInDoubt = this.#isSuspect(peer) || report?.cacheFailing || inbound?.isSuspect || isRecovering || role !== "member";
     return isInDoubt || peer.isWanted || this.#table.isNeighbour(peer) ? checkIntervalMs : Number.NaN;
   }
 

@@ -2,7 +2,7 @@ import type { GossipAddress, PingOptions } from "../../gossip/index.ts";
 import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import { type GrpcPeer, type PeerCredentials, peerClient } from "../peer-client.ts";
-import type { Cause, Endpoints, PathResults } from "./paths.ts";
+import { type Cause, type Endpoints, type PathResults, pathTimeoutMs } from "./paths.ts";
 import { endpointsMessage, resultsOf } from "./probe-messages.ts";
 import { testConnection } from "./test-connection.ts";
 
@@ -27,11 +27,11 @@ export function peerNetwork(credentials: PeerCredentials, { resolve, ping }: Pic
     ping,
     connect: testConnection,
     probe: async (peer, request, signal) => {
-      await using client = peerClient(peer, credentials);
+      await using client = peerClient(peer, credentials, pathTimeoutMs);
       return await client.cluster.probe(request, { signal });
     },
     dialBack: async (peer, own, signal) => {
-      await using client = peerClient(peer, credentials);
+      await using client = peerClient(peer, credentials, pathTimeoutMs);
       return resultsOf(await client.cluster.dialBack({ endpoints: endpointsMessage(own) }, { signal }));
     },
   };

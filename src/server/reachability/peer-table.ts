@@ -90,8 +90,9 @@ export class PeerTable {
     const known = this.#peers.get(member.name);
     // What was learned about an earlier process, or while the node was down, says nothing about it now.
     const isRestart = known?.role === "failed" || (known?.role === "member" && member.status === "warming" && known.status === "ready");
-    const isSame = known?.hasAddressesOf(member) && known.endpoints.supportsProbe === member.supportsProbe;
-    const peer = known && isSame && !isRestart ? known : new Peer(member, "member", nowMs);
+    const endpoints = member.httpOnLoopback ? { ...member, httpUrl: "" } : member;
+    const isSame = known?.hasAddressesOf(endpoints) && known.endpoints.supportsProbe === member.supportsProbe;
+    const peer = known && isSame && !isRestart ? known : new Peer(endpoints, "member", nowMs);
     this.#peers.set(peer.name, peer);
     peer.setRole("member", nowMs);
     if (member.status !== "suspect") peer.status = member.status;

@@ -1,3 +1,4 @@
+import { splitHostPort } from "../../base/index.ts";
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import type { MemberStatus } from "../../routing/index.ts";
 import type { GrpcPeer } from "../peer-client.ts";
@@ -24,6 +25,8 @@ export class Peer {
   via: GrpcPeer | undefined;
   /** Its response to the last probe. */
   report: ProbeResponse__Output | undefined;
+  /** When that probe began. */
+  reportAtMs = Number.NEGATIVE_INFINITY;
   /** When it was last known to run, while it was not a member. */
   heardAtMs = Number.NEGATIVE_INFINITY;
   checkedAtMs = Number.NEGATIVE_INFINITY;
@@ -43,6 +46,11 @@ export class Peer {
 
   get name(): string {
     return this.endpoints.name;
+  }
+
+  /** The IP address that it gossips on. */
+  get host(): string {
+    return splitHostPort(this.endpoints.gossipAddress)?.host ?? "";
   }
 
   setRole(role: PeerRole, nowMs: number): void {

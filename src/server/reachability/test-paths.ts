@@ -3,7 +3,7 @@ import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import { isRefusal } from "../peer-client.ts";
 import { addressOf } from "./path-address.ts";
-import { type Cause, type Endpoints, type Path, type PathResults, paths } from "./paths.ts";
+import { type Cause, type Endpoints, type Path, type PathResults, paths, pathTimeoutMs } from "./paths.ts";
 import type { PeerNetwork } from "./peer-network.ts";
 
 export interface TestPathsDeps {
@@ -17,8 +17,6 @@ export interface TestedPaths {
   readonly report: ProbeResponse__Output | undefined;
 }
 
-/** The longest time of one test of all paths to a node. */
-export const pathTimeoutMs = 3000;
 /** A request that takes longer is accompanied by a bare connection attempt, which tells a blocked port from a slow process. */
 const slowRequestMs = 1000;
 /** A process that responds within this time is not overloaded. A timer that is later than this shows that this process stalled. */
@@ -84,7 +82,7 @@ async function testPath(peer: Endpoints, path: Path, test: Request, network: Pee
 /** Adds the reason to a request over TCP that gets no response. */
 function overTcp(request: Request, { clock, network }: TestPathsDeps): Request {
   return async (to, signal) => {
-    const response = request(to, signal).catch(causeOfError);
+    const response = request(to, signal).catch(outcomeOfError);
     using patience = startDeadline(clock, slowRequestMs, signal);
     const early = await abortable(response, patience.signal).catch(() => undefined);
     if (early !== undefined) return early;
@@ -93,7 +91,9 @@ function overTcp(request: Request, { clock, network }: TestPathsDeps): Request {
   };
 }
 
-function causeOfError(error: unknown): Cause | undefined {
+function outcomeOfError(error: unknown): "ok" | Cause | undefined {
   if (isRefusal(error)) return "token";
+  // A node has sent this error, for example because it is overloaded, so the path works.
+  if (CodedError.is(error) && "node" in error.fields) return "ok";
   return CodedError.is(error) && "tls" in error.fields ? "tls" : undefined;
 }

@@ -32,6 +32,7 @@ type Send<T> = (signal: AbortSignal) => Promise<T>;
 const silenceMs = 3000;
 /** A timer that fires later than this shows that this process stalled, and may not have read a response that has arrived. */
 const stallMs = 500;
+const probeAttempts = 6;
 const silentStore = "the object store does not respond";
 
 /** Sends requests with a deadline, limits how many run at a time, repeats them while that may help, and counts them. */
@@ -76,12 +77,12 @@ export class Requests implements AsyncDisposable {
 
   /** See `ObjectStore.probe`. */
   async probe(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined> {
-    const { clock, ask } = this.#deps;
+    const { clock } = this.#deps;
     const startedMs = clock.monotonic();
     if (startedMs - this.#respondedAtMs < maxAgeMs) return "";
     using deadline = startDeadline(clock, silenceMs, signal);
     try {
-      await ask(deadline.signal);
+      await this.#askRepeatedly(deadline.signal);
     } catch (error) {
       if (signal.aborted || clock.monotonic() - startedMs > silenceMs + stallMs) return undefined;
       const hasFailed = deadline.signal.aborted || (CodedError.is(error, "store_unavailable") && !isOverload(error));
@@ -134,6 +135,19 @@ export class Requests implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#outage[Symbol.asyncDispose]();
+  }
+
+  /** Like other requests, a probe survives a store that fails now and then. */
+  async #askRepeatedly(signal: AbortSignal): Promise<void> {
+    const { clock, ask } = this.#deps;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return void (await ask(signal));
+      } catch (error) {
+        if (attempt >= probeAttempts || !isSilence(error)) throw error;
+      }
+      await clock.sleep(this.#options.retryDelayMs, signal);
+    }
   }
 
   /** Rejects if the store does not answer. A refusal is an answer. */

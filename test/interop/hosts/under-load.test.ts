@@ -63,7 +63,11 @@ const cutFromStore = (cluster: HostCluster, host: Host, verdict: string) =>
   host.setFirewall({ output: [`tcp dport ${cluster.store.port} ${verdict}`] });
 
 describe.skipIf(skip).concurrent("a cluster under load", () => {
-  test("a node that is cut off from the store stops getting requests, loses no push, and returns warm", async ({ expect, annotate }) => {
+  // It runs alone, because it has the tightest deadline.
+  test.sequential("a node that is cut off from the store stops getting requests, loses no push, and returns warm", async ({
+    expect,
+    annotate,
+  }) => {
     await using cluster = await startCluster();
     const [first, second, third] = [cluster.host(1), cluster.host(2), cluster.host(3)];
     const owned = await cluster.repositoryPerOwner();
@@ -99,7 +103,9 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
     await using client = cluster.client(cluster.host(1));
     const sizes: number[] = [];
     const watching = (async () => {
-      for await (const { sites } of client.cluster.watchRing({}, { signal: AbortSignal.timeout(60_000) })) sizes.push(sites.length);
+      for await (const { sites } of client.cluster.watchRing({}, { signal: AbortSignal.timeout(60_000) })) {
+        if (sizes.at(-1) !== sites.length) sizes.push(sites.length);
+      }
     })().catch(() => {});
     await using _reads = startReads(cluster.host(1), [...(await cluster.repositoryPerOwner()).values()]);
     for (let round = 0; round < 6; round++) {

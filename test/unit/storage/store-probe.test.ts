@@ -54,6 +54,12 @@ test("refused credentials are a failure, and throttling is none", async () => {
   expect(await probed(failing({ overloaded: true, transient: true })).probe()).toBe("");
 });
 
+test("a probe is retried, so a store that fails now and then counts as reached", async () => {
+  const { world, probe } = probed(() => (world.requests < 4 ? failing({ transient: true })() : Promise.resolve(undefined)));
+  expect(await probe()).toBe("");
+  expect(await probed(failing({ transient: true })).probe()).toBe("refused");
+});
+
 test("a slow probe is no failure while other requests get responses", async () => {
   const { store, probe } = probed((key) => (key === "a" ? Promise.resolve(undefined) : silent()));
   const [result] = await Promise.all([probe(), store.get("a", 1, neverAborted)]);

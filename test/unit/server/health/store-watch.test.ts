@@ -55,4 +55,9 @@ test("a node vouches for the store only with a new successful probe", async () =
   const vouching = watch.reachesNow(stop.signal);
   await clock.advance(3000);
   expect(await vouching).toBe(false);
+  isUp = true;
+  await clock.advance(4000);
+  expect([watch.failure, await watch.reachesNow(stop.signal)]).toEqual(["", false]);
+  await clock.advance(6000);
+  expect(await watch.reachesNow(stop.signal)).toBe(true);
 });

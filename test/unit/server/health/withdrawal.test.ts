@@ -1,6 +1,5 @@
 import { afterEach, expect, test } from "vitest";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { checkCache, watchCache } from "../../../../src/server/health/watch-cache.ts";
 import { Withdrawal } from "../../../../src/server/health/withdrawal.ts";
 import { NodeStatus } from "../../../../src/server/node-status.ts";
 import { memberInfo, memberView } from "../../../support/member-view.ts";
@@ -14,7 +13,14 @@ function running({ warmUpMs = 0 } = {}) {
   const clock = new SimClock();
   const status = new NodeStatus();
   status.state = "ready";
-  const world = { fault: "", reachesStore: true, others: ["b"], failing: [] as string[], warmUps: 0 };
+  const world = {
+    fault: "",
+    reachesStore: true,
+    others: ["b"],
+    failing: [] as string[],
+    warmUps: 0,
+    respondedAtMs: Number.POSITIVE_INFINITY,
+  };
   /** When the node withdrew and returned, in seconds. */
   const changes: [owner: boolean, seconds: number][] = [];
   const views = {
@@ -32,7 +38,8 @@ function running({ warmUpMs = 0 } = {}) {
       views,
       membership: { setOwner: (owner) => void changes.push([owner, Math.round((clock.monotonic() - startMs - 499) / 1000)]) },
       ownFault: () => world.fault,
-      reachesStore: () => world.reachesStore,
+      canServe: () => world.reachesStore && (world.fault === "" || world.fault === "unreachable"),
+      hasResponded: (_name, sinceMs) => world.respondedAtMs > sinceMs,
       cannotServe: (name) => world.failing.includes(name),
       warmUp: async (signal) => {
         world.warmUps++;
@@ -127,16 +134,22 @@ test("a node that drains announces no withdrawal", async () => {
   expect([changes, status.trouble]).toEqual([[], "draining"]);
 });
 
-test("the cache is checked every five seconds", async () => {
-  const clock = new SimClock();
-  const status = new NodeStatus();
-  let trouble = "no room";
-  const deps = { clock, status, logger: silentLogger, cache: { trouble: async () => trouble } };
-  await checkCache(deps);
-  expect(status.cacheTrouble).toBe("no room");
-  stop = new AbortController();
-  void watchCache(deps, stop.signal);
-  trouble = "";
-  await clock.advance(5000);
-  expect(status.cacheTrouble).toBe("");
+test("a node does not withdraw on a peer's response from before the fault", async () => {
+  const { status, world, during } = running();
+  await during(5, "");
+  world.respondedAtMs = 0;
+  await during(5, "no room");
+  expect(status.withdrawal).toBe("");
+  world.respondedAtMs = Number.POSITIVE_INFINITY;
+  await during(1, "no room");
+  expect(status.withdrawal).toBe("no room");
+});
+
+test("a node that peers cannot reach returns if none of them can serve", async () => {
+  const { status, world, during } = running();
+  await during(1, "unreachable");
+  expect(status.withdrawal).toBe("unreachable");
+  world.failing = ["b"];
+  await during(5, "unreachable");
+  expect(status.withdrawal).toBe("");
 });

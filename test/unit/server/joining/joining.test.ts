@@ -132,6 +132,7 @@ test("a start fails if a join address belongs to another cluster, and the error 
 function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {}) {
   const joined: string[] = [];
   const members = new Set<string>();
+  const inherited: string[] = [];
   let refused = 0;
   const loop = new JoinLoop(targets, {
     ...deps,
@@ -145,6 +146,7 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
       members.add(node);
       return true;
     },
+    inherit: ({ node }) => void inherited.push(node),
     alone: () => members.size === 0,
     refused: { ...noMetrics.counter("", ""), add: () => void refused++ },
   });
@@ -152,7 +154,7 @@ function loopFor(targets: JoinAddress[], options: { joining?: () => void } = {})
     await loop.round(true, stop.signal);
     loop.run(stop.signal).catch(() => {});
   };
-  return { loop, start, joined, members, refusals: () => refused };
+  return { loop, start, joined, members, inherited, refusals: () => refused };
 }
 
 test("a node that serves joins through an address that was down at its start soon after it responds", async () => {
@@ -175,6 +177,14 @@ test("a node that is alone again joins through the addresses that it had reached
   members.clear();
   await clock.advance(1000);
   expect(joined).toHaveLength(2);
+});
+
+test("ring settings are inherited also from a node that is a member already", async () => {
+  hosts.set("a", async () => answer);
+  const { start, joined, members, inherited } = loopFor([target("a")]);
+  members.add("founder");
+  await start();
+  expect([joined, inherited]).toEqual([[], ["founder"]]);
 });
 
 test("a name is resolved again after a successful join, and only its new addresses are asked", async () => {

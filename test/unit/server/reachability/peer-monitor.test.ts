@@ -133,6 +133,28 @@ test("a node that cannot connect to anybody makes nobody else think that the fau
   expect([avoiding("n00"), avoiding("n01")]).toEqual([[], ["n00"]]);
 });
 
+test("one witness is not enough, because the fault may be its own", async () => {
+  const { world, node, avoiding, seconds } = cluster(2);
+  await seconds(10);
+  world.link = (from, _to, port) => (from === "n01" && port === 8076 ? "refused" : "up");
+  await seconds(30);
+  expect([node(0).monitor.ownFault, node(0).monitor.problems.length, avoiding("n00", "http")]).toEqual(["", 1, ["n01"]]);
+});
+
+test("an HTTP listener that is on loopback on purpose is not tested", async () => {
+  const { world, node, members, names, seconds } = cluster(2);
+  node(0).views.publish(
+    memberView(
+      "n00",
+      members.map((member) => ({ ...member, httpOnLoopback: true })),
+      names,
+    ),
+  );
+  world.link = (from, _to, port) => (from === "n00" && port === 8076 ? "refused" : "up");
+  await seconds(20);
+  expect(node(0).monitor.problems).toEqual([]);
+});
+
 test("a port that is filtered for all is reported, and is nobody's own fault", async () => {
   const { world, nodes, seconds } = cluster(3);
   await seconds(10);
@@ -142,6 +164,11 @@ test("a port that is filtered for all is reported, and is nobody's own fault", a
     expect(nodes.map(({ monitor }) => monitor.ownFault)).toEqual(["", "", ""]);
   }
   for (const { monitor } of nodes) expect(monitor.problems.join()).toContain("allow TCP port 8076");
+  world.link = () => "up";
+  for (let tenth = 0; tenth < 80; tenth++) {
+    await seconds(0.1);
+    expect(nodes.map(({ monitor }) => monitor.ownFault)).toEqual(["", "", ""]);
+  }
 });
 
 test("an overloaded node, which accepts connections and responds to nothing, is no failure", async () => {

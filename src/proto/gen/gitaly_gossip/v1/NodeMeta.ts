@@ -53,6 +53,7 @@ export interface NodeMeta {
   'warmedPercent'?: (number);
   'loadPercent'?: (number);
   'settings'?: (_gitaly_gossip_v1_NodeMeta_Settings | null);
+  'httpOnLoopback'?: (boolean);
   '_loadPercent'?: "loadPercent";
 }
 
@@ -70,5 +71,6 @@ export interface NodeMeta__Output {
   'warmedPercent': (number);
   'loadPercent'?: (number);
   'settings': (_gitaly_gossip_v1_NodeMeta_Settings__Output | null);
+  'httpOnLoopback': (boolean);
   '_loadPercent'?: "loadPercent";
 }

@@ -1,0 +1,46 @@
+import { abortable, startDeadline } from "../../base/index.ts";
+import type { NodeParts } from "../node-parts.ts";
+
+export interface CacheWatchDeps extends Pick<NodeParts, "clock" | "logger" | "status"> {
+  /** Why the cache can take no repositories now; "" when it can. Never rejects. */
+  readonly trouble: () => Promise<string>;
+}
+
+const intervalMs = 4000;
+/** The check writes one small file without syncing it, which even a busy disk does much faster. */
+const timeoutMs = 9000;
+
+/** Writes to `status` whether the cache can take repositories. */
+export class CacheWatch {
+  readonly #deps: CacheWatchDeps;
+  /** A check on a frozen disk holds a thread, so no second one starts. */
+  #pending: Promise<string> | undefined;
+
+  constructor(deps: CacheWatchDeps) {
+    this.#deps = deps;
+  }
+
+  /** Checks once. Never rejects. */
+  async check(signal: AbortSignal): Promise<void> {
+    const { clock, logger, status } = this.#deps;
+    this.#pending ??= this.#deps.trouble().finally(() => {
+      this.#pending = undefined;
+    });
+    using deadline = startDeadline(clock, timeoutMs, signal);
+    const trouble = await abortable(this.#pending, deadline.signal).catch(
+      () => "the cache's disk does not respond: check cache.dir and its disk",
+    );
+    if (signal.aborted) return;
+    if (trouble !== "" && status.cacheTrouble === "") logger.error("the cache can take no repositories", { reason: trouble });
+    status.cacheTrouble = trouble;
+  }
+
+  /** Checks until `signal` aborts. Never rejects. */
+  async run(signal: AbortSignal): Promise<void> {
+    for (;;) {
+      await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
+      if (signal.aborted) return;
+      await this.check(signal);
+    }
+  }
+}
