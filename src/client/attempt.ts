@@ -4,8 +4,11 @@ import type { ClientMethod } from "./client-method.ts";
 
 const callOver = new CodedError("cancelled", "the call is over");
 
-/** How grpc-js describes calls that no node has begun: the connection was closing. It hides the code of HTTP/2 that says so. */
-const notBegun = /^(?:Stream refused by server$|Failed to start HTTP\/2 stream with error)/;
+/**
+ * How grpc-js describes calls that no node has begun: the connection was closing. It hides the code of HTTP/2 that says so.
+ * On Node 26 a pending write fails first, with that code in its message.
+ */
+const notBegun = /^(?:Stream refused by server$|Failed to start HTTP\/2 stream with error|Write error: .* NGHTTP2_REFUSED_STREAM$)/;
 
 /**
  * One attempt of a call at one node. It treats every method as a stream in both directions, because all methods look
