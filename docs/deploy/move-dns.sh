@@ -4,7 +4,7 @@
 # NAME      the name (primary.db.example.com.)
 # SERVER    the nameserver that takes updates
 # KEY_FILE  its TSIG key
-# TTL       seconds that clients may keep the old answer: each failover takes that much longer (5)
+# TTL       seconds that clients may cache the old record: each failover takes that much longer (5)
 set -eu
 
 case "$DBLB_PRIMARY_HOST" in

@@ -19,7 +19,7 @@ case "$DBLB_PRIMARY_HOST$DBLB_PRIMARY_PORT" in
     ;;
 esac
 
-# The new file is there as a whole or not at all.
+# Replace the file atomically.
 printf '[databases]\n%s = host=%s port=%s dbname=%s\n' "$database" "$DBLB_PRIMARY_HOST" "$DBLB_PRIMARY_PORT" "$database" >"$file.new"
 mv "$file.new" "$file"
 

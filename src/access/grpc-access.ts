@@ -29,8 +29,8 @@ const statusOf = { missing: "unauthenticated", wrong: "denied" } as const;
 
 /** Admits callers that prove to know the cluster's token. Counts them under the names of Gitaly's metrics. */
 export function createGrpcAccess({ token, transitioning }: GrpcAccessOptions, { clock, metrics }: GrpcAccessDeps): GrpcAccess {
-  const checked = metrics.counter("gitaly_authentications_total", "Calls whose token was checked.", ["enforced", "status"]);
-  const errors = metrics.counter("gitaly_authentication_errors_total", "Calls with a wrong token.", ["version", "error"]);
+  const checked = metrics.counter("gitaly_authentications_total", "Calls by authentication result.", ["enforced", "status"]);
+  const errors = metrics.counter("gitaly_authentication_errors_total", "Calls that failed authentication.", ["version", "error"]);
   const count = (verdict: TokenVerdict) => {
     const status = verdict.kind === "right" ? (transitioning ? "would be ok" : "ok") : statusOf[verdict.kind];
     checked.add(1, { enforced: String(!transitioning), status });

@@ -77,7 +77,7 @@ export class HttpAccess {
       const { user, maxPackBytes } = await this.#guard.admit({ ...operation, credentials, address }, signal);
       return { ...visitor(user), ...(maxPackBytes !== undefined && { maxPackBytes }) };
     }
-    if (operation.access === "write" && !grant.write) throw new CodedError("permission_denied", "this token is for reading only");
+    if (operation.access === "write" && !grant.write) throw new CodedError("permission_denied", "this token is read-only");
     // Anybody who has the token can give any name with it.
     return { ...visitor(`token:${nameBeside(credentials)}`), repositoryId: grant.repositoryId };
   }

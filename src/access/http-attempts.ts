@@ -52,7 +52,12 @@ class Windows {
     }
     if (window.count >= this.#limit) {
       const retryAfterMs = window.startedMs + windowMs - nowMs;
-      throw new CodedError("limit_exceeded", "too many wrong passwords; try again in a minute", { busy: true }, { retryAfterMs });
+      throw new CodedError(
+        "limit_exceeded",
+        "too many failed authentication attempts; try again in a minute",
+        { busy: true },
+        { retryAfterMs },
+      );
     }
     const counted = window;
     counted.count++;

@@ -81,7 +81,7 @@ async function readBody(response: IncomingMessage): Promise<string> {
   for await (const chunk of response as AsyncIterable<Buffer>) {
     size += chunk.length;
     // Leaving the loop closes the connection.
-    if (size > maxAnswerBytes) throw new CodedError("protocol_error", "the answer is too long", { maxAnswerBytes });
+    if (size > maxAnswerBytes) throw new CodedError("protocol_error", "the response is too large", { maxAnswerBytes });
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");

@@ -71,7 +71,7 @@ export class PasswordFile {
     const { clock, logger } = this.#deps;
     if (clock.monotonic() - this.#lookedAtMs >= lookAgainMs) {
       this.#looking ??= this.#look()
-        .catch((error: unknown) => logger.error("the password file cannot be read, so its last content counts", { error }))
+        .catch((error: unknown) => logger.error("the password file cannot be read, so its last contents stay in use", { error }))
         .finally(() => {
           this.#looking = undefined;
         });
@@ -93,7 +93,7 @@ export class PasswordFile {
     if (isSame) return;
     const { hashes, badLines } = this.#list;
     if (badLines.length > 0)
-      logger.warn("lines of the password file are not USER:HASH with a hash of bcrypt", { path: this.#path, lines: badLines.slice(0, 20) });
+      logger.warn("lines of the password file are not USER:HASH with a bcrypt hash", { path: this.#path, lines: badLines.slice(0, 20) });
     logger.info("read the password file", { path: this.#path, users: hashes.size });
   }
 }

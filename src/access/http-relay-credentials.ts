@@ -39,7 +39,7 @@ export class RelayCredentials {
     if (fitting.length === 0) throw new CodedError("permission_denied", "only nodes that share a secret with this one may relay requests");
     const { madeMs, ...visitor } = JSON.parse(Buffer.from(facts, "base64url").toString("utf8")) as Visitor & { readonly madeMs: number };
     if (Math.abs(this.#clock.now() - madeMs) > toleranceMs) {
-      throw new CodedError("permission_denied", "this relayed request is too old, or the clocks of two nodes are a minute apart");
+      throw new CodedError("permission_denied", "this relayed request is too old, or the clock skew between two nodes exceeds a minute");
     }
     return visitor;
   }

@@ -34,7 +34,7 @@ export class RepositoryTokens {
     if (key === undefined) {
       throw new CodedError(
         "failed_precondition",
-        "this node makes no tokens; give every node the same http.token_keys, which gitaly keygen makes",
+        "this node issues no tokens; give every node the same http.token_keys, which gitaly keygen generates",
       );
     }
     const text = `${prefix}${write ? "w" : "r"}.${Math.floor(expiresAtMs / 1000)}.${repositoryId}`;

@@ -12,14 +12,11 @@ export function checkSite({ host, origin }: IncomingHttpHeaders, names: Readonly
   if (host !== undefined && names !== undefined && !isOwnName(hostName(host), names)) {
     throw new CodedError(
       "permission_denied",
-      "this node does not have the name that the URL has; use its IP address, or let its operator add the name to http.names",
+      "this host name is not allowed; use the node's IP address, or ask its operator to add the name to http.names",
     );
   }
   if (origin !== undefined && !(URL.canParse(origin) && new URL(origin).host === host?.toLowerCase())) {
-    throw new CodedError(
-      "permission_denied",
-      "a page of another site sent this request; if a proxy is in between, it must keep the Host header",
-    );
+    throw new CodedError("permission_denied", "cross-site request rejected; a proxy in front of the node must preserve the Host header");
   }
 }
 

@@ -142,9 +142,9 @@ export class Webhook implements HttpGuard {
     const { clock, logger } = this.#deps;
     const nowMs = clock.monotonic();
     const goesOn = access === "read" && permission !== undefined && nowMs - permission.givenMs < this.#options.graceMs;
-    logger.warn("the webhook that decides about access does not answer", { error, access, ...repository, goesOn });
+    logger.warn("the authorization webhook does not respond", { error, access, ...repository, goesOn });
     if (!goesOn) {
-      const message = `the server cannot find out who may ${access === "read" ? "read" : "push"} here; try again later`;
+      const message = `the server cannot check who may ${access === "read" ? "read" : "push"} here; try again later`;
       throw new CodedError("node_unavailable", message, {}, { cause: error, retryAfterMs: freshMs });
     }
     // The next requests of the same clone do not wait for the webhook again.
@@ -166,12 +166,12 @@ function questionOf({ access, repository, credentials, address, sshUser }: HttpQ
 }
 
 function readAnswer({ status, body }: Awaited<ReturnType<HttpPost>>): Answer {
-  if (status !== 200) throw new CodedError("protocol_error", "the webhook answered with another status than 200", { status });
+  if (status !== 200) throw new CodedError("protocol_error", "the webhook returned a status other than 200", { status });
   const json = parseJson(body);
-  if (json === undefined) throw new CodedError("protocol_error", "the webhook's answer is not JSON");
+  if (json === undefined) throw new CodedError("protocol_error", "the webhook's response is not JSON");
   const answer = answerSchema.safeParse(json);
   if (answer.success) return answer.data;
-  throw new CodedError("protocol_error", "the webhook's answer has not the documented form", {
+  throw new CodedError("protocol_error", "the webhook's response does not match the documented schema", {
     fields: answer.error.issues.map(({ path }) => path.join(".")),
   });
 }
@@ -187,7 +187,7 @@ function admitted(
   if (result === "authenticate" || !credentials) {
     throw new CodedError(
       "unauthenticated",
-      message ?? (credentials ? "wrong user or password" : "this node asks for a user and a password"),
+      message ?? (credentials ? "wrong user or password" : "this node requires a user and a password"),
     );
   }
   throw new CodedError("permission_denied", message ?? "you may not do this");

@@ -38,7 +38,7 @@ function passwordGuard(passwords: Passwords): HttpGuard {
         if (await passwords.knows(sshUser)) return { user: sshUser };
         throw new CodedError("permission_denied", "the node does not know this user");
       }
-      if (!credentials) throw new CodedError("unauthenticated", "this node asks for a user and a password, or a token as the password");
+      if (!credentials) throw new CodedError("unauthenticated", "this node requires a user and a password, or a token as the password");
       if (await passwords.areRight(credentials, address, signal)) return { user: credentials.user };
       throw new CodedError("unauthenticated", "wrong user or password");
     },
@@ -52,7 +52,7 @@ function secretGuard(secret: string): HttpGuard {
     admit: async ({ credentials, sshUser }) => {
       // The call that names the user has shown the secret.
       if (sshUser !== undefined) return { user: sshUser };
-      if (!credentials) throw new CodedError("unauthenticated", "this node asks for a token as the password; any user goes with it");
+      if (!credentials) throw new CodedError("unauthenticated", "this node requires a token as the password, with any user name");
       if (timingSafeEqual(digest(credentials.password), expected)) return { user: nameBeside(credentials) };
       throw new CodedError("unauthenticated", "wrong token");
     },

@@ -68,10 +68,10 @@ function isAt({ address }: Operation, name: string, rest: string): boolean {
 /** Says what a client can ask for in place of an address or a method that does not exist. */
 function whatExists(there: readonly Operation[]): ApiFailure {
   if (there.length === 0) {
-    return new ApiFailure(404, "there is no such address; these exist, and openapi.json describes them", { details: { addresses } });
+    return new ApiFailure(404, "no such endpoint; these exist, and openapi.json describes them", { details: { addresses } });
   }
   const methods = there.map(({ method }) => method);
-  return new ApiFailure(405, "this address has other methods", { details: { methods }, headers: { Allow: methods.join(", ") } });
+  return new ApiFailure(405, "method not allowed for this endpoint", { details: { methods }, headers: { Allow: methods.join(", ") } });
 }
 
 async function run(operation: Operation, request: WebRequest, rest: string, deps: OwnDeps): Promise<WebAnswer> {
@@ -88,7 +88,7 @@ async function run(operation: Operation, request: WebRequest, rest: string, deps
   } catch (error) {
     if (error instanceof ApiFailure) return error.answer;
     if (!deadline?.signal.aborted || request.signal.aborted) throw error;
-    return new ApiFailure(504, "this takes too long; ask for less, for example for a path further down").answer;
+    return new ApiFailure(504, "the request timed out; narrow it, for example to a subdirectory").answer;
   }
 }
 

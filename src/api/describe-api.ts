@@ -9,7 +9,7 @@ type Json = Readonly<Record<string, unknown>>;
 const partDocs: Readonly<Record<string, readonly [meaning: string, example: string]>> = {
   revision: ["A branch, a tag, a commit's id, or `HEAD`. Suffixes such as `~2` work. Slashes in it are written as `%2F`.", "main"],
   path: ["A path in the repository. Slashes may be written as `%2F`.", "README.md"],
-  range: ["Two revisions with `...` or `..` between them, or one.", "main~1...main"],
+  range: ["A range, `A...B` or `A..B`, or a single revision.", "main~1...main"],
   name: ["The name, without `refs/heads/` or `refs/tags/`. Slashes may be written as `%2F`.", "fix/typo"],
 };
 
@@ -17,15 +17,15 @@ const failureShape = z
   .object({
     error: z.looseObject({
       code: z.string().describe("One of the codes in docs/reference/errors.md."),
-      message: z.string().describe("What to do."),
+      message: z.string().describe("What went wrong, and how to fix it."),
     }),
   })
-  .meta({ id: "Failure", description: "Why a request did not work. Some have more fields that say what it was about." });
+  .meta({ id: "Failure", description: "An error. Some errors have additional fields with details." });
 
 const about = `Reads and changes a repository without a clone.
-Lists have a \`Link\` header with the address of their next part.
+Lists have a \`Link\` header with the URL of the next page.
 Names and texts are bytes in git. Those that are not valid UTF-8 have them in base64 beside the text, in a field such as \`path_base64\`.
-A request can have that field in place of the text. In addresses, such bytes are written as \`%FF\`.`;
+A request can send that field instead of the text. In URLs, such bytes are percent-encoded, as in \`%FF\`.`;
 
 let operationsDescribed: Json | undefined;
 
@@ -37,7 +37,7 @@ export function describeApi(url: string): Json {
   operationsDescribed ??= describeOperations();
   return {
     openapi: "3.1.0",
-    info: { title: "Repositories of gitaly-gossip", version: "1", description: about, license },
+    info: { title: "gitaly-gossip repository API", version: "1", description: about, license },
     servers: [url.includes("{repository}") ? { url, variables } : { url }],
     security: [{}, { password: [] }],
     ...operationsDescribed,
@@ -47,7 +47,7 @@ export function describeApi(url: string): Json {
 function describeOperations(): Json {
   const schemas: Record<string, unknown> = {};
   const paths: Record<string, Record<string, unknown>> = {};
-  const failure = { description: "It did not work.", content: jsonOf(failureShape, schemas) };
+  const failure = { description: "The request failed.", content: jsonOf(failureShape, schemas) };
   for (const operation of operations) {
     for (const address of addressesOf(operation)) {
       const described = describe(operation, address, failure, schemas);

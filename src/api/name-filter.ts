@@ -1,7 +1,7 @@
 import { type ByteString, foldCase, toByteString } from "../base/index.ts";
 
 /** What a `name` in a query means. */
-export const nameDoc = "Only names with this in them, in small or capital letters. `*` stands for any text.";
+export const nameDoc = "Case-insensitive substring filter on names. `*` is a wildcard.";
 
 /** Whether a name has all parts of a pattern, in their order. The time for that grows only with the name. */
 export function nameFilter(pattern = ""): (name: ByteString) => boolean {

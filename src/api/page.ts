@@ -7,10 +7,10 @@ import type { ApiRequest } from "./operation.ts";
 
 /** The parameters of a list. `cursor` is how its cursors look. */
 export function pageQuery(cursor: RegExp) {
-  const cursorDoc = "Where the list goes on. The `Link` header of an answer has the address of the next one.";
+  const cursorDoc = "Pagination cursor. The `Link` response header has the URL of the next page.";
   return {
-    limit: z.coerce.number().int().min(1).max(1000).default(100).describe("The most items of one answer."),
-    cursor: z.string().max(8192).regex(cursor, "take this from the Link header of the answer before").optional().describe(cursorDoc),
+    limit: z.coerce.number().int().min(1).max(1000).default(100).describe("Maximum number of items per page."),
+    cursor: z.string().max(8192).regex(cursor, "take this from the Link header of the previous response").optional().describe(cursorDoc),
   };
 }
 

@@ -16,7 +16,8 @@ export async function readBody(request: Pick<WebRequest, "headers" | "body">, sh
   let left = maxBodyBytes;
   for await (const chunk of request.body()) {
     left -= chunk.length;
-    if (left < 0) throw new ApiFailure(413, "a request can have 16 MiB; share the files out to several commits, or push them with git");
+    if (left < 0)
+      throw new ApiFailure(413, "the request body exceeds 16 MiB; split the files across several commits, or push them with git");
     share.grow(chunk.length);
     chunks.push(chunk);
   }

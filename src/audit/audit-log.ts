@@ -63,7 +63,7 @@ export class FileAuditLog implements AuditLog, Disposable {
     this.#file = options.file === undefined ? undefined : new AuditFile(options.file, deps.clock);
     this.#failures = deps.metrics.counter(
       "gitaly_cluster_audit_failures_total",
-      "Lines of the audit log that went to the node's log because their file could not be written",
+      "Audit log lines written to the node's log because the audit file was not writable",
     );
   }
 

@@ -16,7 +16,7 @@ export type Code =
   | "failed_precondition"
   /** The object store failed the node's start-up probe for writes. Reads still work. */
   | "store_refuses_writes"
-  /** A concurrent writer won. Try again from the newest state. */
+  /** A concurrent writer won. Retry from the newest state. */
   | "conflict"
   /** The write may or may not have been applied. Fetch and compare. */
   | "outcome_unknown"
@@ -24,19 +24,19 @@ export type Code =
   | "corrupt"
   /** The store has lost an artifact that a manifest names. */
   | "artifact_missing"
-  /** The object store cannot be reached or answers with errors. */
+  /** The object store cannot be reached or returns errors. */
   | "store_unavailable"
-  /** PostgreSQL cannot be reached, or every server that could answer is over its budget. */
+  /** PostgreSQL cannot be reached, or every server that could respond is over its budget. */
   | "database_unavailable"
   /** The node is starting or stopping and cannot serve. */
   | "node_unavailable"
-  /** No owner of the repository answered, or there were too many redirects. */
+  /** No owner of the repository responded, or there were too many redirects. */
   | "redirect_exhausted"
   /** A limit on size, count, nesting, concurrency or disk space is reached. */
   | "limit_exceeded"
   /** A deadline passed. */
   | "deadline_exceeded"
-  /** The caller went away. */
+  /** The caller cancelled or disconnected. */
   | "cancelled"
   /** The credentials are missing or malformed. */
   | "unauthenticated"
@@ -44,7 +44,7 @@ export type Code =
   | "permission_denied"
   /** A peer broke its protocol. */
   | "protocol_error"
-  /** A git child failed. */
+  /** A git process failed. */
   | "git_failed"
   /** A key, flag or file of the configuration is wrong. */
   | "bad_config"

@@ -28,7 +28,7 @@ export class Semaphore {
     if (this.#queue.length >= this.#maxQueue) {
       throw new CodedError(
         "limit_exceeded",
-        "too many callers wait",
+        "too many callers are queued",
         { limit: this.#limit, queued: this.#queue.length },
         { retryAfterMs: 1000 },
       );

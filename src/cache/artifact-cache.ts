@@ -228,7 +228,7 @@ export class ArtifactCache {
   #damaged(entry: Entry): void {
     if (this.#entries.get(entry.name) !== entry) return;
     this.#deps.metrics.damaged.add();
-    this.#deps.logger.warn("a cached artifact does not match its name and was removed", { artifact: entry.name });
+    this.#deps.logger.warn("a cached artifact failed its checksum and was removed", { artifact: entry.name });
     this.#remove(entry);
   }
 

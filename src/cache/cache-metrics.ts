@@ -17,13 +17,16 @@ export interface CacheMetrics {
 export function cacheMetrics(metrics: Metrics, sizeBytes: () => number): CacheMetrics {
   metrics.gauge("gitaly_cluster_cache_bytes", "Bytes of artifacts on local disk", [], (gauge) => gauge.set(sizeBytes()));
   return {
-    hits: metrics.counter("gitaly_cluster_cache_hits_total", "Snapshots of repositories whose packs were all on local disk"),
-    misses: metrics.counter("gitaly_cluster_cache_misses_total", "Snapshots of repositories that needed a download from the object store"),
+    hits: metrics.counter("gitaly_cluster_cache_hits_total", "Cache hits: repository snapshots whose packs were all on local disk"),
+    misses: metrics.counter(
+      "gitaly_cluster_cache_misses_total",
+      "Cache misses: repository snapshots that needed a download from the object store",
+    ),
     evictions: metrics.counter("gitaly_cluster_cache_evictions_total", "Artifacts evicted from the cache"),
     evictedBytes: metrics.counter("gitaly_cluster_cache_evicted_bytes_total", "Bytes evicted from the cache"),
-    damaged: metrics.counter("gitaly_cluster_cache_damaged_total", "Cached artifacts removed because they did not match their name"),
+    damaged: metrics.counter("gitaly_cluster_cache_damaged_total", "Cached artifacts removed because of a checksum mismatch"),
     adopted: metrics.counter("gitaly_cluster_cache_adopted_total", "Pushed packs that the cache kept, so that no download is needed"),
-    fillsInFlight: metrics.gauge("gitaly_cluster_cache_fills_in_flight", "Downloads of artifacts that run now"),
+    fillsInFlight: metrics.gauge("gitaly_cluster_cache_fills_in_flight", "Artifact downloads in flight"),
     fillSeconds: metrics.histogram(
       "gitaly_cluster_cache_fill_seconds",
       "Time to download one artifact from the object store",

@@ -197,7 +197,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         if (await adoptPack(this.#artifacts, generation, pack)) adopted++;
       } catch (error) {
         // The next read downloads the pack instead.
-        this.#logger.warn("cannot keep a pushed pack in the cache", { error, repoId: generation.repoId, n: generation.n });
+        this.#logger.warn("cannot cache a pushed pack", { error, repoId: generation.repoId, n: generation.n });
       }
     }
     this.#metrics.adopted.add(adopted);

@@ -58,7 +58,7 @@ export class Placements {
       try {
         const known = await this.#deps.read(maxKnown, signal);
         if (known.size >= maxKnown && this.#known.size < maxKnown) {
-          logger.warn("more repositories have a placement of their own than a node keeps; the others get the cluster's default", {
+          logger.warn("more repositories have a custom placement than a node can track; the rest use the cluster's default", {
             kept: maxKnown,
           });
         }
@@ -66,7 +66,7 @@ export class Placements {
         failures = 0;
         restMs = Math.max(intervalMs, (clock.monotonic() - startedMs) / greatestShare);
       } catch (error) {
-        if (!signal.aborted && failures++ === 0) logger.warn("the database does not say where repositories are served", { error });
+        if (!signal.aborted && failures++ === 0) logger.warn("cannot read repository placements from the database", { error });
       }
       using rest = startDeadline(clock, restMs * (0.75 + random.float() / 2), signal);
       await abortable(this.#wake.promise, rest.signal).catch(() => {});

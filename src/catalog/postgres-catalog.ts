@@ -231,7 +231,7 @@ class PostgresCatalog implements Catalog {
     } catch (error) {
       if (signal.aborted || CodedError.is(error)) throw error;
       if (schemaIsMissing(error)) this.#schemaReady = false;
-      throw new CodedError("database_unavailable", "the catalog's database cannot answer", {}, { cause: error, retryAfterMs: 1000 });
+      throw new CodedError("database_unavailable", "the catalog's database is unavailable", {}, { cause: error, retryAfterMs: 1000 });
     }
   }
 
@@ -316,7 +316,7 @@ class PostgresCatalog implements Catalog {
   async #watched<T>(work: () => Promise<T>): Promise<T> {
     const { healthIntervalMs } = this.#options;
     using _timer = this.#deps.clock.timer(healthIntervalMs, () => {
-      this.#health = { ok: false, message: `the catalog's database has not answered for ${healthIntervalMs} ms` };
+      this.#health = { ok: false, message: `the catalog's database has not responded for ${healthIntervalMs} ms` };
       this.#progress();
     });
     return await work();
@@ -329,7 +329,7 @@ class PostgresCatalog implements Catalog {
       return await abortable(work(deadline.signal), deadline.signal);
     } catch (error) {
       if (signal.aborted || !deadline.signal.aborted) throw error;
-      const message = "the catalog's database did not answer in time";
+      const message = "the catalog's database timed out";
       throw new CodedError("database_unavailable", message, { afterMs: ms }, { cause: error, retryAfterMs: 1000 });
     }
   }

@@ -15,41 +15,37 @@ export function addConfigOptions(command: Command): Command {
   return command
     .argument("[file]", "configuration file (TOML), the same as --config FILE")
     .option("--config <file>", `configuration file (TOML) (default: ${configFileVariable})`)
-    .option(
-      "--join-addr <url>",
-      "a member to join through, http://HOST[:PORT] or https://HOST[:PORT]; can be given more than once",
-      collect,
-    )
+    .option("--join-addr <url>", "a member to join through, http://HOST[:PORT] or https://HOST[:PORT]; repeatable", collect)
     .option("--node-name <name>", "name of the node in the cluster (default: hostname:port)")
-    .option("--data-dir <dir>", "directory of all that the node keeps (default: ~/.local/share/gitaly)")
-    .option("--listen-addr <host:port>", "where gRPC listens (default: 127.0.0.1:8075)")
-    .option("--tls-listen-addr <host:port>", "where gRPC listens over TLS (default: nowhere)")
-    .option("--http-addr <host:port>", "where git over HTTP listens (default: 127.0.0.1:8076)")
-    .option("--https-addr <host:port>", "where git over HTTPS listens (default: nowhere)")
-    .option("--gossip-addr <host:port>", "where gossip listens (default: 127.0.0.1:7946)")
-    .option("--advertise-host <host>", "host in the addresses that the node announces to others")
+    .option("--data-dir <dir>", "data directory (default: ~/.local/share/gitaly)")
+    .option("--listen-addr <host:port>", "gRPC listen address (default: 127.0.0.1:8075)")
+    .option("--tls-listen-addr <host:port>", "gRPC listen address with TLS (default: disabled)")
+    .option("--http-addr <host:port>", "HTTP listen address (default: 127.0.0.1:8076)")
+    .option("--https-addr <host:port>", "HTTPS listen address (default: disabled)")
+    .option("--gossip-addr <host:port>", "gossip listen address (default: 127.0.0.1:7946)")
+    .option("--advertise-host <host>", "host that the node advertises to peers and clients")
     .option("--advertise-http <url>", "URL that git clients are redirected to")
     .option("--object-storage <url>", "file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect)
-    .option("--token-file <file>", "file with the secret that gRPC callers must know")
-    .option("--ca-file <file>", "authorities of the other nodes' certificates (default: the system's)")
-    .option("--ready-file <file>", "file that is written once the node can serve")
-    .option("--processes <count>", "processes that serve on this machine, for many cores (default: 1)")
-    .option("--insecure", "allow listeners beyond loopback that nothing guards");
+    .option("--token-file <file>", "file with the gRPC authentication token")
+    .option("--ca-file <file>", "CA bundle that verifies other nodes' certificates (default: the system's)")
+    .option("--ready-file <file>", "file that is written once the node is ready")
+    .option("--processes <count>", "number of node processes on this machine, to use more CPU cores (default: 1)")
+    .option("--insecure", "allow unauthenticated listeners on non-loopback addresses");
 }
 
 /** Adds the flags that name the database, for commands that need nothing else. */
 export function addDatabaseOptions(command: Command): Command {
   return command
     .option("--config <file>", "configuration file (TOML), for its [database]")
-    .option("--database <url>", "PostgreSQL, the primary first, then replicas; in any order once they have answered", collect);
+    .option("--database <url>", "PostgreSQL, the primary first, then replicas; roles are detected once the servers respond", collect);
 }
 
 /** Adds the flags that name the object store and the database, for commands that work without a node. */
 export function addStoreOptions(command: Command): Command {
   return command
     .option("--config <file>", "configuration file (TOML), for its [object_storage] and [database]")
-    .option("--data-dir <dir>", "directory of a node, for what is embedded there (default: ~/.local/share/gitaly)")
+    .option("--data-dir <dir>", "data directory of a node with an embedded store or database (default: ~/.local/share/gitaly)")
     .option("--object-storage <url>", "file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect);
 }

@@ -47,11 +47,11 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
       return { lines: withHint(line, inUseHint(error.fields["joinWith"])), exitCode: 1 };
     case "unauthenticated":
       return {
-        lines: withHint(line, "the node asks for the cluster's token: give --token-file FILE, GITALY_AUTH_TOKEN or GITALY_CONFIG_FILE"),
+        lines: withHint(line, "the node requires the cluster's token: give --token-file FILE, GITALY_AUTH_TOKEN or GITALY_CONFIG_FILE"),
         exitCode: 1,
       };
     case "permission_denied":
-      return { lines: withHint(line, "is it the token of this cluster, and is this machine's clock right?"), exitCode: 1 };
+      return { lines: withHint(line, "check that the token is this cluster's, and that this machine's clock is correct"), exitCode: 1 };
     case "node_unavailable":
     case "redirect_exhausted":
       if ("tls" in error.fields) return { lines: withHint(line, authorityHint), exitCode: 1 };
@@ -62,7 +62,7 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
   }
 }
 
-const authorityHint = "if the node's certificate comes from an authority of your own, give --ca-file FILE, or GITALY_TLS_CA_PATH";
+const authorityHint = "if the node's certificate is signed by a private CA, give --ca-file FILE, or GITALY_TLS_CA_PATH";
 
 function inUseHint(joinWith: unknown): string {
   if (joinWith === "") return "that node is not part of a cluster; stop it first, or give this one --data-dir DIR";

@@ -56,10 +56,7 @@ function parse(argv: readonly string[], io: CliIo, loadClientConfig: CliDeps["lo
     if (error.code === "commander.help") return 2;
     const [message = "", ...rest] = error.message.replace(/^error: /, "").split("\n");
     const suggestion = rest.join(" ").replace(/^\(|\)$/g, "");
-    throw new UsageError(
-      message,
-      [suggestion, "gitaly --help, or gitaly COMMAND --help, tells more"].filter((part) => part !== "").join(" "),
-    );
+    throw new UsageError(message, [suggestion, "see gitaly --help, or gitaly COMMAND --help"].filter((part) => part !== "").join(" "));
   }
   if (!action) throw new CodedError("internal", "the command has no action");
   return { action, addr, clientConfig };

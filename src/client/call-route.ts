@@ -108,10 +108,10 @@ export class CallRoute {
   #exhausted(): CodedError {
     // A node's own error says more than a failure to reach any other node.
     if (CodedError.is(this.#lastError) && "node" in this.#lastError.fields) return this.#lastError;
-    if (this.#redirects > 0) return this.#error("no owner of the repository answers");
+    if (this.#redirects > 0) return this.#error("no owner of the repository responds");
     const tls = CodedError.is(this.#lastError) ? this.#lastError.fields["tls"] : undefined;
     const fields = { addresses: this.#asked, ...(tls === undefined ? {} : { tls }) };
-    return new CodedError("node_unavailable", "no node answers", fields, { cause: this.#lastError });
+    return new CodedError("node_unavailable", "no node responds", fields, { cause: this.#lastError });
   }
 
   #error(message: string): CodedError {

@@ -150,7 +150,7 @@ export class CallRunner {
       this.#deps.pool.silent(target.address);
       // A request stream changes nothing before its second message, so another node may take the call.
       if (method.route.kind === "write" && !pending.rest) throw this.#unknownOutcome(pending, target, error);
-      this.#forget(pending, target, new CodedError("node_unavailable", "the node does not answer", { address: target.address.url }));
+      this.#forget(pending, target, new CodedError("node_unavailable", "the node does not respond", { address: target.address.url }));
       return false;
     }
     const info = { address: target.address.url, hops: route.redirects };
@@ -267,7 +267,7 @@ export class CallRunner {
 
   #unknownOutcome({ method }: Pending, target: Target, cause: unknown): CodedError {
     const fields = { method: method.name, address: target.address.url, grpcCode: status.UNAVAILABLE };
-    return new CodedError("outcome_unknown", "the node does not answer", fields, { cause });
+    return new CodedError("outcome_unknown", "the node does not respond", fields, { cause });
   }
 }
 

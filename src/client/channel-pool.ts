@@ -74,7 +74,7 @@ export class ChannelPool {
         }
         this.#failedAt.set(address.url, this.#clock.monotonic());
         if (late) this.renew(address);
-        throw new CodedError("node_unavailable", late ? "the node accepts no connection in time" : "cannot connect to the node", {
+        throw new CodedError("node_unavailable", late ? "timed out connecting to the node" : "cannot connect to the node", {
           address: address.url,
           ...(tls?.trouble === undefined ? {} : { tls: tls.trouble }),
         });

@@ -55,7 +55,7 @@ export class TlsCredentials extends ChannelCredentials {
       const secure = connect({ socket, host, ...name, secureContext: secureContextOf(tls), ALPNProtocols: ["h2"] });
       secure.on("error", () => {});
       // The channel would wait for a silent peer for ever, also after it is closed.
-      const onTimeout = () => void secure.destroy(new Error("the TLS handshake takes too long"));
+      const onTimeout = () => void secure.destroy(new Error("the TLS handshake timed out"));
       secure.setTimeout(handshakeTimeoutMs, onTimeout);
       await once(secure, "secureConnect");
       secure.setTimeout(0, onTimeout);

@@ -12,7 +12,7 @@ export const advertiseKeys = {
   }),
   advertise_http: key("url", httpUrl, "URL that git clients are redirected to.", undefined, {
     flag: "advertise-http",
-    unset: "made from the HTTP listener",
+    unset: "derived from the HTTP listener",
   }),
   advertise_grpc_port: key("integer", port, "Advertised gRPC port, behind port mapping. With TLS, that of `tls_listen_addr`.", undefined, {
     unset,

@@ -72,7 +72,7 @@ export function* discoveryProblems(value: ValueOf, isGiven: (key: KeyName) => bo
   }
   if (value("database.url") === undefined) yield { key: first, message: "needs database.url, which says how to reach what is found" };
   if (source === "dns" && value("database.discovery.record") === undefined) {
-    yield { key: "database.discovery.source", message: "needs database.discovery.record, the name to ask for" };
+    yield { key: "database.discovery.source", message: "needs database.discovery.record, the name to resolve" };
   }
   if (source === "pg_auto_failover" && value("database.discovery.monitor_url") === undefined) {
     yield { key: "database.discovery.source", message: "needs database.discovery.monitor_url" };

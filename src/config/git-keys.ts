@@ -4,15 +4,15 @@ import { list, size, text } from "./values.ts";
 
 /** The keys of `[git]`. */
 export const gitKeys = {
-  "git.bin_path": key("string", text(), "The git program, 2.39 or newer.", "git"),
-  "git.max_push_bytes": key("size", size, "The largest pack that a push may bring, as it is sent.", "32GiB"),
-  "git.max_object_bytes": key("size", size, "The largest file or other object that a push may bring, unpacked.", undefined, {
-    unset: "any size",
+  "git.bin_path": key("string", text(), "The git binary, 2.39 or newer.", "git"),
+  "git.max_push_bytes": key("size", size, "Maximum size of a pushed pack, as transferred.", "32GiB"),
+  "git.max_object_bytes": key("size", size, "Maximum uncompressed size of a pushed object.", undefined, {
+    unset: "no limit",
   }),
   "git.config": key(
     "tables",
     gitSettings,
-    "Settings of git, each a table with `key` and `value`. The node follows `receive.maxInputSize`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
+    "Git configuration, each a table with `key` and `value`. The node honours `receive.maxInputSize`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
     [],
   ),
   "git.signing_key": key(
@@ -25,7 +25,7 @@ export const gitKeys = {
   "git.rotated_signing_keys": key(
     "list",
     list(text()),
-    "Files with earlier signing keys, whose signatures still count as the server's.",
+    "Files with rotated signing keys, whose signatures are still recognized as the server's.",
     [],
   ),
   "git.committer_name": key(

@@ -6,8 +6,8 @@ export const heatKeys = {
   "cluster.hot_reads": key(
     "integer",
     integer(0, 100_000),
-    "A repository gets more owners while more calls than this read it on one node at once, on average; `0`: never.",
+    "A repository is hot, and gets more owners, while its average concurrent reads on one node exceed this; `0`: never.",
     8,
   ),
-  "cluster.hot_replicas": key("integer", integer(1, 1000), "The most owners that a repository gets because of that.", 8),
+  "cluster.hot_replicas": key("integer", integer(1, 1000), "Maximum owners of a hot repository.", 8),
 } as const;

@@ -44,6 +44,6 @@ export function httpAccessProblems({ settings }: Merged, problemAt: (key: KeyNam
     .map(([key, user]) => problemAt(key as KeyName, `needs http.auth = "${user}"`));
   if (needed !== undefined && !settings.has(needed)) problems.push(problemAt("http.auth", `needs ${needed}`));
   if (method === "none" && (value("http.token_keys") ?? []).length > 0)
-    problems.push(problemAt("http.token_keys", "needs http.auth, without which everybody may read and write"));
+    problems.push(problemAt("http.token_keys", "needs http.auth, without which anyone may read and write"));
   return problems;
 }

@@ -37,7 +37,7 @@ export const keys = {
   node_name: key(
     "string",
     nodeName,
-    "Name of the node in the cluster and in the ring; chosen once and kept in the data directory.",
+    "Name of the node in the cluster and in the ring; chosen once and persisted in the data directory.",
     undefined,
     {
       flag: "node-name",
@@ -47,7 +47,7 @@ export const keys = {
   data_dir: key(
     "string",
     text(),
-    "Directory of all that the node keeps: cache, embedded object store, embedded database, identity. A given one that is in use is an error.",
+    "Data directory: cache, embedded object store, embedded database and node identity. It is an error if an explicitly set directory is in use.",
     undefined,
     {
       flag: "data-dir",
@@ -55,19 +55,13 @@ export const keys = {
         "`$XDG_DATA_HOME/gitaly`, else `~/.local/share/gitaly`; with `join_addrs` the first free one of `…-2`, `…-3`, …; with `[[storage]]`: `+gitaly/node` in the first storage",
     },
   ),
-  listen_addr: key(
-    "address",
-    listenAddress,
-    "Where gRPC listens. Port 0: any free one. An empty host: every interface.",
-    "127.0.0.1:8075",
-    {
-      flag: "listen-addr",
-    },
-  ),
+  listen_addr: key("address", listenAddress, "gRPC listen address. Port 0: any free port. Empty host: all interfaces.", "127.0.0.1:8075", {
+    flag: "listen-addr",
+  }),
   tls_listen_addr: key(
     "address",
     listenAddress,
-    "Where gRPC listens over TLS, beside `listen_addr`; in a file with `[[storage]]` and without `listen_addr`: instead of it. Other nodes and clients are sent here.",
+    "gRPC listen address with TLS, in addition to `listen_addr`; in a file with `[[storage]]` and without `listen_addr`: instead of it. Other nodes and clients are directed here.",
     undefined,
     { flag: "tls-listen-addr", unset: "nowhere" },
   ),
@@ -78,24 +72,24 @@ export const keys = {
     undefined,
     { unset: "none" },
   ),
-  http_addr: key("address", listenAddress, "Where plain git over HTTP, the health endpoints and `/metrics` listen.", "127.0.0.1:8076", {
+  http_addr: key("address", listenAddress, "HTTP listen address, for git, the health endpoints and `/metrics`.", "127.0.0.1:8076", {
     flag: "http-addr",
   }),
   https_addr: key(
     "address",
     listenAddress,
-    "Where the same as on `http_addr` is served over TLS, with the certificate in `[tls]`. Other nodes and clients are sent here.",
+    "HTTPS listen address. Serves the same as `http_addr`, with the certificate in `[tls]`. Other nodes and clients are directed here.",
     undefined,
     { flag: "https-addr", unset: "nowhere" },
   ),
-  prometheus_listen_addr: key("address", listenAddress, "A port of its own for `/metrics`.", undefined, {
+  prometheus_listen_addr: key("address", listenAddress, "Separate listen address for `/metrics`.", undefined, {
     unset: "`/metrics` is on the HTTP listener",
   }),
   ...advertiseKeys,
   ready_file: key(
     "string",
     text(),
-    "File that is written once the node can serve: a JSON object with its name, process id and addresses.",
+    "File that is written once the node is ready: a JSON object with its name, process id and addresses.",
     undefined,
     {
       flag: "ready-file",
@@ -105,64 +99,59 @@ export const keys = {
   processes: key(
     "integer",
     integer(1, 64),
-    "How many processes serve on this machine, for one with many cores. Each is a node of the cluster; the first one starts the others and takes them along when it ends.",
+    "Number of processes on this machine, to use more CPU cores. Each is a cluster node; the first starts the others and stops them when it exits.",
     1,
     { flag: "processes" },
   ),
-  insecure: key("boolean", flag, "Allows listeners beyond loopback that nothing guards.", false, { flag: "insecure" }),
+  insecure: key("boolean", flag, "Allows unauthenticated listeners on non-loopback addresses.", false, { flag: "insecure" }),
   drain_linger: key(
     "duration",
     duration(0, hourMs),
-    "How long a stopping node still accepts calls, so that others notice; 0 when it is alone.",
+    "How long a draining node keeps accepting requests, so that peers notice; 0 if it has no peers.",
     "3s",
   ),
-  graceful_restart_timeout: key(
-    "duration",
-    duration(0, 24 * hourMs),
-    "How long running calls may take to finish when the node stops.",
-    "60s",
-  ),
+  graceful_restart_timeout: key("duration", duration(0, 24 * hourMs), "How long in-flight requests may take to finish at shutdown.", "60s"),
 
   "auth.token": key(
     "secret",
     sharedSecret,
-    "Secret that gRPC callers must know, as in Gitaly; the same for all nodes and clients. The flag names a file that contains it.",
+    "Shared secret for gRPC authentication, as in Gitaly; the same for all nodes and clients. The flag names a file that contains it.",
     undefined,
-    { flag: "token-file", unset: "everyone who reaches the gRPC port may call" },
+    { flag: "token-file", unset: "gRPC is unauthenticated" },
   ),
-  "auth.transitioning": key("boolean", flag, "Callers without the right token are let in and only counted.", false),
+  "auth.transitioning": key("boolean", flag, "Requests that fail authentication are counted but allowed.", false),
 
   ...tlsKeys,
 
   storage: key(
     "tables",
     storages,
-    "Directories of bare repositories that the node serves on its own, without a cluster: each a table with `name` and `path`, the default storage first. Only in the file.",
+    "Directories of bare repositories to serve in standalone mode: each a table with `name` and `path`, the default storage first. Only in the file.",
     [],
   ),
 
   "storage.retention": key(
     "duration",
     lifetime,
-    "How long a replaced state of a repository can still be read and restored, and a removed repository recreated. What it needs stays in the store for so long.",
+    "How long a superseded generation can be read and restored, and a removed repository recreated. Its files stay in the store for that long.",
     "7d",
   ),
   "storage.epoch_interval": key(
     "duration",
     lifetime,
-    "How long a push may take, at least, before garbage collection shuts it out. Garbage that a push could still use stays for twice as long.",
+    "Minimum time that a push may take before garbage collection fences it off. Garbage that a push could still use is retained for twice as long.",
     "24h",
   ),
   "storage.pending_timeout": key(
     "duration",
     lifetime,
-    "After this time, garbage collection gives up a repository whose creation was begun and never finished.",
+    "Garbage collection abandons an unfinished repository creation after this time.",
     "1h",
   ),
   "storage.gc_interval": key(
     "duration",
     lifetime,
-    "How often the nodes look together for garbage in the whole store. Costs about ten requests for each repository.",
+    "Interval between garbage collection sweeps of the whole store, which the nodes share. A sweep costs about ten requests per repository.",
     "24h",
   ),
   "storage.max_record_format": key(
@@ -175,12 +164,12 @@ export const keys = {
   "storage.compactions": key(
     "integer",
     integer(0, 64),
-    "How many repositories the node compacts at once; 0 leaves that to other nodes. Each takes one processor, when calls leave some, and disk for a second copy.",
+    "Concurrent compactions on this node; 0 leaves compaction to other nodes. Each uses one CPU core, at lower priority than requests, and disk space for a second copy.",
     undefined,
-    { unset: "a quarter of the processors, at least 1" },
+    { unset: "a quarter of the CPU cores, at least 1" },
   ),
 
-  "cluster.enabled": key("boolean", flag, "Whether the node is part of a cluster; false beside `[[storage]]`, whatever the default.", true),
+  "cluster.enabled": key("boolean", flag, "Whether the node is part of a cluster; false in standalone mode (`[[storage]]`).", true),
   "cluster.join_addrs": key(
     "list",
     list(peerAddress),
@@ -188,8 +177,10 @@ export const keys = {
     [],
     { flag: "join-addr" },
   ),
-  "cluster.gossip_addr": key("address", listenAddress, "Where gossip listens, on UDP and TCP.", "127.0.0.1:7946", { flag: "gossip-addr" }),
-  "cluster.gossip_port": key("integer", integer(0, 65535), "The port of `cluster.gossip_addr` alone.", undefined, {
+  "cluster.gossip_addr": key("address", listenAddress, "Gossip listen address, for UDP and TCP.", "127.0.0.1:7946", {
+    flag: "gossip-addr",
+  }),
+  "cluster.gossip_port": key("integer", integer(0, 65535), "Overrides only the port of `cluster.gossip_addr`.", undefined, {
     unset: "the port of `cluster.gossip_addr`",
   }),
   "cluster.replicas": key("integer", integer(1, 1000), "How many nodes serve one repository.", undefined, {
@@ -199,7 +190,7 @@ export const keys = {
   "cluster.adapt_weight": key(
     "boolean",
     flag,
-    "Whether the node takes fewer repositories, at least a quarter of its share, while it has too much to do and others have room.",
+    "Whether an overloaded node lowers its weight, to no less than a quarter, while other nodes have spare capacity.",
     true,
   ),
   "cluster.zone": key(
@@ -218,27 +209,39 @@ export const keys = {
   "cluster.encryption_keys": key(
     "secrets",
     list(encryptionKey),
-    "Keys that encrypt gossip, as `gitaly keygen` makes them; the same on every node. The first encrypts, all decrypt.",
+    "Keys that encrypt gossip, as `gitaly keygen` generates them; the same on every node. The first encrypts, all decrypt.",
     [],
   ),
   "cluster.encryption": key(
     "string",
     oneOf("required", "preferred", "accepted"),
-    "What the keys are for. `preferred`: plaintext is taken as well. `accepted`: plaintext is sent, and taken as well. Both are there to turn encryption on node by node.",
+    "Gossip encryption mode. `preferred`: plaintext is accepted too. `accepted`: plaintext is sent, and both are accepted. Use these two to enable encryption node by node.",
     "required",
   ),
   "cluster.require_id": key("boolean", flag, "Refuses gossip members that do not send a cluster id.", false),
   "cluster.gossip_preset": key("string", oneOf("lan", "wan", "local"), "Timing of the failure detector.", "lan"),
-  "cluster.suspicion_multiplier": key("integer", integer(1, 100), "Stretches the time before a suspect counts as failed.", undefined, {
-    unset: "the preset's, 4 for `lan`",
-  }),
-  "cluster.suspicion_max_multiplier": key("integer", integer(1, 100), "Upper bound of that time, as a multiple of it.", undefined, {
-    unset: "the preset's, 6 for `lan`",
-  }),
+  "cluster.suspicion_multiplier": key(
+    "integer",
+    integer(1, 100),
+    "Multiplier of the suspicion timeout, after which a suspect member is declared failed.",
+    undefined,
+    {
+      unset: "the preset's, 4 for `lan`",
+    },
+  ),
+  "cluster.suspicion_max_multiplier": key(
+    "integer",
+    integer(1, 100),
+    "Upper bound of the suspicion timeout, as a multiple of it.",
+    undefined,
+    {
+      unset: "the preset's, 6 for `lan`",
+    },
+  ),
   "cluster.probe_interval": key("duration", duration(10, hourMs), "Time between probes.", undefined, {
     unset: "the preset's, 1s for `lan`",
   }),
-  "cluster.probe_timeout": key("duration", duration(1, hourMs), "How long a probe waits for its answer.", undefined, {
+  "cluster.probe_timeout": key("duration", duration(1, hourMs), "Probe timeout.", undefined, {
     unset: "the preset's, 500ms for `lan`",
   }),
 
@@ -255,14 +258,14 @@ export const keys = {
   "object_storage.public_url": key(
     "url",
     httpUrl,
-    "Where clients reach the bucket's endpoint, or the nodes' HTTP if the store is a directory. With it, clones that ask for it get packs from there; the same on every node.",
+    "Public URL of the bucket's endpoint, or of the nodes' HTTP listener if the store is a directory. Clones that opt in download packs from there. The same on every node.",
     undefined,
-    { unset: "all clones come from the node; signed URLs of git-lfs have the endpoint in `object_storage.url`" },
+    { unset: "the node serves all clones; signed LFS URLs use the endpoint in `object_storage.url`" },
   ),
   "object_storage.on_outage": key(
     "string",
     oneOf("fail", "stale"),
-    "What reads do while the object store does not answer. `stale`: they get the last version that the node knows, marked as such. Pushes fail in any case.",
+    "Read behaviour during an object store outage. `stale`: serve the last version that the node knows, marked as stale. Pushes always fail.",
     "fail",
   ),
 
@@ -272,12 +275,12 @@ export const keys = {
   "catalog.reconcile_interval": key(
     "duration",
     duration(0, 30 * 24 * hourMs),
-    "How long after the last time the catalog is compared with the object store, by one node of the cluster; `0s`: never.",
+    "Interval at which one node reconciles the catalog with the object store; `0s`: never.",
     "1h",
   ),
 
   "cache.dir": key("string", text(), "Directory of the repository cache.", undefined, { unset: "`<data dir>/cache`" }),
-  "cache.max_bytes": key("size", size, "How large the cache may grow; it evicts what was not used for the longest time.", "10GiB"),
+  "cache.max_bytes": key("size", size, "Maximum cache size. The least recently used files are evicted first.", "10GiB"),
   "cache.min_free_bytes": key(
     "size",
     size,
@@ -287,64 +290,59 @@ export const keys = {
   "cache.max_answer_bytes": key(
     "size",
     size,
-    "Disk space for answers to clones and fetches, beside the cache, so that git works once for all clients that ask for the same; `0`: for each client.",
+    "Disk space for cached clone and fetch responses, in addition to the repository cache. Identical requests share one response; `0`: disabled.",
     "2GiB",
   ),
 
   "lfs.signed_urls": key(
     "boolean",
     flag,
-    "Whether clients of git-lfs up- and download large files directly from and to the bucket, through signed URLs. With false, or if the object store is a directory, the files go through the node.",
+    "Whether git-lfs clients transfer LFS objects directly to and from the bucket, through signed URLs. If false, or if the object store is a directory, transfers go through the node.",
     true,
   ),
-  "lfs.max_file_bytes": key("size", size, "The largest file that git-lfs may upload.", undefined, { unset: "any size" }),
+  "lfs.max_file_bytes": key("size", size, "Maximum size of an uploaded LFS object.", undefined, { unset: "no limit" }),
 
   ...gitKeys,
 
   "http.auth": key(
     "string",
     oneOf("token", "basic", "webhook", "none"),
-    "Who may use git over HTTP, besides whoever has a token for a repository. `token`: whoever knows `auth.token`. `basic`: the users in `http.password_file`. `webhook`: whom `http.webhook_url` lets in. `none`: everybody who reaches the listener.",
+    "HTTP authentication, in addition to repository tokens. `token`: `auth.token` is the password. `basic`: the users in `http.password_file`. `webhook`: `http.webhook_url` decides. `none`: no authentication.",
     undefined,
-    { unset: "`token` if `auth.token` is set and asked for, else `none`" },
+    { unset: "`token` if `auth.token` is set and enforced, else `none`" },
   ),
   "http.password_file": key(
     "string",
     text(),
-    "The users and their passwords, as `htpasswd -B` writes them. Changes count after a second.",
+    "The users and their passwords, as `htpasswd -B` writes them. Changes apply within a second.",
     undefined,
     { unset: "none" },
   ),
-  "http.webhook_url": key("url", httpUrl, "Where the node asks who may read or push.", undefined, { unset: "none" }),
+  "http.webhook_url": key("url", httpUrl, "URL of the webhook that authorizes reads and pushes.", undefined, { unset: "none" }),
   "http.webhook_secret": key(
     "secret",
     sharedSecret,
-    "Signs the questions to the webhook, so that it can tell the nodes from others.",
+    "Secret that signs requests to the webhook, so that it can authenticate them.",
     undefined,
-    { unset: "they are not signed" },
+    { unset: "requests are not signed" },
   ),
-  "http.webhook_timeout": key(
-    "duration",
-    duration(100, 60_000),
-    "The webhook has to answer within this time; if it does not, the request is refused.",
-    "5s",
-  ),
+  "http.webhook_timeout": key("duration", duration(100, 60_000), "Webhook timeout. On timeout the client's request is rejected.", "5s"),
   "http.webhook_grace": key(
     "duration",
     duration(0, 30 * 24 * hourMs),
-    "While the webhook does not answer, people may go on fetching what it let them fetch within this time. Pushes are refused in any case.",
+    "While the webhook is unavailable, read access that it granted within this time stays valid. Pushes are always rejected.",
     "0s",
   ),
   "http.token_keys": key(
     "secrets",
     list(signingSecret),
-    "Secrets behind `gitaly token create`, as `gitaly keygen` makes them; the same on every node. The first one signs, all verify: without its key, a token is revoked.",
+    "Signing keys for `gitaly token create`, as `gitaly keygen` generates them; the same on every node. The first signs, all verify. Removing a key revokes its tokens.",
     [],
   ),
   "http.names": key(
     "list",
     list(host),
-    "Further host names in the URLs of clients, such as that of a proxy. Without `http.auth`, the HTTP listener answers only to these, to the advertised names and the machine's own, to `localhost` and to IP addresses, so that no web page can use it through a visitor's browser.",
+    "Additional allowed host names, such as a proxy's. Without `http.auth`, the HTTP listener accepts only these, the advertised names, the machine's own, `localhost` and IP addresses, which prevents DNS rebinding.",
     [],
   ),
 
@@ -353,13 +351,13 @@ export const keys = {
   "routing.unaware_clients": key(
     "string",
     oneOf("serve", "refuse"),
-    "What a gRPC client gets that asks the wrong node and cannot follow redirects.",
+    "How a node that is not an owner handles a gRPC client that cannot follow redirects.",
     "serve",
   ),
   "routing.http": key(
     "string",
     oneOf("redirect", "relay"),
-    "How git over HTTP gets to a node that owns the repository. `redirect`: the client is sent there, unless it has to show credentials. `relay`: the node that was asked passes everything on.",
+    "How HTTP requests reach an owner of the repository. `redirect`: the client is redirected, unless it must authenticate. `relay`: the receiving node proxies the request.",
     "redirect",
   ),
 
@@ -369,10 +367,10 @@ export const keys = {
   "logging.level": key(
     "string",
     logLevel,
-    'The least level that is logged: `"debug"`, `"info"`, `"warn"` or `"error"`. Gitaly\'s other names count as the nearest of these.',
+    'Minimum log level: `"debug"`, `"info"`, `"warn"` or `"error"`. Gitaly\'s other names map to the nearest of these.',
     "info",
   ),
-  "logging.format": key("string", oneOf("json", "text"), "Accepted for Gitaly's sake; log lines are JSON.", "json"),
+  "logging.format": key("string", oneOf("json", "text"), "Accepted for compatibility with Gitaly; logs are always JSON.", "json"),
   "logging.dir": key("string", text(), "Directory of the log file.", undefined, { unset: "logs go to stderr" }),
 } as const;
 

@@ -36,13 +36,13 @@ export const auditKeys = {
   "audit.file": key(
     "string",
     text(),
-    "File with a line of JSON for each decision about access and for each change. It is made with mode 0600.",
+    "Audit log file, with one JSON line per access decision and per change. Created with mode 0600.",
     undefined,
     {
       unset: "none",
     },
   ),
-  "audit.log": key("boolean", flag, "Writes these lines into the node's log as well, at level `info`.", false),
+  "audit.log": key("boolean", flag, "Also writes audit lines to the node's log, at level `info`.", false),
 } as const;
 
 /** The keys that limit how much clients may ask for at once. They are Gitaly's. */
@@ -50,21 +50,21 @@ export const limitKeys = {
   concurrency: key(
     "tables",
     z.array(concurrency, "must be [[concurrency]] tables in the file"),
-    "How many calls of one RPC to one repository may run at once: each a table with `rpc`, `max_per_repo`, `max_queue_size` and `max_queue_wait`. Only in the file.",
+    "Concurrency limits per RPC and repository: each a table with `rpc`, `max_per_repo`, `max_queue_size` and `max_queue_wait`. Only in the file.",
     [],
   ),
   rate_limiting: key(
     "tables",
     z.array(rate, "must be [[rate_limiting]] tables in the file"),
-    "How often one RPC may be called for one repository: each a table with `rpc`, `interval` and `burst`. Only in the file.",
+    "Rate limits per RPC and repository: each a table with `rpc`, `interval` and `burst`. Only in the file.",
     [],
   ),
   "pack_objects_limiting.max_concurrency": key(
     "integer",
     count,
-    "How many fetches git may answer at once for one client address, besides those that share an answer; 0: any number.",
+    "Maximum concurrent fetches per client address, not counting those served from a shared response; 0: no limit.",
     200,
   ),
-  "pack_objects_limiting.max_queue_length": key("integer", count, "How many more may wait; 0: as many as the node lets wait.", 0),
-  "pack_objects_limiting.max_queue_wait": key("duration", wait, "How long they may wait; `0s`: as long as their client does.", "0s"),
+  "pack_objects_limiting.max_queue_length": key("integer", count, "Maximum queued fetches per client address; 0: the node's own limit.", 0),
+  "pack_objects_limiting.max_queue_wait": key("duration", wait, "Maximum time in that queue; `0s`: until the client gives up.", "0s"),
 } as const;

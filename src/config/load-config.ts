@@ -208,8 +208,8 @@ export function checkListeners(merged: Merged): Problem[] {
     const shown = formatHostPort(address);
     const guard = guards[what];
     if (!insecure && !isLoopback(address.host) && !guard?.isUp(merged)) {
-      const advice = guard ? `; ${guard.advice(merged)}, ` : " yet; ";
-      const message = `the ${what} listener on ${shown} is open beyond loopback and nothing guards it${advice}listen on loopback, or give --insecure inside a network you trust`;
+      const advice = guard ? `; ${guard.advice(merged)}, ` : "; ";
+      const message = `the ${what} listener on ${shown} is open beyond loopback without authentication${advice}listen on loopback, or give --insecure inside a network you trust`;
       problems.push(problemAt(merged, key, message));
     }
     const other = address.port === 0 ? undefined : taken.get(shown);

@@ -13,7 +13,7 @@ const writeAheadLog =
 
 /** All settings that are not built yet. The first matching entry gives the message. */
 export const notBuilt: readonly NotBuilt[] = [
-  { key: "pack_objects_limiting.adaptive", values: [true], sentence: "limits that adapt are not built yet; give a fixed one" },
+  { key: "pack_objects_limiting.adaptive", values: [true], sentence: "adaptive limits are not built yet; give a fixed one" },
   { key: "transactions.enabled", values: [true], sentence: writeAheadLog },
   { key: "raft.enabled", values: [true], sentence: writeAheadLog },
   { key: "config_command", sentence: "configuration from a command is not built yet; use the file and the environment" },
@@ -21,7 +21,7 @@ export const notBuilt: readonly NotBuilt[] = [
 
 /** The message for an entry of `[[git.config]]` that hides refs or refuses pushes or fetches. */
 export const gitGuardSentence =
-  "settings for git that guard or hide something are not built yet; a repository on a plain disk can have them in its own config file";
+  "git settings that restrict or hide something are not built yet; in standalone mode a repository can have them in its own config file";
 
 /** Whether this setting of git restricts what clients may see or do. */
 export function isGuardOfGit(key: unknown): boolean {

@@ -49,7 +49,7 @@ function hidden(raw: unknown): unknown {
 }
 
 function toToml(settings: readonly ShownSetting[]): string {
-  const lines = ["# Merged from defaults, file, environment and flags; each of them beats the ones before it."];
+  const lines = ["# Merged from defaults, file, environment and flags; each overrides the ones before it."];
   let table = "";
   // Arrays of tables come last, because TOML would count the keys after them as part of their last entry.
   const [tables, others] = [settings.filter(isTables), settings.filter((setting) => !isTables(setting))];

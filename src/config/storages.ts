@@ -11,7 +11,7 @@ const clusterKeys: readonly (readonly [prefix: string, sentence: string])[] = [
   ["object_storage.", "a node with [[storage]] directories keeps its repositories there and has no object store"],
   ["database.", "a node with [[storage]] directories has no database"],
   ["catalog.", "a node with [[storage]] directories lists what is on its disks and has no catalog"],
-  ["storage.", "a node with [[storage]] directories leaves their upkeep to git"],
+  ["storage.", "a node with [[storage]] directories leaves their housekeeping to git"],
   ["cache.", "a node with [[storage]] directories reads them directly and has no cache"],
   ["http.token_keys", "repositories in [[storage]] directories have no id that a token could name"],
   ["processes", "only one process may serve [[storage]] directories"],

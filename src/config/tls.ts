@@ -32,6 +32,6 @@ export function tlsProblems({ settings, problems: found }: Merged, problemAt: (k
   need("tls.key_path", "tls.certificate_path");
   need("tls.key", "tls.certificate_path");
   need("tls.client_ca_path", "tls_listen_addr");
-  if (has("tls.key") && has("tls.key_path")) problems.push(problemAt("tls.key", "must not stand beside tls.key_path; give one of them"));
+  if (has("tls.key") && has("tls.key_path")) problems.push(problemAt("tls.key", "cannot be combined with tls.key_path; give one of them"));
   return problems;
 }

@@ -6,17 +6,18 @@ export const warmUpKeys = {
   "cluster.warm_up_timeout": key(
     "duration",
     duration(0, 24 * hourMs),
-    "How long a node that joins may fetch repositories before it takes its place in the ring in any case; `0s`: it takes it at once.",
+    "Warm-up timeout: how long a joining node may prefetch repositories before it enters the ring; `0s`: no warm-up.",
     "5m",
   ),
-  "cluster.warm_up_max_bytes": key("size", size, "Size of the repositories that it fetches, the last used ones first.", undefined, {
-    unset: "half of `cache.max_bytes`",
-  }),
-  "cluster.warm_up_rate": key(
+  "cluster.warm_up_max_bytes": key(
     "size",
     size,
-    "Bytes per second on average, for all repositories that a node fetches before somebody asks for them; `0`: as fast as possible.",
-    "100MiB",
+    "Maximum total size of the prefetched repositories, most recently used first.",
+    undefined,
+    {
+      unset: "half of `cache.max_bytes`",
+    },
   ),
-  "cluster.warm_up_parallel": key("integer", integer(1, 16), "How many of them it fetches at once.", 4),
+  "cluster.warm_up_rate": key("size", size, "Average bandwidth limit for all prefetching, in bytes per second; `0`: no limit.", "100MiB"),
+  "cluster.warm_up_parallel": key("integer", integer(1, 16), "Number of repositories to prefetch concurrently.", 4),
 } as const;

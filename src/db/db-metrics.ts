@@ -14,7 +14,7 @@ export interface DbMetrics {
 export function defineDbMetrics(metrics: Metrics, hosts: HostList): DbMetrics {
   defineHostGauges(metrics, hosts);
   return {
-    reads: metrics.counter("dblb_reads_total", "Reads, by the role of the server that answered and the reason for its choice", [
+    reads: metrics.counter("dblb_reads_total", "Reads, by the role of the server that served them and the reason for its choice", [
       "target",
       "reason",
     ]),
@@ -55,7 +55,7 @@ function defineHostGauges(metrics: Metrics, hosts: HostList): void {
       series.show(gauge, new Map(known));
     };
   };
-  metrics.gauge("dblb_replica_lag_bytes", "Replica lag in bytes of the primary's log; NaN: unknown", ["host"], lag("lagBytes", 1));
+  metrics.gauge("dblb_replica_lag_bytes", "Replica lag in bytes of WAL; NaN: unknown", ["host"], lag("lagBytes", 1));
   metrics.gauge(
     "dblb_replica_lag_seconds",
     "Age of the newest transaction that a replica has replayed; NaN: unknown",

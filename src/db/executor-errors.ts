@@ -14,7 +14,7 @@ export function finalError(host: Host | undefined, kind: ErrorClass, cause: unkn
   if (kind === "misroute") return unavailable("the database server does not accept writes", fields, cause, 1000);
   // The driver found the connection closed before it sent anything.
   if (kind === "connect_failed") return unavailable("the database server cannot be reached", fields, cause, 1000);
-  if (kind === "slow") return unavailable("the database server did not answer in time", fields, cause);
+  if (kind === "slow") return unavailable("the database server timed out", fields, cause);
   return unavailable("the connection to the database server was lost", fields, cause);
 }
 

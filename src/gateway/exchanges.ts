@@ -78,7 +78,7 @@ export class Exchanges {
 
   /** Lets the answers end that have no end of their own. */
   endEndlessAnswers(): void {
-    this.#closing.abort(new CodedError("node_unavailable", "the node stops"));
+    this.#closing.abort(new CodedError("node_unavailable", "the node is stopping"));
   }
 
   /** Resolves when no request is being served. */
@@ -119,7 +119,7 @@ export class Exchanges {
     const place = this.#endlessPlaces.tryAcquire();
     if (place) return place;
     const fields = { limit: this.#options.maxEndlessAnswers };
-    throw new CodedError("limit_exceeded", "too many pages wait for news of this node", fields, { retryAfterMs: 10_000 });
+    throw new CodedError("limit_exceeded", "too many open event streams on this node", fields, { retryAfterMs: 10_000 });
   }
 
   /** The body of a request, inflated if it is compressed. */
@@ -142,14 +142,14 @@ export class Exchanges {
       signal: client.signal,
       onIdle: () => {
         this.metrics.idleClients.add();
-        client.abort(new CodedError("deadline_exceeded", "the client did nothing for too long"));
+        client.abort(new CodedError("deadline_exceeded", "client idle timeout"));
         response.destroy();
       },
       headers: { ...neverCached, "Gitaly-Node": this.#options.nodeName, ...(lastOnConnection ? { Connection: "close" } : {}) },
       about: { route: "none" },
     };
     response.on("close", () => {
-      if (!response.writableFinished) client.abort(new CodedError("cancelled", "the client went away"));
+      if (!response.writableFinished) client.abort(new CodedError("cancelled", "the client disconnected"));
     });
     response.on("error", () => {});
     this.metrics.inFlight.add(1);

@@ -15,24 +15,19 @@ export interface GatewayMetrics {
 export function gatewayMetrics(metrics: Metrics): GatewayMetrics {
   const labels = ["route", "status"];
   return {
-    requests: metrics.counter("gitaly_cluster_http_requests_total", "Git requests over HTTP; status 0 was cut off", labels),
+    requests: metrics.counter("gitaly_cluster_http_requests_total", "Git requests over HTTP; status 0: aborted", labels),
     seconds: metrics.histogram(
       "gitaly_cluster_http_request_seconds",
-      "Time from a git request's headers to the end of its answer",
+      "Time from a git request's headers to the end of its response",
       ["route"],
       [0.005, 0.02, 0.1, 0.5, 2, 10, 60, 600],
     ),
-    inFlight: metrics.gauge("gitaly_cluster_http_requests_in_flight", "Git requests over HTTP now served or waiting"),
-    redirects: metrics.counter("gitaly_cluster_http_redirects_total", "Ref advertisements answered with a redirect to an owner"),
-    relays: metrics.counter(
-      "gitaly_cluster_http_relays_total",
-      "Git requests offered to an owner, which answered them or did not take them",
-      ["result"],
-    ),
-    sentBytes: metrics.counter("gitaly_cluster_http_sent_bytes_total", "Bytes of answers to git requests"),
-    idleClients: metrics.counter(
-      "gitaly_cluster_http_idle_clients_total",
-      "Connections closed because the client did nothing for too long",
-    ),
+    inFlight: metrics.gauge("gitaly_cluster_http_requests_in_flight", "Git requests over HTTP in flight or queued"),
+    redirects: metrics.counter("gitaly_cluster_http_redirects_total", "Ref advertisement requests redirected to an owner"),
+    relays: metrics.counter("gitaly_cluster_http_relays_total", "Git requests relayed to an owner, by whether it accepted them", [
+      "result",
+    ]),
+    sentBytes: metrics.counter("gitaly_cluster_http_sent_bytes_total", "Bytes of responses to git requests"),
+    idleClients: metrics.counter("gitaly_cluster_http_idle_clients_total", "Connections closed by the client idle timeout"),
   };
 }

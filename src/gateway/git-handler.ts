@@ -136,8 +136,8 @@ export class GitHandler {
     if (url && !exchange.visitor) this.#noteRefusal(url, exchange, error);
     const fields = { error, route: url?.route, relativePath: url?.path };
     if (signal.aborted || response.headersSent) {
-      if (signal.aborted) this.#deps.logger.debug("git request over HTTP was given up", fields);
-      else this.#deps.logger.error("an answer to git was cut off", fields);
+      if (signal.aborted) this.#deps.logger.debug("git request over HTTP was aborted", fields);
+      else this.#deps.logger.error("a response to git was cut off", fields);
       response.destroy();
       return;
     }

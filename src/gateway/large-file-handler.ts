@@ -74,7 +74,7 @@ export class LargeFileHandler {
   async #answer(url: LargeFileUrl, name: RepositoryName, exchange: Exchange): Promise<void> {
     const { method = "" } = exchange.request;
     const routes = this.#routes.filter(({ resource }) => resource.test(url.resource));
-    if (routes.length === 0) throw new CodedError("not_found", "the API of git-lfs has no such address");
+    if (routes.length === 0) throw new CodedError("not_found", "no such LFS API endpoint");
     const route = routes.find((candidate) => candidate.method === method);
     if (!route)
       return sendJson(exchange, 405, { message: "method not allowed" }, { Allow: routes.map((other) => other.method).join(", ") });
@@ -121,7 +121,8 @@ export class LargeFileHandler {
   async #download({ exchange, name, files }: Call, oid: string): Promise<void> {
     const file = await files.open(name, oid, exchange.signal);
     const sentBytes = await sendFile(exchange, file, oid, this.#options.idleTimeoutMs, this.#deps.clock);
-    if (sentBytes === undefined) sendJson(exchange, 416, { message: "the file ends before the range begins" }, outsideOf(file.sizeBytes));
+    if (sentBytes === undefined)
+      sendJson(exchange, 416, { message: "the range starts beyond the end of the file" }, outsideOf(file.sizeBytes));
     else this.#exchanges.metrics.sentBytes.add(sentBytes);
   }
 
@@ -189,12 +190,12 @@ export class LargeFileHandler {
     const fields = { error, resource: url?.resource, relativePath: url?.path };
     const hasLeft = signal.aborted || CodedError.is(error, "cancelled");
     if (hasLeft || response.headersSent) {
-      this.#deps.logger[hasLeft ? "debug" : "error"]("an answer to git-lfs was cut off", fields);
+      this.#deps.logger[hasLeft ? "debug" : "error"]("an LFS response was cut off", fields);
       response.destroy();
       return;
     }
     const { status, message, headers } = httpError(error, url?.path ?? "", url?.storageName, exchange.visitor);
-    if (status === 500) this.#deps.logger.error("a request of git-lfs failed", fields);
+    if (status === 500) this.#deps.logger.error("an LFS request failed", fields);
     sendJson(exchange, statusOf(error) ?? status, { message }, headers);
   }
 }

@@ -31,7 +31,7 @@ export class ObjectHandler {
       const file = await openObject(rawPath, new URLSearchParams(query), exchange.signal);
       using _place = await this.#exchanges.takePlace(exchange);
       const sentBytes = await sendFile(exchange, file, rawPath.slice(rawPath.lastIndexOf("/") + 1), this.#options.idleTimeoutMs, clock);
-      if (sentBytes === undefined) send(exchange, 416, "the object ends before the range begins", outsideOf(file.sizeBytes));
+      if (sentBytes === undefined) send(exchange, 416, "the range starts beyond the end of the object", outsideOf(file.sizeBytes));
       else this.#exchanges.metrics.sentBytes.add(sentBytes);
     } catch (error) {
       this.#fail(error, exchange);

@@ -74,7 +74,7 @@ export class Relay implements Disposable {
       const result = await this.#passTo(owner, relayed, exchange);
       this.#exchanges.metrics.relays.add(1, { result });
       if (result === "answered") return true;
-      this.#deps.logger.warn("an owner did not take a request", { owner: owner.name, relativePath: relayed.path });
+      this.#deps.logger.warn("an owner did not accept a relayed request", { owner: owner.name, relativePath: relayed.path });
     }
     return false;
   }
@@ -97,7 +97,7 @@ export class Relay implements Disposable {
     using running = linkSignals(signal, dead.signal);
     using _watch = watchTransfer(exchange, call.request, this.#options.idleTimeoutMs, this.#deps.clock, () => {
       const status = this.#deps.view().members.find((member) => member.name === name)?.status ?? "left";
-      if (status === "failed" || status === "left") dead.abort(new Error("the cluster takes the owner for dead"));
+      if (status === "failed" || status === "left") dead.abort(new Error("the owner was declared failed"));
     });
     try {
       // Not a pipeline, which would close the client's connection if the owner answers early.
@@ -114,7 +114,7 @@ export class Relay implements Disposable {
       if (signal.aborted || response.headersSent) throw cause;
       // Nothing is lost if another node answers a request without a body.
       if (!hasBody) return "not_taken";
-      const message = "the node that served this went away; after a push, fetch to see whether it counts";
+      const message = "the connection to the serving node was lost; after a push, fetch to see whether it was applied";
       throw new CodedError("node_unavailable", message, {}, { cause });
     } finally {
       request.unpipe(call.request);

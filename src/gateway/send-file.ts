@@ -45,6 +45,6 @@ async function* whole(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, 
     yield chunk;
   }
   if (sentBytes !== expectedBytes) {
-    throw new CodedError("store_unavailable", "the object store's answer ended early", { expectedBytes, sentBytes });
+    throw new CodedError("store_unavailable", "the object store's response ended early", { expectedBytes, sentBytes });
   }
 }

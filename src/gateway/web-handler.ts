@@ -178,7 +178,7 @@ export class WebHandler {
     const { place, path = "" } = url ?? {};
     const fields = { error, path, relativePath: place?.path };
     if (signal.aborted || response.headersSent) {
-      this.#deps.logger[signal.aborted ? "debug" : "error"]("the answer to a web request was cut off", fields);
+      this.#deps.logger[signal.aborted ? "debug" : "error"]("the response to a web request was cut off", fields);
       response.destroy();
       return;
     }

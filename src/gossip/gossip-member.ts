@@ -314,7 +314,7 @@ export class GossipMember implements LocalMember {
         const fields = { address: formatAddress(to), error };
         if (error === undefined) logger.info("reached a lost gossip peer", fields);
         else if (CodedError.is(error, "cluster_mismatch")) refusals.warn(error.message, fields);
-        else logger.debug("a lost gossip peer does not answer", fields);
+        else logger.debug("a lost gossip peer does not respond", fields);
       },
     });
   }

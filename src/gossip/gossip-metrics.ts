@@ -26,12 +26,19 @@ export function gossipMetrics(
   return {
     packets: metrics.counter("gitaly_cluster_gossip_packets_total", "Gossip datagrams sent and received", ["direction"]),
     packetBytes: metrics.counter("gitaly_cluster_gossip_packet_bytes_total", "Bytes of gossip datagrams sent and received", ["direction"]),
-    dropped: metrics.counter("gitaly_cluster_gossip_dropped_total", "Gossip messages, packets and streams that were dropped, by reason", [
-      "reason",
+    dropped: metrics.counter(
+      "gitaly_cluster_gossip_dropped_total",
+      "Dropped gossip messages, packets and streams, by reason (malformed, label, decrypt, network, foreign, cluster, invalid, full, busy, ended, wrong_node)",
+      ["reason"],
+    ),
+    probes: metrics.counter("gitaly_cluster_gossip_probes_total", "Probes of members by result (direct, stream, failed, refused)", [
+      "result",
     ]),
-    probes: metrics.counter("gitaly_cluster_gossip_probes_total", "Probes of members by result", ["result"]),
-    exchanges: metrics.counter("gitaly_cluster_gossip_exchanges_total", "Push/pull exchanges by side and result", ["side", "result"]),
+    exchanges: metrics.counter("gitaly_cluster_gossip_exchanges_total", "Push/pull exchanges by side and result (ok, refused, failed)", [
+      "side",
+      "result",
+    ]),
     events: metrics.counter("gitaly_cluster_gossip_events_total", "Membership events by type", ["type"]),
-    refutations: metrics.counter("gitaly_cluster_gossip_refutations_total", "Accusations against this node that it refuted"),
+    refutations: metrics.counter("gitaly_cluster_gossip_refutations_total", "Suspicions and death reports about this node that it refuted"),
   };
 }

@@ -50,7 +50,7 @@ export class Joiner {
     if (joined > 0 || errors.length === 0) return joined;
     throw (
       errors.find((error) => CodedError.is(error, "cluster_mismatch")) ??
-      new CodedError("node_unavailable", "no peer answered", { addresses: addresses.map(formatAddress) }, { cause: errors[0] })
+      new CodedError("node_unavailable", "no peer responded", { addresses: addresses.map(formatAddress) }, { cause: errors[0] })
     );
   }
 

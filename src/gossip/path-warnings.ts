@@ -25,6 +25,6 @@ export class PathWarnings {
     if (before !== undefined && nowMs - before < repeatAfterMs) return;
     if (this.#warnedAtMs.size >= maxMembers) this.#warnedAtMs.clear();
     this.#warnedAtMs.set(member.name, nowMs);
-    this.#logger.warn("UDP to a member is blocked, it answers over TCP only", { member: member.name, address: formatAddress(member) });
+    this.#logger.warn("UDP to a member is blocked, it responds over TCP only", { member: member.name, address: formatAddress(member) });
   }
 }

@@ -183,7 +183,7 @@ export class PushPull {
     });
     this.#mismatched.delete(formatAddress(to));
     if (reply.type === "pushPull") return { ...reply, nodes: this.#withPorts(reply.nodes) };
-    throw new CodedError("protocol_error", "a peer did not answer with its state", { ...to });
+    throw new CodedError("protocol_error", "a peer did not respond with its state", { ...to });
   }
 
   #noteMismatch(address: string): void {

@@ -1,6 +1,6 @@
 import type { Say } from "../git/index.ts";
 
-const leftOut = "\n(the rest of what the server's hooks say is left out)\n";
+const leftOut = "\n(the remaining output of the server's hooks is truncated)\n";
 
 /** Passes on at most `maxBytes` of what hooks say. */
 export function boundedOutput(say: Say, maxBytes: number): Say {

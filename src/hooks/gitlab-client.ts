@@ -73,7 +73,7 @@ export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password
 export function readAnswer<T>(schema: z.ZodType<T>, { status, json }: GitlabAnswer): T {
   const answer = status === 200 || status === 300 ? schema.safeParse(json) : undefined;
   if (answer?.success) return answer.data;
-  throw new CodedError("protocol_error", "GitLab's internal API did not answer as expected", { status });
+  throw new CodedError("protocol_error", "GitLab's internal API did not respond as expected", { status });
 }
 
 /** A JSON Web Token that is valid for a minute. */

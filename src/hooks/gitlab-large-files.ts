@@ -36,7 +36,9 @@ export class GitlabLargeFiles {
     if (status === 200) return { sizeBytes, content: this.#read(body[Symbol.asyncIterator](), download, signal) };
     download.close();
     if (status === 404) return undefined;
-    throw new CodedError("store_unavailable", "GitLab refused to send a large file; check gitlab.secret_file and GitLab's log", { status });
+    throw new CodedError("store_unavailable", "GitLab refused to send an LFS object; check gitlab.secret_file and GitLab's log", {
+      status,
+    });
   }
 
   async *#read(body: AsyncIterator<Uint8Array>, download: HttpDownload, signal: AbortSignal): AsyncGenerator<Uint8Array> {
@@ -59,7 +61,7 @@ export class GitlabLargeFiles {
     } catch (cause) {
       download.close();
       signal.throwIfAborted();
-      throw new CodedError("store_unavailable", "GitLab did not send a large file; check that gitlab.url answers", {}, { cause });
+      throw new CodedError("store_unavailable", "GitLab did not send an LFS object; check that gitlab.url responds", {}, { cause });
     }
   }
 }

@@ -168,7 +168,7 @@ export class RepositoryHooks {
         if (!(await listener.tell(push, repository, bounded, deadline.signal))) deaf.push(listener.name);
       } catch (error) {
         const { relativePath } = push.repository;
-        logger.warn("a hook did not hear of a push", { relativePath, listener: listener.name, error });
+        logger.warn("a hook could not be notified of a push", { relativePath, listener: listener.name, error });
         if (!CodedError.is(error, "repository_not_found")) deaf.push(listener.name);
       }
     }
@@ -189,9 +189,9 @@ export class RepositoryHooks {
       return await tracer.step(`hook ${inspector.moment}`, {}, () => inspector.ask(push, directories, say, signal));
     } catch (error) {
       const { relativePath } = push.repository;
-      this.#deps.logger.warn("a push is refused because a hook did not answer", { relativePath, moment: inspector.moment, error });
-      if (CodedError.is(error, "deadline_exceeded")) return unanswered("the server's hooks took too long");
-      return unanswered("the server's hooks did not answer");
+      this.#deps.logger.warn("a push is refused because a hook did not respond", { relativePath, moment: inspector.moment, error });
+      if (CodedError.is(error, "deadline_exceeded")) return unanswered("the server's hooks timed out");
+      return unanswered("the server's hooks did not respond");
     }
   }
 }

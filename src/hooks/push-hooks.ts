@@ -100,7 +100,7 @@ export class PushHooks implements Announcer, AsyncDisposable {
     const { clock, random, logger } = this.#deps;
     while (!signal.aborted) {
       await this.tellLeft(signal).catch((error: unknown) => {
-        if (!signal.aborted) logger.warn("hooks cannot hear of earlier pushes now", { error });
+        if (!signal.aborted) logger.warn("cannot notify hooks of earlier pushes now", { error });
       });
       await clock.sleep(roundEveryMs * (0.5 + random.float()), signal).catch(() => {});
     }
@@ -138,7 +138,7 @@ export class PushHooks implements Announcer, AsyncDisposable {
       return notice ? await this.#tellAgain(notice, signal) : "later";
     } catch (error) {
       signal.throwIfAborted();
-      this.#deps.logger.warn("hooks cannot hear of an earlier push now", { ...notice?.repository, error });
+      this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...notice?.repository, error });
       return "failed";
     }
   }
@@ -148,7 +148,7 @@ export class PushHooks implements Announcer, AsyncDisposable {
     const { notices } = repositories;
     const { writtenAtMs, toldAtMs } = notice;
     if (clock.now() - writtenAtMs > maxAgeMs) {
-      logger.error("hooks never heard of a push", { ...notice.repository, listeners: notice.listeners });
+      logger.error("hooks were never notified of a push", { ...notice.repository, listeners: notice.listeners });
       await notices.remove(notice, signal);
       return "heard";
     }
@@ -174,7 +174,7 @@ export class PushHooks implements Announcer, AsyncDisposable {
       if (left.length === 0) await notices.remove(notice, deadline.signal);
       else await notices.put({ ...notice, listeners: left, ...(signal.aborted ? {} : { toldAtMs: clock.now() }) }, deadline.signal);
     } catch (error) {
-      logger.warn("hooks may hear of a push once more", { ...repository, error });
+      logger.warn("hooks may be notified of a push again", { ...repository, error });
     }
     return left.length === 0;
   }

@@ -73,7 +73,7 @@ function refusalOf({ end, exit }: Outcome, hook: string): Refusal | undefined {
   if (end === "accepted") return undefined;
   // The reason is in git's own words.
   if (end === "declined") return { reason: `${hook} declined`, by: "hook", message: `executing custom hooks: error executing ${exit}` };
-  return unanswered(end === "killed" ? "the server's hooks took too long" : `${hook} cannot be run on the server`);
+  return unanswered(end === "killed" ? "the server's hooks timed out" : `${hook} cannot be run on the server`);
 }
 
 interface ScriptRun {

@@ -28,9 +28,9 @@ export function webhookInspectors({ urls, secret }: WebhooksOptions, deps: Webho
     const ask: Inspector["ask"] = async (push, _directories, say, signal) => {
       if (!hasTextNames(push)) return unanswered(onlyTextNames);
       const { status, body } = await send({ url, secret, moment }, push, deps, signal);
-      if (status !== 200) throw new CodedError("protocol_error", "a webhook for hooks answered with another status than 200", { status });
+      if (status !== 200) throw new CodedError("protocol_error", "a hook webhook returned a status other than 200", { status });
       const verdict = verdictSchema.safeParse(parseJson(body));
-      if (!verdict.success) throw new CodedError("protocol_error", "the answer of a webhook for hooks has not the documented form");
+      if (!verdict.success) throw new CodedError("protocol_error", "a hook webhook's response does not match the documented schema");
       sayLine(verdict.data.message, say);
       return verdict.data.result === "allow" ? undefined : { reason: refusal, by: "hook", message: refusal };
     };

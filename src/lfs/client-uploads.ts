@@ -56,7 +56,7 @@ export class ClientUploads {
       await store.delete(upload.key, signal).catch(() => {});
     }
     if (kept) return;
-    this.#deps.logger.warn("an uploaded large file does not match its SHA-256", { oid, uploads: uploads.length });
+    this.#deps.logger.warn("an uploaded LFS object does not match its SHA-256", { oid, uploads: uploads.length });
     throw new CodedError("invalid_argument", "the uploaded content does not match its SHA-256; upload it again", { oid });
   }
 }

@@ -153,7 +153,7 @@ export class Inbox {
 }
 
 async function endReceiver(receiver: Receiver | undefined): Promise<void> {
-  receiver?.stop.abort(new CodedError("conflict", "the client has begun another request for this upload"));
+  receiver?.stop.abort(new CodedError("conflict", "the client has started another request for this upload"));
   await receiver?.ended;
 }
 
@@ -197,7 +197,7 @@ async function* arriving(body: AsyncIterable<Uint8Array>, signal: AbortSignal): 
     for (;;) {
       const next = await abortable(chunks.next(), signal).catch((cause: unknown) => {
         signal.throwIfAborted();
-        throw CodedError.is(cause) ? cause : new CodedError("cancelled", "the upload broke off", {}, { cause });
+        throw CodedError.is(cause) ? cause : new CodedError("cancelled", "the upload was interrupted", {}, { cause });
       });
       if (next.done) return;
       yield next.value;
@@ -216,11 +216,11 @@ function localError(error: unknown): unknown {
   const errno = errnoOf(error);
   if (CodedError.is(error) || errno === undefined || errno === "ABORT_ERR") return error;
   if (errno === "ENOSPC" || errno === "EDQUOT") return noRoom(errno);
-  return new CodedError("internal", "the node cannot keep the upload on its disk", { errno }, { cause: error });
+  return new CodedError("internal", "the node cannot store the upload on its disk", { errno }, { cause: error });
 }
 
 function noRoom(errno: string): CodedError {
-  return new CodedError("limit_exceeded", "the node's disk has no room for the upload", { errno }, { retryAfterMs: 10_000 });
+  return new CodedError("limit_exceeded", "the node's disk has no space for the upload", { errno }, { retryAfterMs: 10_000 });
 }
 
 function ignoreMissing(error: unknown): undefined {

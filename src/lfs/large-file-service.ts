@@ -70,7 +70,7 @@ export class LargeFileService implements AsyncDisposable {
     const { operation, objects, transfers } = readBatch(body);
     const shelf = await this.#open(name, operation === "upload", signal);
     const answers = objects.map(async (object): Promise<BatchObject> => {
-      if (!isPointer(object)) return { ...object, error: { code: 422, message: "this is no SHA-256 with a size" } };
+      if (!isPointer(object)) return { ...object, error: { code: 422, message: "not a valid SHA-256 and size" } };
       try {
         if (operation === "upload") return await this.#uploadOne(object, shelf, links, signal);
         return await this.#downloadOne(object, shelf, links, signal);
@@ -212,7 +212,7 @@ export class LargeFileService implements AsyncDisposable {
       return await this.#clientUploads.settle(shelf, pointer, signal);
     } catch (error) {
       if (signal.aborted || (CodedError.is(error) && error.fields["busy"] === true)) throw error;
-      this.#deps.logger.warn("an uploaded large file could not be added", { oid: pointer.oid, error });
+      this.#deps.logger.warn("an uploaded LFS object could not be added", { oid: pointer.oid, error });
       return false;
     }
   }
@@ -221,7 +221,7 @@ export class LargeFileService implements AsyncDisposable {
   async #find(shelf: Shelf, { oid, size }: Pointer, signal: AbortSignal) {
     const found = await shelf.find(oid, signal);
     if (found && found.sizeBytes !== size) {
-      throw new CodedError("invalid_argument", "the pointer names another size than the file has", {
+      throw new CodedError("invalid_argument", "the size in the pointer differs from the LFS object's", {
         oid,
         size,
         sizeBytes: found.sizeBytes,
@@ -233,10 +233,16 @@ export class LargeFileService implements AsyncDisposable {
   #checkSize({ oid, size }: Pointer): void {
     const { maxFileBytes = Number.POSITIVE_INFINITY } = this.#options;
     if (size <= maxFileBytes) return;
-    throw new CodedError("invalid_argument", "the file is larger than this server takes (lfs.max_file_bytes)", { oid, size, maxFileBytes });
+    throw new CodedError("invalid_argument", "the LFS object is larger than this server allows (lfs.max_file_bytes)", {
+      oid,
+      size,
+      maxFileBytes,
+    });
   }
 }
 
 function missing(oid: string): CodedError {
-  return new CodedError("not_found", "the server does not have this file; whoever has it can run: git lfs push --all REMOTE", { oid });
+  return new CodedError("not_found", "the server does not have this LFS object; whoever has it can run: git lfs push --all REMOTE", {
+    oid,
+  });
 }

@@ -58,7 +58,7 @@ export class LastingWork implements AsyncDisposable {
       await abortable(running, patience.signal);
     } catch (error) {
       if (signal.aborted || !CodedError.is(error, "deadline_exceeded")) throw error;
-      throw new CodedError("limit_exceeded", "the node still stores the file; ask again", { busy: true }, { retryAfterMs: 5000 });
+      throw new CodedError("limit_exceeded", "the node is still storing the LFS object; retry", { busy: true }, { retryAfterMs: 5000 });
     }
   }
 }

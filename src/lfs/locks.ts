@@ -58,9 +58,9 @@ export async function removeLock(
 ): Promise<LockMessage> {
   return await change(shelf, signal, (locks) => {
     const lock = locks.find((held) => held.id === id);
-    if (!lock) throw new CodedError("not_found", "there is no such lock; somebody may have removed it", { id });
+    if (!lock) throw new CodedError("not_found", "there is no such lock; it may have been removed", { id });
     if (lock.owner.name !== owner && !force) {
-      throw new CodedError("permission_denied", "the lock belongs to somebody else; git lfs unlock --force removes it", { id });
+      throw new CodedError("permission_denied", "the lock belongs to another user; git lfs unlock --force removes it", { id });
     }
     return { locks: locks.filter((held) => held !== lock), result: lock };
   });

@@ -39,7 +39,7 @@ function reader<T>(schema: z.ZodType<T>): (body: unknown) => T {
     const { data, error } = schema.safeParse(body);
     if (data !== undefined) return data;
     const [issue] = error?.issues ?? [];
-    throw new CodedError("invalid_argument", "the request does not follow the API of git-lfs", {
+    throw new CodedError("invalid_argument", "the request does not follow the LFS API", {
       field: issue?.path.join("."),
       problem: issue?.message,
     });

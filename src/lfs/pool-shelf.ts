@@ -77,7 +77,7 @@ function directShelf(life: Generation, files: LargeFiles, store: ObjectStore): D
 function checkWritable({ health: { state, message } }: RepositoryStorage): void {
   if (state === "proven") return;
   if (state === "unproven") {
-    throw new CodedError("store_unavailable", "the object store is not proven for writes yet", {}, { retryAfterMs: 1000 });
+    throw new CodedError("store_unavailable", "the object store has not passed the write probe yet", {}, { retryAfterMs: 1000 });
   }
-  throw new CodedError("store_refuses_writes", "the object store does not take writes", { storeAnswer: message });
+  throw new CodedError("store_refuses_writes", "the object store does not accept writes", { storeAnswer: message });
 }

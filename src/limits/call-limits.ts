@@ -48,17 +48,17 @@ export class CallLimits {
   constructor({ concurrency, rates, packObjects }: CallLimitsOptions, deps: CallLimitsDeps) {
     const { metrics } = deps;
     this.#deps = deps;
-    this.#dropped = metrics.counter("gitaly_requests_dropped_total", "Calls refused because of a limit.", [...labelNames, "reason"]);
+    this.#dropped = metrics.counter("gitaly_requests_dropped_total", "Calls rejected by a limit.", [...labelNames, "reason"]);
     this.#seconds = metrics.histogram(
       "gitaly_concurrency_limiting_acquiring_seconds",
-      "Time that calls wait because others of the same method use their repository.",
+      "Time that calls spend queued by a concurrency limit.",
       labelNames,
       buckets,
     );
-    metrics.gauge("gitaly_concurrency_limiting_in_progress", "Calls that run now.", labelNames, (gauge) => {
+    metrics.gauge("gitaly_concurrency_limiting_in_progress", "Calls in flight.", labelNames, (gauge) => {
       for (const { labels, counts } of this.#counts) gauge.set(counts.running, labels);
     });
-    metrics.gauge("gitaly_concurrency_limiting_queued", "Calls that wait for others.", labelNames, (gauge) => {
+    metrics.gauge("gitaly_concurrency_limiting_queued", "Calls queued by a concurrency limit.", labelNames, (gauge) => {
       for (const { labels, counts } of this.#counts) gauge.set(counts.queued, labels);
     });
     for (const method of new Set([...concurrency, ...rates].map((limit) => plain(limit.method)))) {
@@ -108,15 +108,15 @@ export class CallLimits {
   #limitPackObjects(options: PlacesOptions): PlacesByKey {
     const { clock, metrics } = this.#deps;
     const counts = { running: 0, queued: 0 };
-    const dropped = metrics.counter("gitaly_pack_objects_dropped_total", "Fetches refused because their client has too many.", ["reason"]);
+    const dropped = metrics.counter("gitaly_pack_objects_dropped_total", "Fetches rejected by the per-client limit.", ["reason"]);
     const seconds = metrics.histogram(
       "gitaly_pack_objects_acquiring_seconds",
-      "Time that fetches wait for others of their client.",
+      "Time that fetches spend queued by the per-client limit.",
       [],
       buckets,
     );
-    metrics.gauge("gitaly_pack_objects_in_progress", "Fetches that git answers now.", [], (gauge) => gauge.set(counts.running));
-    metrics.gauge("gitaly_pack_objects_queued", "Fetches that wait for others of their client.", [], (gauge) => gauge.set(counts.queued));
+    metrics.gauge("gitaly_pack_objects_in_progress", "Fetches in flight.", [], (gauge) => gauge.set(counts.running));
+    metrics.gauge("gitaly_pack_objects_queued", "Fetches queued by the per-client limit.", [], (gauge) => gauge.set(counts.queued));
     return new PlacesByKey(options, {
       clock,
       waitingRoom: this.#waitingRoom,

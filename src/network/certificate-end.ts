@@ -21,6 +21,6 @@ export function certificateEnd(text: string, nowMs: number): CertificateEnd {
   return {
     endsMs,
     soon: leftMs < Math.min(14 * dayMs, (endsMs - fromMs) / 4),
-    text: leftMs <= 0 ? `ended on ${date}` : `ends on ${date}, in ${days === 1 ? "1 day" : `${days} days`}`,
+    text: leftMs <= 0 ? `expired on ${date}` : `expires on ${date}, in ${days === 1 ? "1 day" : `${days} days`}`,
   };
 }

@@ -40,17 +40,12 @@ export class NodeTls implements Disposable {
     this.#files = files;
     this.#failedHandshakes = deps.metrics.counter(
       "gitaly_tls_failed_handshakes_total",
-      "Connections over TLS that ended before they began, for example because the client lacks a certificate or does not trust the node's.",
+      "Failed TLS handshakes, for example because the client lacks a certificate or does not trust the node's.",
     );
-    deps.metrics.gauge(
-      "gitaly_tls_certificate_end_seconds",
-      "Time at which the node's certificate ends, in seconds since 1970.",
-      [],
-      (gauge) => {
-        const { cert } = this.#files;
-        if (cert !== undefined) gauge.set(certificateEnd(cert, 0).endsMs / 1000);
-      },
-    );
+    deps.metrics.gauge("gitaly_tls_certificate_end_seconds", "Expiry of the node's certificate, in Unix seconds.", [], (gauge) => {
+      const { cert } = this.#files;
+      if (cert !== undefined) gauge.set(certificateEnd(cert, 0).endsMs / 1000);
+    });
   }
 
   /** Errors: `bad_config` if a file cannot be read or used. */
@@ -106,7 +101,7 @@ export class NodeTls implements Disposable {
       if (signal.aborted) return;
       await this.#look().catch((error: unknown) => {
         const refused = CodedError.is(error) ? JSON.stringify(error.fields) : String(error);
-        if (refused !== this.#refused) logger.error("the new files for TLS cannot be used, so the old ones stay", { error });
+        if (refused !== this.#refused) logger.error("the new TLS files cannot be used; the old ones stay in use", { error });
         this.#refused = refused;
       });
     }
@@ -122,7 +117,7 @@ export class NodeTls implements Disposable {
       for (const listener of this.#listeners) listener();
       const { cert } = files;
       const end = cert === undefined ? {} : { certificate: certificateEnd(cert, this.#deps.clock.now()).text };
-      this.#deps.logger.info("new files for TLS count from now on", { changed: names, ...end });
+      this.#deps.logger.info("reloaded the TLS files", { changed: names, ...end });
     }
     this.#refused = "";
   }

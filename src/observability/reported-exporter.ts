@@ -8,8 +8,8 @@ export function reportedExporter(exporter: SpanExporter, endpoint: string, logge
     export: (spans: ReadableSpan[], done) =>
       exporter.export(spans, (result) => {
         const failed = result.code !== 0;
-        if (failed && !isLost) logger.warn("traces are lost: their receiver does not take them", { endpoint, error: result.error });
-        if (!failed && isLost) logger.info("the receiver takes traces again", { endpoint });
+        if (failed && !isLost) logger.warn("traces are lost: the collector does not accept them", { endpoint, error: result.error });
+        if (!failed && isLost) logger.info("the collector accepts traces again", { endpoint });
         isLost = failed;
         // OpenTelemetry would report each failure on its own.
         done({ code: 0 });

@@ -47,9 +47,9 @@ function checkNames(name: ByteString, end: ByteString): void {
   if (mayLeadTo(name, end)) return;
   const reason =
     name === end
-      ? "a symbolic ref cannot lead to itself"
+      ? "a symbolic ref cannot point to itself"
       : isRefName(name) && isRefName(end)
-        ? "a branch can only lead to another branch"
+        ? "a branch can only point to another branch"
         : "a symbolic ref and its target need names that git accepts, below refs/";
   throw new CodedError("invalid_argument", reason, { ref: name, target: end });
 }

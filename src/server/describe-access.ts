@@ -22,7 +22,7 @@ export function describeAccess(config: Config): readonly Access[] {
 
 /** The address and who may use it. `condition` is what these people must know or have besides. */
 export function visitors({ host, port }: ListenAddress, condition: string | undefined): string {
-  const [people, link] = isLoopback(host) ? ["every user of this machine", "who"] : ["everybody who reaches the port", "and"];
+  const [people, link] = isLoopback(host) ? ["every user of this machine", "who"] : ["anyone who reaches the port", "and"];
   return `${hostPort(host, port)}: ${people}${condition === undefined ? "" : ` ${link} ${condition}`}`;
 }
 
@@ -50,5 +50,5 @@ function describeHttps({ https, httpAccess }: Config): string[] {
 function grpcRisk({ token, transitioning }: Config["auth"]): string {
   if (token === undefined) return "";
   if (transitioning) return ", because auth.transitioning lets callers in without auth.token";
-  return "; whoever can read the traffic sees it all and can use a caller's proof for 30 seconds, so give tls_listen_addr instead";
+  return "; whoever can read the traffic sees it all and can replay a caller's token for 30 seconds, so give tls_listen_addr instead";
 }

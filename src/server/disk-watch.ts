@@ -48,7 +48,7 @@ export class DiskWatch implements AsyncDisposable {
   constructor(options: DiskWatchOptions, deps: DiskWatchDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#room = deps.metrics.gauge("gitaly_disk_room_bytes", "Free bytes of a disk, and those that the cache can free there", ["disk"]);
+    this.#room = deps.metrics.gauge("gitaly_disk_room_bytes", "Free bytes on a disk, including what the cache can evict there", ["disk"]);
     this.#size = deps.metrics.gauge("gitaly_disk_size_bytes", "Size of a disk", ["disk"]);
     // A disk that hangs must not hide the others.
     this.#loops = [...options.dirs].map(([disk, dir]) => this.#run(disk, dir, this.#stop.signal));
@@ -84,7 +84,7 @@ export class DiskWatch implements AsyncDisposable {
       this.#unread.delete(disk);
     } catch (error) {
       this.#last.delete(disk);
-      if (!this.#unread.has(disk)) logger.warn("the room on a disk is unknown", { disk, dir, error });
+      if (!this.#unread.has(disk)) logger.warn("the free space on a disk is unknown", { disk, dir, error });
       this.#unread.add(disk);
     }
   }

@@ -7,7 +7,7 @@ import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
 import { writeReadyFile } from "./ready-file.ts";
 
-const stopped = () => new CodedError("node_unavailable", "the node stops");
+const stopped = () => new CodedError("node_unavailable", "the node is stopping");
 
 /** How long a node that leaves waits until the other members know. */
 const leaveTimeoutMs = 5000;
@@ -131,7 +131,7 @@ export class RunningNode implements GitalyServer {
       keepPorts(dataDir, { grpc: bound.grpc?.port, http: bound.http.port, gossip: presence.gossipPort });
     } catch (error) {
       // A node on a full disk can still serve reads.
-      logger.warn("the ports are not kept for the next start", { error });
+      logger.warn("the ports could not be persisted for the next start", { error });
     }
     const { grpc, http, grpcs, https, gossip, clusterId } = this.info;
     const { readyFile, processes } = this.#config;
@@ -215,7 +215,7 @@ export class RunningNode implements GitalyServer {
   /** Closes the node after an error that it cannot recover from. `closed` rejects with that error. */
   #fail(error: unknown): void {
     if (this.#stop.signal.aborted) return;
-    this.#parts.logger.error("the node cannot go on", { error });
+    this.#parts.logger.error("the node cannot continue", { error });
     this.#failure = { error };
     void this.destroy();
   }

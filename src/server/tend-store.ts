@@ -23,16 +23,16 @@ export async function tendStore(deps: TendStoreDeps, signal: AbortSignal): Promi
   while (!signal.aborted) {
     try {
       if (storage.health.state !== "proven" && (await storage.probe(signal)).state === "proven")
-        logger.info("the object store takes writes again");
+        logger.info("the object store accepts writes again");
       // Without a request, the status of an idle node would show an old failure for ever.
       if (store.trouble) await readClusterId(store, signal).catch(() => {});
       if (clock.monotonic() >= sweepAtMs) {
         sweepAtMs += sweepEveryMs;
         const removed = await store.removeCutOffUploads?.(signal);
-        if (removed) logger.info("removed what remained of uploads that were cut off", { removed });
+        if (removed) logger.info("removed the remains of interrupted uploads", { removed });
       }
     } catch (error) {
-      if (!signal.aborted) logger.warn("the object store could not be looked after", { error });
+      if (!signal.aborted) logger.warn("object store housekeeping failed", { error });
     }
     await clock.sleep(probeEveryMs * (0.5 + random.float()), signal).catch(() => {});
   }

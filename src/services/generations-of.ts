@@ -6,5 +6,5 @@ import type { ServicesDeps } from "./services-deps.ts";
 export function generationsOf({ repositories }: Pick<ServicesDeps, "repositories">): Generations {
   const { generations } = repositories.value;
   if (generations) return generations;
-  throw new CodedError("failed_precondition", "repositories on a plain disk have no generations; git's own commands do this on the disk");
+  throw new CodedError("failed_precondition", "repositories have no generations in standalone mode; use git's own commands on the disk");
 }

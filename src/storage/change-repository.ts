@@ -94,7 +94,7 @@ export function settleSlot(outcome: SlotOutcome, generation: Generation, { reade
     case "unresolved":
       throw new CodedError(
         "outcome_unknown",
-        "the object store did not say whether the change was made; look before trying again",
+        "outcome unknown: the object store did not confirm the change; check before you retry",
         { relativePath: generation.path, generation: generation.n },
         { cause: outcome.error },
       );

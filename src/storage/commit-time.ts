@@ -23,7 +23,7 @@ export async function inCommitTime<T>(
 export function timeIsUp(path: string): CodedError {
   return new CodedError(
     "store_unavailable",
-    "the object store did not answer in time; nothing was written",
+    "the object store timed out; nothing was written",
     { relativePath: path },
     { retryAfterMs: 1000 },
   );

@@ -256,7 +256,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     if (state === "unproven") {
       throw new CodedError(
         "store_unavailable",
-        "the object store is not proven for writes yet",
+        "the object store has not passed the write probe yet",
         { reason: message },
         { retryAfterMs: 1000 },
       );

@@ -185,7 +185,7 @@ export function checkRange({ from, to = Number.MAX_SAFE_INTEGER }: ByteRange): v
 /** Throws `invalid_argument` if an object of this size ends before the range begins. */
 export function checkRangeBegins(key: string, { from, to }: ByteRange, sizeBytes: number): void {
   if (from < sizeBytes || (from === 0 && to === undefined)) return;
-  throw new CodedError("invalid_argument", "the object ends before the range begins", { key, from, sizeBytes });
+  throw new CodedError("invalid_argument", "the range starts beyond the end of the object", { key, from, sizeBytes });
 }
 
 /** Throws `invalid_argument` for a list request that breaks the rules of `ObjectStore`; returns its `maxKeys`. */

@@ -35,7 +35,7 @@ export async function probeStore(deps: ProbeDeps, options: ProbeOptions, signal:
     signal.throwIfAborted();
     const code = CodedError.is(error) ? error.code : "store_unavailable";
     const answer = CodedError.is(error) && typeof error.fields["answer"] === "string" ? ` (${error.fields["answer"]})` : "";
-    return { state: "unproven", message: `${error instanceof Error ? error.message : "the object store cannot answer"}${answer}`, code };
+    return { state: "unproven", message: `${error instanceof Error ? error.message : "the object store is unavailable"}${answer}`, code };
   } finally {
     await probe.cleanUp();
   }
@@ -66,7 +66,7 @@ class Probe {
     if (second.outcome === "created") return readOnly("the store accepted a second create-only write (If-None-Match: *) of one key");
     if (second.outcome === "unknown") {
       // 409 and 503 are legal answers. The read below shows whether anything was overwritten.
-      if (second.refused) return readOnly(`the store answers a second create-only write with ${second.detail}`);
+      if (second.refused) return readOnly(`the store responds to a second create-only write with ${second.detail}`);
     }
     const found = await this.#get(key);
     if (found === "second") return readOnly("the store overwrote a key by a create-only write");

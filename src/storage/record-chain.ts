@@ -82,7 +82,7 @@ export class RecordChain {
       if (!sent) throw cause;
       throw new CodedError(
         "outcome_unknown",
-        "the object store did not say whether the change was made; look before trying again",
+        "outcome unknown: the object store did not confirm the change; check before you retry",
         {},
         { cause },
       );

@@ -65,7 +65,7 @@ export async function restoreRepository(
   if (!(await canHold(newest, earlier, deps, signal))) {
     throw new CodedError(
       "failed_precondition",
-      "the repository was created anew after that generation, and cannot take in the old one; remove it first, then restore",
+      "the repository was recreated after that generation, and cannot take in the old one; remove it first, then restore",
       { relativePath: path, generation: earlier.n },
     );
   }

@@ -99,6 +99,6 @@ export function translateS3Error(error: unknown, op: string, key: string): Coded
   const fields = { op, key, answer, transient: !isRefusal(error), ...(pauseMs === undefined ? {} : { overloaded: true, pauseMs }) };
   const problem =
     identityProblems[failureOf(error).name] ??
-    (answer === "501 NotImplemented" ? "the object store does not implement this request" : "the object store cannot answer");
+    (answer === "501 NotImplemented" ? "the object store does not implement this request" : "the object store is unavailable");
   return new CodedError("store_unavailable", problem, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }

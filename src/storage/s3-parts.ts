@@ -84,5 +84,5 @@ export class S3Parts implements PartUploads {
 }
 
 function incomplete(op: string, key: string): CodedError {
-  return new CodedError("store_unavailable", "the object store's answer is incomplete", { op, key, transient: true });
+  return new CodedError("store_unavailable", "the object store's response is incomplete", { op, key, transient: true });
 }

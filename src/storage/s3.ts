@@ -89,7 +89,7 @@ export class S3Store implements StoreDriver {
     }
     if (length !== stream.sizeBytes) {
       const fields = { op: "get", key, expected: stream.sizeBytes, received: length, transient: true };
-      throw new CodedError("store_unavailable", "the object store's answer ended early", fields);
+      throw new CodedError("store_unavailable", "the object store's response ended early", fields);
     }
     return Buffer.concat(chunks);
   }
@@ -157,7 +157,7 @@ export class S3Store implements StoreDriver {
       return { outcome: "created" };
     } catch (error) {
       if (isOccupied(error)) return { outcome: "occupied" };
-      const detail = signal.aborted ? "no answer in time" : describeS3Error(error);
+      const detail = signal.aborted ? "timed out" : describeS3Error(error);
       const pauseMs = overloadPauseMs(error);
       return {
         outcome: "unknown",

@@ -10,8 +10,10 @@ export interface StorageMetrics {
 /** Defines the metrics of commits, or finds them if they exist. */
 export function storageMetrics(metrics: Metrics): StorageMetrics {
   return {
-    commits: metrics.counter("gitaly_storage_commits_total", "Generations this node tried to write, by how it ended.", ["outcome"]),
-    racesLost: metrics.counter("gitaly_storage_races_lost_total", "Slots that another writer filled first."),
+    commits: metrics.counter("gitaly_storage_commits_total", "Generation writes by this node, by outcome (won, unknown, failed).", [
+      "outcome",
+    ]),
+    racesLost: metrics.counter("gitaly_storage_races_lost_total", "Generation writes that lost to a concurrent writer."),
     groupSize: metrics.histogram("gitaly_storage_commit_group_size", "Pushes committed by one generation.", [], [1, 2, 4, 8, 16, 32, 64]),
   };
 }

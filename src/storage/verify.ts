@@ -68,7 +68,7 @@ async function damagedLargeFiles(life: Generation, store: ObjectStore, signal: A
     const sha256 = key.slice(key.lastIndexOf("/") + 1);
     const isMark = sha256.includes(".");
     if (!isMark && (await digestOfObject(store, key, signal)) !== sha256) {
-      problems.push(`large file ${sha256} is damaged: delete ${key} from the store and push the file again`);
+      problems.push(`LFS object ${sha256} is damaged: delete ${key} from the store and push the file again`);
     }
   }
   return problems;

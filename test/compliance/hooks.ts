@@ -119,7 +119,7 @@ export function hooksCompliance(title: string, start: StartHooked): void {
       });
       expect(s.code).toBe(0);
       expect(s.stderr.length).toBeLessThan(200_000);
-      expect(s.stderr).toContain("the rest of what the server's hooks say is left out");
+      expect(s.stderr).toContain("the remaining output of the server's hooks is truncated");
     });
 
     test("a hook that hangs is killed with its children when its time is up, and the push is refused", async () => {
@@ -130,7 +130,7 @@ export function hooksCompliance(title: string, start: StartHooked): void {
       await s.work.commit("a.txt", "one\n");
       const { code, stderr } = await s.work.tryGit("push", "-q", "origin", "main");
       expect(code).toBe(1);
-      expect(stderr).toMatch(/main -> main \(the server's hooks took too long\)/);
+      expect(stderr).toMatch(/main -> main \(the server's hooks timed out\)/);
       expect(runs(Number(await noted("hung")))).toBe(false);
     });
 

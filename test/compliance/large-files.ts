@@ -76,7 +76,7 @@ export function largeFileCompliance(name: string, open: () => Promise<LargeFileS
       await ada.git(source, "push", "--quiet", "--no-verify", "origin", "main");
       const cloned = await bob.run(root, ["clone", "--quiet", url, clone]);
       expect(cloned.code).not.toBe(0);
-      expect(cloned.stderr).toContain("the server does not have this file; whoever has it can run: git lfs push --all");
+      expect(cloned.stderr).toContain("the server does not have this LFS object; whoever has it can run: git lfs push --all");
       await ada.git(source, "lfs", "push", "--all", "origin");
       await bob.git(clone, "restore", "--source=HEAD", ":/");
       expect(sameFile(join(clone, "a.bin"), join(source, "a.bin"))).toBe(true);
@@ -98,7 +98,7 @@ export function largeFileCompliance(name: string, open: () => Promise<LargeFileS
       const refused = await bob.run(clone, ["push", "origin", "main"]);
       expect(refused.code).not.toBe(0);
       expect(refused.stderr + refused.stdout).toContain("a.bin - ada");
-      expect((await bob.run(clone, ["lfs", "unlock", "a.bin"])).stderr).toContain("belongs to somebody else");
+      expect((await bob.run(clone, ["lfs", "unlock", "a.bin"])).stderr).toContain("belongs to another user");
       await bob.git(clone, "lfs", "unlock", "--force", "a.bin");
       await bob.git(clone, "push", "--quiet", "origin", "main");
       expect(await ada.git(source, "lfs", "locks")).toBe("");

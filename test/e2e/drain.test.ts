@@ -12,7 +12,7 @@ test("gitaly drain stops a node with all its processes, and the others know that
   expect(before).toHaveLength(3);
   const { code, stdout, stderr } = await gitaly(["drain", "--addr", `http://${second.facts.grpc}`]);
   expect([code, stdout]).toEqual([0, `${second.facts.node} has finished its calls and stops\n`]);
-  expect(stderr).toContain(`${second.facts.node}: the next owners fetch its repositories`);
+  expect(stderr).toContain(`${second.facts.node}: handing over repositories`);
   // No signal is sent: the process ends by itself.
   expect(await second.stop("SIGCONT")).toBe(0);
   expect(names(await cluster.json(first, "members"), "left")).toEqual(before.filter((name) => name !== first.facts.node));

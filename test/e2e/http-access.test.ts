@@ -59,8 +59,8 @@ test("the five steps of docs/guides/security.md open a node to a network, withou
       expect(stdout).toContain(
         `1 user of ${join(root, "users")} may read and write every repository, whoever has a token only its repository`,
       );
-      expect(stdout).toContain("gRPC over TLS on 0.0.0.0:0: everybody who reaches the port and knows auth.token may read");
-      expect(stdout).toMatch(/tls: .* is for localhost, 127\.0\.0\.1 and ends on 2049-12-31/);
+      expect(stdout).toContain("gRPC over TLS on 0.0.0.0:0: anyone who reaches the port and knows auth.token may read");
+      expect(stdout).toMatch(/tls: .* is for localhost, 127\.0\.0\.1 and expires on 2049-12-31/);
     } else if (args[0] === "serve") {
       const { facts } = await cluster.start("n1", args.slice(1));
       https = facts.https ?? "";

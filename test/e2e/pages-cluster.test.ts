@@ -12,7 +12,7 @@ testInBrowser("an operator sees on one node how others join, drain and fail", as
   await using browser = await TestBrowser.open();
   const { page, check } = await browser.visit(url);
   const row = (name: string) => page.locator("#nodes tr", { hasText: name });
-  await page.getByText("This node is the only one.").waitFor();
+  await page.getByText("Single-node cluster.").waitFor();
   await check();
 
   const second = await cluster.start("n2");
@@ -37,12 +37,12 @@ testInBrowser("an operator sees on one node how others join, drain and fail", as
   await check();
 
   await page.getByLabel("Path").fill("demo/app.git");
-  await page.getByRole("button", { name: "Show its owners" }).click();
-  await page.getByRole("row", { name: first.facts.node }).getByText("takes the writes").waitFor();
+  await page.getByRole("button", { name: "Show owners" }).click();
+  await page.getByRole("row", { name: first.facts.node }).getByText("handles writes").waitFor();
   await check();
 
   const small = await browser.visit(url, { width: 400, colorScheme: "dark" });
-  await small.page.getByText("It stays up to date.").waitFor();
+  await small.page.getByText("Updates live.").waitFor();
   expect(await small.page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(400);
   await small.check();
 });
@@ -56,9 +56,9 @@ testInBrowser("the page says when its node is gone, and goes on when that is bac
   await page.getByText("Both nodes see the same ring.").waitFor();
   await check();
   const restarted = cluster.restart(0);
-  await page.getByText("The node does not answer since").waitFor();
+  await page.getByText("Disconnected since").waitFor();
   await restarted;
-  await page.getByText("It stays up to date.").waitFor();
+  await page.getByText("Updates live.").waitFor();
   // Chromium reports each attempt to reach the node while it was away.
   expect(problems.filter((problem) => !problem.includes("/-/events"))).toEqual([]);
 });
@@ -68,9 +68,9 @@ testInBrowser("without a script, the page shows the same and a link to see it an
   const first = await cluster.start("n1");
   await using browser = await TestBrowser.open();
   const { page, check } = await browser.visit(`http://${first.facts.http}/-/cluster`, { javaScriptEnabled: false });
-  expect(await page.locator("#verdict").textContent()).toBe("This node is the only one.");
+  expect(await page.locator("#verdict").textContent()).toBe("Single-node cluster.");
   const second = await cluster.start("n2");
-  await page.getByRole("link", { name: "Show it as it is now" }).click();
+  await page.getByRole("link", { name: "Refresh" }).click();
   await page.locator("#nodes tr", { hasText: second.facts.node }).waitFor();
   await check();
 });

@@ -64,10 +64,10 @@ describe("a hostile history", () => {
     ["markup", "", "</pre><script>window.hacked=1</script>"],
     ["control", "", "[U+2066]hidden[U+2069]"],
     ["merge", "", "61 parents"],
-    ["long", "", "The message goes on."],
+    ["long", "", "The message is truncated."],
     ["files", "", "500 changed files"],
-    ["wide", "", "The changes of this file are long"],
-    ["wide", "/wide", "Read them as plain text"],
+    ["wide", "", "Large diff"],
+    ["wide", "/wide", "View the diff as plain text"],
   ] as const)("the commit %s%s is text", async (name, path, text) => {
     expect(await look(`commit/${history.commits[name]}${path}`)).toContain(text);
   });

@@ -61,7 +61,7 @@ test("one command runs several nodes of one cluster; a killed one comes back, an
   const pids = nodePids(node.dataDir);
   expect(new Set(pids).size).toBe(3);
   process.kill(pids[1] as number, "SIGKILL");
-  while (!node.output.stderr.includes("is started again")) await delay(20);
+  while (!node.output.stderr.includes("is being restarted")) await delay(20);
   while (nodePids(node.dataDir)[1] === pids[1]) await delay(20);
   const again = await readyMembers(cluster, node, 3);
   // It has its name and its place in the ring again.

@@ -112,7 +112,7 @@ describe.each(["cluster", "standalone"] as const)("on a node of kind %s", (kind)
       [{ ...commit, changes: [{ action: "write", path: "../x", content: "" }] }, 400, /out of the repository/],
       [{ ...commit, changes: [{ action: "write", path: ".git/config", content: "" }] }, 400, /path/],
       [{ ...commit, changes: [{ action: "write", path: "dir", content: "" }] }, 409, /directory/],
-      [{ ...commit, changes: [{ action: "write", path: "x" }] }, 400, /content: this is missing/],
+      [{ ...commit, changes: [{ action: "write", path: "x" }] }, 400, /content: is required/],
       [{ ...commit, message: undefined, message_base64: "Cg==".repeat(30_000) }, 400, /message_base64/],
       [{ ...commit, author: undefined }, 400, /author/],
       [{ ...commit, branch: "none" }, 404, /`parent`/],

@@ -126,7 +126,7 @@ test("an owner that dies costs a fetch of refs nothing, and a push an error that
   expect(await ask(near.port, refs, { headers: { authorization } })).toMatchObject({ status: 200, headers: { "gitaly-node": "entry" } });
   expect(await ask(near.port, "/a/git-receive-pack", { headers: pack, body: "x" })).toMatchObject({
     status: 503,
-    body: "the node that served this went away; after a push, fetch to see whether it counts\n",
+    body: "the connection to the serving node was lost; after a push, fetch to see whether it was applied\n",
   });
 });
 

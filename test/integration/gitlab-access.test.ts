@@ -205,7 +205,7 @@ test.each(kinds)("a push is refused if GitLab says no, or nothing that makes sen
   expect(refused.text).toContain("ng refs/heads/main pre-receive hook declined");
   expect(gitlab.calls.map(({ path }) => path)).toEqual(["/allowed"]);
   gitlab.answers["/allowed"] = { status: 502, body: {} };
-  expect((await push(kind)).text).toContain("ng refs/heads/main the server's hooks did not answer");
+  expect((await push(kind)).text).toContain("ng refs/heads/main the server's hooks did not respond");
   gitlab.answers["/allowed"] = allowed["/allowed"];
   gitlab.answers["/pre_receive"] = { body: { reference_counter_increased: false } };
   expect((await push(kind)).text).toContain("ng refs/heads/main pre-receive hook declined");

@@ -56,7 +56,7 @@ const matrix: readonly [given: string, read: [number, string], write: [number, s
   ["a wrong password", [401, "remote: wrong user or password"], [401, "remote: wrong user or password"]],
   ["the right password", [200, ok], [200, ok]],
   ["a token to write", [200, ok], [200, ok]],
-  ["a token to read", [200, ok], [403, "remote: this token is for reading only"]],
+  ["a token to read", [200, ok], [403, "remote: this token is read-only"]],
   ["a token of another repository", [403, "remote: this token is for another repository"], [403, "remote: this token is for another"]],
   ["a token of an earlier repository", [403, "earlier one of the same name"], [403, "earlier one of the same name"]],
   ["an expired token", [401, "remote: this token has expired"], [401, "remote: this token has expired"]],

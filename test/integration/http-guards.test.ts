@@ -15,7 +15,7 @@ const ok = "";
 type Row = readonly [given: string, user: string, password: string | undefined, read: string, write: string];
 /** What is the same under every guard. "%name" stands for a token that the test makes. */
 const tokenRows: readonly Row[] = [
-  ["a token to read", "ci", "%read", ok, "remote: this token is for reading only"],
+  ["a token to read", "ci", "%read", ok, "remote: this token is read-only"],
   ["a token to write", "ci", "%write", ok, ok],
   ["an expired token", "ci", "%expired", "remote: this token has expired", "remote: this token has expired"],
 ];

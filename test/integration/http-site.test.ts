@@ -17,7 +17,7 @@ test("a page whose name leads to this node can neither read nor push, and gets a
   ]);
   for (const { status, headers } of answers) expect([status, headers["content-type"]]).toEqual([403, "text/plain"]);
   expect(answers[0]?.body).toMatch(/http\.names\n$/);
-  expect(answers[2]?.body).toMatch(/another site/);
+  expect(answers[2]?.body).toMatch(/cross-site request/);
   expect(smartHttp.calls).toEqual([]);
 });
 

@@ -61,7 +61,7 @@ test.each<[string, RequestListener]>([
   clock.stepMs = 10;
   const url = `http://ada:${encodeURIComponent(what)}@127.0.0.1:${gateway.port}/a.git`;
   const { code, stderr } = await runGit(["push", url, "HEAD:refs/heads/x"]);
-  expect([code, stderr]).toEqual([128, expect.stringContaining("remote: the server cannot find out who may push here; try again later")]);
+  expect([code, stderr]).toEqual([128, expect.stringContaining("remote: the server cannot check who may push here; try again later")]);
   expect(await ask(gateway.port, refs("git-upload-pack"), { headers: person })).toMatchObject({ status: 200 });
   expect(await ask(gateway.port, refs("git-upload-pack"), { headers })).toMatchObject({ status: 503, headers: { "retry-after": "10" } });
 });

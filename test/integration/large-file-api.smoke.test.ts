@@ -72,9 +72,9 @@ test("each bad entry of a batch gets its own error", async () => {
   const { status, body } = await batch("upload", [big, { oid: "../../x", size: 1 }, { oid, size: 1 }, { oid: "b".repeat(64), size: 1 }]);
   expect(status).toBe(200);
   expect(body.objects?.map(({ error, actions }) => error ?? Object.keys(actions ?? {}))).toEqual([
-    { code: 422, message: "the file is larger than this server takes (lfs.max_file_bytes)" },
-    { code: 422, message: "this is no SHA-256 with a size" },
-    { code: 422, message: "the pointer names another size than the file has" },
+    { code: 422, message: "the LFS object is larger than this server allows (lfs.max_file_bytes)" },
+    { code: 422, message: "not a valid SHA-256 and size" },
+    { code: 422, message: "the size in the pointer differs from the LFS object's" },
     ["upload"],
   ]);
 });

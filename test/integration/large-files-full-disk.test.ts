@@ -17,7 +17,7 @@ describe.skipIf(missing !== undefined)("a large file on a full disk", () => {
   test("is refused before the client sends it, and leaves nothing if the disk fills up meanwhile", async () => {
     await using disk = await smallDisk(4_000_000);
     const inbox = new Inbox({ dir: join(disk.path, "lfs"), keepPartsMs: 1000 }, { clock: systemClock, random: systemRandom });
-    const full = { code: "limit_exceeded", message: "the node's disk has no room for the upload" };
+    const full = { code: "limit_exceeded", message: "the node's disk has no space for the upload" };
     await inbox.checkRoom(1_000_000);
     await expect(inbox.checkRoom(pointer.size)).rejects.toMatchObject(full);
     const body = (async function* () {

@@ -57,8 +57,8 @@ const checked = (advertiseHost: string) => {
 
 test("a check says when the certificate ends, and fails if it has ended or is for another name", async () => {
   await files.replace(files.issue({ to: inDays(5.5) }));
-  expect(await checked("localhost")).toMatch(/is for 127\.0\.0\.1, localhost and ends on .*, in 5 days; it is time for a new one$/);
+  expect(await checked("localhost")).toMatch(/is for 127\.0\.0\.1, localhost and expires on .*, in 5 days; it is time for a new one$/);
   expect((await failureOf(checked("git.example.com"))).message).toContain("clients are sent to git.example.com");
   await files.replace(files.issue({ to: inDays(-1) }));
-  expect((await failureOf(checked("localhost"))).message).toContain("ended on");
+  expect((await failureOf(checked("localhost"))).message).toContain("expired on");
 });

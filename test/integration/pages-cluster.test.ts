@@ -26,7 +26,7 @@ test("a page hears of a node that joins, and a drain does not wait for pages", a
   const events = await get(first, "/-/events");
   expect(events.headers.get("content-type")).toBe("text/event-stream");
   const reader = readerOf(events);
-  await heard(reader, "This node is the only one.");
+  await heard(reader, "Single-node cluster.");
 
   const second = await fixture.start("n2", { "join-addr": `http://${first.server.info.grpc}` });
   await second.server.whenReady(neverAborted);
@@ -47,7 +47,7 @@ test("few pages may listen at once, and they take no place from git", async () =
   expect(new Set(listeners.map(({ status }) => status))).toEqual(new Set([200]));
   const refused = await get(node, "/-/events");
   expect([refused.status, refused.headers.get("retry-after")]).toEqual([503, "10"]);
-  expect(await refused.text()).toContain("too many pages wait for news of this node");
+  expect(await refused.text()).toContain("too many open event streams on this node");
   expect((await get(node, "/-/cluster")).status).toBe(200);
   left.abort();
   await until("a place is free again", async () => {
@@ -78,8 +78,8 @@ test("a path leads to its owners, and one that cannot be a repository's is expla
   const node = await fixture.start("n1");
   await node.server.whenReady(neverAborted);
   const page = await (await get(node, "/-/route?path=demo/app.git")).text();
-  expect(page).toContain("1 node is to serve it.");
-  expect(page).toContain("takes the writes");
+  expect(page).toContain("Replicas: 1.");
+  expect(page).toContain("handles writes");
   const wrong = await get(node, "/-/route?path=../x%3Cb%3E");
   expect(wrong.status).toBe(400);
   expect(await wrong.text()).toContain("relative path escapes root directory");
@@ -92,7 +92,7 @@ test("a node outside of a cluster shows itself", async () => {
   const node = await fixture.start("alone", {}, { toml });
   await node.server.whenReady(neverAborted);
   const page = await (await get(node, "/-/cluster")).text();
-  expect(page).toContain("It is not part of a cluster.");
+  expect(page).toContain("Standalone mode.");
   expect(page).toContain(node.server.info.node);
-  expect(page).not.toContain("Who serves a repository?");
+  expect(page).not.toContain("Repository lookup");
 });

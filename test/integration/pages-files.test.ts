@@ -70,7 +70,7 @@ test("a repository is created only by a form that the node made for this browser
 
   const created = await create("a.git", own);
   expect(created).toMatchObject({ status: 201, body: expect.stringContaining(`git push http://127.0.0.1:${open}/a.git main`) });
-  expect(await create("a.git", own)).toMatchObject({ status: 409, body: expect.stringContaining("with this path already") });
+  expect(await create("a.git", own)).toMatchObject({ status: 409, body: expect.stringContaining("with this path already exists") });
   expect(await create("../a.git", own)).toMatchObject({ status: 409, body: expect.stringContaining("Choose another path") });
   expect((await ask(open, "/a.git/-/")).body).toContain("Nothing was pushed yet");
 });

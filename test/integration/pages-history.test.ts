@@ -49,7 +49,7 @@ test("a commit shows its message in its own encoding, its parents, and the chang
   expect(text).toContain("1 changed file +1");
   expect(text).toMatch(/dir\/a .* a more/);
   expect(await textOf(`commit/${history.commits.renamed}`)).toContain("file.txt → new name.txt renamed");
-  expect(await textOf(`commit/${odd}/dir/b`)).toContain("These changes leave the file as it was.");
+  expect(await textOf(`commit/${odd}/dir/b`)).toContain("No net change to this file.");
 });
 
 test("a commit says which of its files are symbolic links and submodules", async () => {
@@ -114,10 +114,10 @@ test("a plain disk says that it has no changes, and 100,000 branches come in pag
   await using work = await TempRepo.create();
   const oid = await work.commit("a", "1\n", "Only one");
   pages = new URL(await disk.push(work, "many.git"));
-  expect(await textOf("changes")).toContain("on a plain disk, which keeps no record of pushes");
+  expect(await textOf("changes")).toContain("Push history is not recorded in standalone mode");
   await addBranches(join(disk.storageDir, "many.git"), oid, 100_000);
   const first = await textOf("branches");
-  expect(first).toContain("There are 100000, in the order of their names.");
+  expect(first).toContain("There are 100000, sorted by name.");
   expect(first).toContain("many/000049");
   expect(first).not.toContain("many/000050");
   expect(await textOf("branches?start=99950")).toContain("many/099999");

@@ -111,7 +111,7 @@ test.each(Object.keys(failures))("a push is refused if the webhook %s", async (h
   await using s = await scene();
   await s.work.commit("a.txt", "one\n");
   const { code, stderr } = await s.work.tryGit("push", "-q", "origin", "main");
-  expect([code, stderr]).toEqual([1, expect.stringContaining("main -> main (the server's hooks did not answer)")]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining("main -> main (the server's hooks did not respond)")]);
   expect(await refsOf(s.name)).toEqual({});
 });
 
@@ -122,7 +122,7 @@ test("a push is refused in time if the webhook hangs", async () => {
   await using s = await scene();
   await s.work.commit("a.txt", "one\n");
   const { stderr } = await s.work.tryGit("push", "-q", "origin", "main");
-  expect(stderr).toContain("main -> main (the server's hooks took too long)");
+  expect(stderr).toContain("main -> main (the server's hooks timed out)");
   await node[Symbol.asyncDispose]();
   node = await start();
 });

@@ -176,7 +176,7 @@ test("a node becomes ready although the disk refuses the file with its ports, an
   mkdirSync(join(nodes.root, "n1", "ports.json"), { recursive: true });
   const { server, log } = await nodes.start("n1");
   await server.whenReady(neverAborted);
-  expect(log.filter((line) => line.includes("the ports are not kept for the next start"))).toHaveLength(1);
+  expect(log.filter((line) => line.includes("the ports could not be persisted for the next start"))).toHaveLength(1);
 });
 
 test("a start removes the ready file of an earlier one", async () => {

@@ -91,5 +91,5 @@ test("commands reach a node over TLS with its authority from a flag or the envir
   const members = await run(["members", "--json", "--ca-file", caPath]);
   expect(JSON.parse(members.stdout)).toMatchObject([{ grpc: `grpcs://${node.server.info.grpcs}`, fingerprint: expect.any(String) }]);
   expect(await run(["status"], caPath)).toMatchObject({ code: 0 });
-  expect(await run(["status"])).toMatchObject({ code: 1, stderr: expect.stringMatching(/no node answers \(tls: .*certificate/) });
+  expect(await run(["status"])).toMatchObject({ code: 1, stderr: expect.stringMatching(/no node responds \(tls: .*certificate/) });
 });

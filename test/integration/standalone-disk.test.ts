@@ -63,7 +63,7 @@ testOnDisk("a read-only disk serves reads, refuses writes before the pack is sen
   disk.setReadOnly(true);
   await using node = await startStandaloneNode(disk.path);
   expect(node.repositories.storages).toMatchObject([{ readable: true, writeable: false }]);
-  expect(node.repositories.checks).toEqual([{ name: "storage default", ok: false, message: expect.stringContaining("takes no writes") }]);
+  expect(node.repositories.checks).toEqual([{ name: "storage default", ok: false, message: expect.stringContaining("is not writable") }]);
   expect(await work.git("ls-remote", `${node.url}/r.git`, "refs/heads/main")).toContain(tip);
   expect(await failureOf(node.repositories.write(named("r.git"), neverAborted))).toMatchObject({ code: "store_refuses_writes" });
   expect(await failureOf(node.repositories.open(named("r.git"), neverAborted, { toWrite: true }))).toMatchObject({

@@ -108,7 +108,7 @@ test("while a node warms up it serves calls, others show how far it is and serve
   await git("clone", "-q", `http://${n2.server.info.http}/${paths[0]}`, join(nodes.root, "clone"));
   await n2.server.whenReady(neverAborted);
   expect((await statusOf()).state).toBe("ready");
-  expect(n2.log.some((line) => line.includes("before it has fetched all"))).toBe(true);
+  expect(n2.log.some((line) => line.includes("before its warm-up is complete"))).toBe(true);
 });
 
 test("WarmRepositories fetches what the node lacks, and says which repositories there are none of", async () => {

@@ -178,7 +178,7 @@ test("if UDP is blocked between two members, both stay alive and one warning is 
     cluster.network.cut(n1.host, n2.host, "packets");
     await cluster.run(120_000);
     expect(n1.events.slice(before)).toEqual([]);
-    expect(n1.warnings.map(({ message }) => message)).toEqual(["UDP to a member is blocked, it answers over TCP only"]);
+    expect(n1.warnings.map(({ message }) => message)).toEqual(["UDP to a member is blocked, it responds over TCP only"]);
   }));
 
 test("malformed datagrams are dropped and counted, and do not change the view", () =>

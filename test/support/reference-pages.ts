@@ -38,12 +38,12 @@ export function configurationReference(): string {
   return `${[
     "# Configuration",
     generated("the tables of keys in `src/config`"),
-    "`gitaly serve --config FILE` reads a TOML file. Environment variables beat the file, flags beat both. An empty variable counts as",
+    "`gitaly serve --config FILE` reads a TOML file. Environment variables override the file, and flags override both. An empty variable counts as",
     "not set. Lists are separated by commas in the environment; a flag for a list is given once per entry.",
     "",
     '- **duration**: a number with its unit, as in Go: `"300ms"`, `"10s"`, `"1m30s"`.',
     '- **bytes**: a whole number, or text with a unit: `"512MiB"`, `"10GB"`.',
-    "- **HOST:PORT**: port 0 means any free one; an IPv6 host stands in brackets; an empty host means every IPv4 interface.",
+    "- **HOST:PORT**: port 0 means any free one; an IPv6 host goes in brackets; an empty host means every IPv4 interface.",
     "",
     "A key that is not listed here is an error. `gitaly config show` prints every value and where it came from; passwords and keys are masked.",
     "",
@@ -64,7 +64,7 @@ export function configurationReference(): string {
     "",
     "These are refused with exit code 2, never ignored:",
     "",
-    "| | what is said |",
+    "| setting | message |",
     "|---|---|",
     ...notBuilt.map(
       ({ key, values, sentence }) =>
@@ -74,11 +74,11 @@ export function configurationReference(): string {
     "",
     "## Keys of Gitaly's without an effect",
     "",
-    "They are accepted, so that a file of Gitaly's can be used, and named at start:",
+    "They are accepted, so that a Gitaly configuration file works, and reported at startup:",
     "",
     ...ignoredKeys.map((name) => `- \`${name}\``),
     "",
-    `In the environment: ${ignoredEnv.map((name) => `\`${name}\``).join(", ")}. Any other unknown \`GITALY_…\` variable is named at start, too.`,
+    `In the environment: ${ignoredEnv.map((name) => `\`${name}\``).join(", ")}. Any other unknown \`GITALY_…\` variable is reported at startup, too.`,
     "",
   ].join("\n")}`;
 }
@@ -102,7 +102,7 @@ export function cliReference(): string {
 }
 
 function generated(source: string): string {
-  return `\nThis page is generated from ${source}; \`UPDATE_REFERENCE=1\` and its test write it.\n`;
+  return `\nThis page is generated from ${source}; run its test with \`UPDATE_REFERENCE=1\` to update it.\n`;
 }
 
 function tableOf(name: string): string {

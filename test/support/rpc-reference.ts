@@ -6,16 +6,16 @@ import { projectFiles } from "./source-files.ts";
 
 const intro = `# gRPC calls
 
-This page is generated from the comments in \`proto/\`; \`UPDATE_REFERENCE=1\` and its test write it.
+This page is generated from the comments in \`proto/\`; run its test with \`UPDATE_REFERENCE=1\` to update it.
 
-The services of package \`gitaly\` are those of Gitaly 18.9: programs written for Gitaly work with a cluster or a single node.
-Tier 1 is what git and the life of a repository need, tier 2 what the pages of a forge show, tier 3 changes made without a clone, tier 4 the rest.
+The services of package \`gitaly\` are those of Gitaly 18.9: programs written for Gitaly work with a cluster or a standalone node.
+Tier 1 covers git transport and the repository lifecycle, tier 2 the reads behind a forge's UI, tier 3 server-side writes, tier 4 the rest.
 
-Every call on a repository can also end with \`INVALID_ARGUMENT\` (a bad name of the storage or repository, a malformed revision), \`NOT_FOUND\` (no such repository),
-\`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (try again), or a [redirect](../design/routing.md).
+Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid storage or repository name, a malformed revision), \`NOT_FOUND\` (no such repository),
+\`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (retry), or a [redirect](../design/routing.md).
 `;
 
-const kinds = ["one answer", "many answers", "many requests", "many requests and answers"];
+const kinds = ["unary", "server streaming", "client streaming", "bidirectional streaming"];
 
 /** The text of docs/reference/rpc.md. `served` has names such as `gitaly.RefService/ListRefs`. */
 export function rpcReference(served: readonly string[]): string {
@@ -31,11 +31,11 @@ export function rpcReference(served: readonly string[]): string {
     const names = service.methodsArray.filter(({ name }) => !isServed(service, name)).map(({ name }) => `\`${name}\``);
     return names.length === 0 ? [] : [`- ${service.name}: ${names.join(", ")}`];
   });
-  const rest = ["## Not built yet", "", "These answer `UNIMPLEMENTED` with their name:", "", ...others, ""].join("\n");
+  const rest = ["## Not built yet", "", "These return `UNIMPLEMENTED` with their name:", "", ...others, ""].join("\n");
   return [intro, ...sections, rest].join("\n");
 }
 
-const header = "| call | tier | kind | reads or writes | what it answers | codes of its own |\n|---|---|---|---|---|---|";
+const header = "| call | tier | kind | reads or writes | description | specific status codes |\n|---|---|---|---|---|---|";
 
 function servicesIn(source: string): readonly protobuf.Service[] {
   const { root } = protobuf.parse(source, new protobuf.Root(), { alternateCommentMode: true });

@@ -27,7 +27,7 @@ test("docs/reference/errors.md lists every error code with its meaning", () => {
   expect(codes.filter(({ meaning }) => meaning === "")).toEqual([]);
   matches(
     "errors.md",
-    `# Errors\n\nEvery error has one of these codes; decide on them, never on messages.\n\n| code | meaning |\n|---|---|\n${codes.map(({ code, meaning }) => `| \`${code}\` | ${meaning} |`).join("\n")}\n`,
+    `# Errors\n\nEvery error has one of these codes; match on the code, never on the message.\n\n| code | meaning |\n|---|---|\n${codes.map(({ code, meaning }) => `| \`${code}\` | ${meaning} |`).join("\n")}\n`,
   );
 });
 
@@ -91,7 +91,7 @@ test("docs/reference/messages.md lists the project's own messages with their fie
   visit(root.lookup("gitaly_gossip.v1") as protobuf.Namespace);
   matches(
     "messages.md",
-    `# Messages\n\nThe protobuf messages of package \`gitaly_gossip.v1\`: what is stored, gossiped and asked between nodes. Numbers are frozen: a field may be added, none is ever renumbered or reused.\n\n${sections.join("\n")}`,
+    `# Messages\n\nThe protobuf messages of package \`gitaly_gossip.v1\`: what is stored, gossiped and exchanged between nodes. Numbers are frozen: a field may be added, none is ever renumbered or reused.\n\n${sections.join("\n")}`,
   );
 });
 

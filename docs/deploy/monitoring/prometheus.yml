@@ -1,4 +1,4 @@
-# What Prometheus needs to watch clusters. Each cluster is a job of its own: alerts and dashboard tell clusters apart by it.
+# Scrape configuration. Use one job per cluster: the alerts and the dashboard identify a cluster by its job.
 global:
   scrape_interval: 15s
 

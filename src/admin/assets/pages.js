@@ -10,7 +10,7 @@ for (const button of document.querySelectorAll("button[data-copy]")) {
   };
   button.addEventListener("click", () => {
     // The browser asks its user first, who may say no.
-    navigator.clipboard.writeText(button.dataset.copy).then(say("Copied"), say("Not allowed"));
+    navigator.clipboard.writeText(button.dataset.copy).then(say("Copied"), say("Copy failed"));
   });
 }
 
@@ -70,12 +70,12 @@ if (live) {
     news = new EventSource(live.dataset.news);
     news.onmessage = ({ data }) => {
       waitMs = shortestWaitMs;
-      state.textContent = "It stays up to date.";
+      state.textContent = "Updates live.";
       show(JSON.parse(data));
     };
     news.onerror = () => {
       news.close();
-      state.textContent = `The node does not answer since ${new Date().toLocaleTimeString()}.`;
+      state.textContent = `Disconnected since ${new Date().toLocaleTimeString()}.`;
       retry = setTimeout(listen, waitMs * (0.5 + Math.random()));
       waitMs = Math.min(waitMs * 2, 30_000);
     };

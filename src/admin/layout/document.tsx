@@ -65,7 +65,7 @@ function frame({ title, repository }: DocumentOptions, content: Child): Child {
       </head>
       <body>
         <a class="skip" href="#content">
-          Skip to the content
+          Skip to content
         </a>
         <header class="top">
           <nav aria-label="Node">

@@ -10,7 +10,7 @@ export function failurePage(
   return documentAnswer(
     { title: `${status} · gitaly`, status, repository: about.repository },
     <>
-      <h1>{status === 404 ? "Not found" : "This did not work"}</h1>
+      <h1>{status === 404 ? "Not found" : "Request failed"}</h1>
       <p>{message}</p>
     </>,
   );

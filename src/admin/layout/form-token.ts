@@ -36,10 +36,7 @@ export async function readForm(request: WebRequest): Promise<URLSearchParams> {
   const expected = cookieOf(request.headers.cookie);
   const given = Buffer.from(fields.get("token") ?? "");
   if (expected === undefined || given.length !== expected.length || !timingSafeEqual(given, Buffer.from(expected))) {
-    throw new CodedError(
-      "permission_denied",
-      "this form is too old, or the browser keeps no cookies; go back, load the page again and retry",
-    );
+    throw new CodedError("permission_denied", "this form has expired, or cookies are disabled; go back, reload the page and retry");
   }
   return fields;
 }

@@ -35,9 +35,9 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
         {verdict}
       </p>
       <p class="quiet">
-        As {plainText(snapshot.self)} sees it. <span data-news-state />
+        As seen by {plainText(snapshot.self)}. <span data-news-state />
         <noscript>
-          <a href="/-/cluster">Show it as it is now</a>
+          <a href="/-/cluster">Refresh</a>
         </noscript>
       </p>
       <div id="nodes">{nodes}</div>
@@ -47,7 +47,7 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
           <div id="checks">{checks}</div>
         </section>
         <section>
-          <h2>What happened</h2>
+          <h2>Events</h2>
           <div id="events">{events}</div>
         </section>
         {snapshot.clusterId !== "" && (
@@ -57,7 +57,7 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
               <div id="database">{database}</div>
             </section>
             <section>
-              <h2>Who serves a repository?</h2>
+              <h2>Repository lookup</h2>
               <RouteForm path="" />
             </section>
           </>
@@ -73,9 +73,9 @@ async function routePage({ query }: WebRequest, _rest: string, { cluster, storag
   const problem = path === "" ? "" : problemOf(path);
   const isAnswered = path !== "" && problem === "";
   return await documentAnswer(
-    { title: "Who serves a repository? · gitaly", ...(problem !== "" && { status: 400 }) },
+    { title: "Repository lookup · gitaly", ...(problem !== "" && { status: 400 }) },
     <>
-      <h1>Who serves a repository?</h1>
+      <h1>Repository lookup</h1>
       <RouteForm path={path} />
       {problem !== "" && <p class="bad">{problem}</p>}
       {isAnswered && (
@@ -106,7 +106,7 @@ function RouteForm({ path }: { readonly path: string }): Child {
       <label for="path">Path</label>
       <input id="path" name="path" value={path} placeholder="demo/app.git" required />
       <button class="button" type="submit">
-        Show its owners
+        Show owners
       </button>
     </form>
   );

@@ -19,7 +19,7 @@ export function clusterParts(snapshot: ClusterSnapshot) {
 const maxEvents = 30;
 
 function Verdict({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
-  if (snapshot.clusterId === "") return "This node serves the repositories on its own disks. It is not part of a cluster.";
+  if (snapshot.clusterId === "") return "Standalone mode. This node serves repositories from its own disks and is not part of a cluster.";
   const { isGood, text } = ringVerdict(snapshot);
   return <span class={isGood ? "good" : "warn"}>{plainText(text)}</span>;
 }
@@ -27,7 +27,7 @@ function Verdict({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
 function Nodes({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
   return (
     <table class="list nodes">
-      <TableHead columns={["Node", "State", "Owns", "Load", "Cache", "Disk"]} />
+      <TableHead columns={["Node", "State", "Ring share", "Load", "Cache", "Disk"]} />
       <tbody>
         {snapshot.nodes.map((node) => (
           <NodeRow node={node} isSelf={node.name === snapshot.self} />
@@ -68,7 +68,7 @@ function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf
     <tr>
       {head}
       {now}
-      <td data-head="Owns">
+      <td data-head="Ring share">
         <Share node={node} />
       </td>
       <td data-head="Load">
@@ -93,7 +93,7 @@ function Share({ node: { share, nextShare, weight } }: { readonly node: ClusterN
     return (
       <>
         <Amount part={nextShare} text="0 %" kind="next" />
-        <small>{percentText(nextShare)} once it is ready</small>
+        <small>{percentText(nextShare)} when ready</small>
       </>
     );
   }
@@ -136,7 +136,7 @@ function Checks({ nodes }: { readonly nodes: readonly ClusterNode[] }): Child {
         {checkSummaries(nodes).map(({ name, nodes: all, failed, remarks }) => (
           <tr>
             <th scope="row">{plainText(name).replaceAll("_", " ")}</th>
-            <td class={failed === 0 ? "good" : "bad"}>{failed === 0 ? `ok on ${all}` : `fails on ${failed} of ${all}`}</td>
+            <td class={failed === 0 ? "good" : "bad"}>{failed === 0 ? `${all} of ${all} passing` : `${failed} of ${all} failing`}</td>
             <td>
               {remarks.map(({ node, message }) => (
                 <div>
@@ -152,10 +152,10 @@ function Checks({ nodes }: { readonly nodes: readonly ClusterNode[] }): Child {
 }
 
 function Database({ servers }: { readonly servers: readonly DatabaseServer[] | undefined }): Child {
-  if (!servers || servers.length === 0) return <p class="quiet">This node knows no database server.</p>;
+  if (!servers || servers.length === 0) return <p class="quiet">No database servers.</p>;
   return (
     <table class="list">
-      <TableHead columns={["Server", "Role", "State", "Behind the primary"]} />
+      <TableHead columns={["Server", "Role", "State", "Replication lag"]} />
       <tbody>
         {servers.map(({ host, role, usable, reason, lagBytes, lagSeconds }) => (
           <tr>
@@ -175,7 +175,7 @@ function Database({ servers }: { readonly servers: readonly DatabaseServer[] | u
 }
 
 function Events({ events }: Pick<ClusterSnapshot, "events">): Child {
-  if (events.length === 0) return <p class="quiet">Nothing has happened since this node started.</p>;
+  if (events.length === 0) return <p class="quiet">No events since this node started.</p>;
   return (
     <ol class="events">
       {events.slice(0, maxEvents).map(({ atMs, node, what }) => {

@@ -17,16 +17,19 @@ export function ringVerdict({ self, nodes }: Pick<ClusterSnapshot, "self" | "nod
   const different = answering.filter(({ report }) => report?.ringFingerprint !== own);
   if (different.length > 0) {
     const who = subject(different, "sees", "see");
-    return { isGood: false, text: `${who} another ring than this node. That ends within seconds, unless the network is split.` };
+    return {
+      isGood: false,
+      text: `${who} a different ring than this node. Rings converge within seconds, unless the network is partitioned.`,
+    };
   }
   const failed = nodes.filter(({ status }) => status === "failed");
   if (failed.length > 0) return { isGood: false, text: `${subject(failed, "has", "have")} failed.` };
   const silent = live.filter(({ answers }) => answers === false);
-  if (silent.length > 0) return { isGood: false, text: `${subject(silent, "does", "do")} not answer this node.` };
+  if (silent.length > 0) return { isGood: false, text: `${subject(silent, "is", "are")} unreachable from this node.` };
   // Members of other software are never asked.
   if (answering.length < live.filter(({ status }) => status !== "alive").length)
-    return { isGood: true, text: "The other nodes are being asked." };
-  if (answering.length < 2) return { isGood: true, text: "This node is the only one." };
+    return { isGood: true, text: "Waiting for status from the other nodes." };
+  if (answering.length < 2) return { isGood: true, text: "Single-node cluster." };
   return { isGood: true, text: `${answering.length === 2 ? "Both" : `All ${answering.length}`} nodes see the same ring.` };
 }
 
@@ -43,16 +46,16 @@ export function isGone({ status }: Pick<ClusterNode, "status">): boolean {
 export function nodeState(node: ClusterNode): { readonly state: string; readonly remark: string } {
   const { status, note, answers, report } = node;
   if (isGone(node)) return { state: status, remark: "" };
-  if (answers === false) return { state: status, remark: "does not answer this node" };
+  if (answers === false) return { state: status, remark: "unreachable from this node" };
   // The others hear of a drain only once the repositories are handed over.
   if (report?.drain) return { state: "draining", remark: drainText(report.drain) };
   return { state: status, remark: note.replace(/^owns nothing: /, "") };
 }
 
 function drainText({ step, runningCalls }: NonNullable<NodeReport["drain"]>): string {
-  if (step === "hand_over") return "the next owners fetch its repositories";
-  if (step === "leave_ring") return "the others hear that it leaves the ring";
-  return runningCalls === 0 ? "it stops" : `${runningCalls} ${runningCalls === 1 ? "call still runs" : "calls still run"}`;
+  if (step === "hand_over") return "handing over repositories";
+  if (step === "leave_ring") return "leaving the ring";
+  return runningCalls === 0 ? "shutting down" : `${runningCalls} ${runningCalls === 1 ? "request" : "requests"} in flight`;
 }
 
 /** One check on all nodes that have it. */

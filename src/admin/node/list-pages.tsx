@@ -55,7 +55,7 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
         </div>
         <Search {...{ storageName, prefix, storageNames: deps.storageNames }} />
         <RepositoryTable {...{ storageName, deps, found }} />
-        {found.end === "late" && <p class="quiet">The search took too long. Type more of the path to find further repositories.</p>}
+        {found.end === "late" && <p class="quiet">The search timed out. Enter a longer prefix to find more repositories.</p>}
         {found.end !== "last" && last && (
           <nav class="pages" aria-label="Pages">
             <a rel="next" href={`/?${new URLSearchParams({ storage: storageName, search: prefix, after: last.path })}`}>
@@ -73,8 +73,8 @@ async function withoutDatabase(): Promise<WebAnswer> {
   return await documentAnswer(
     { title, status: 503, headers: { Refresh: "5" } },
     <>
-      <h1>No list now</h1>
-      <p>The database that lists the repositories does not answer. Git and the pages of each repository work without it.</p>
+      <h1>Repository list unavailable</h1>
+      <p>The catalog database does not respond. Git and the pages of each repository work without it.</p>
       <p>
         <a href="/-/new">New repository</a>
       </p>

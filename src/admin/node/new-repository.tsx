@@ -98,6 +98,6 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
 
 /** What people can mend by another path. */
 function problemWith(error: unknown): string | undefined {
-  if (CodedError.is(error, "repository_exists")) return "There is a repository with this path already.";
+  if (CodedError.is(error, "repository_exists")) return "A repository with this path already exists.";
   return CodedError.is(error, "invalid_path") ? `Choose another path: ${error.message}.` : undefined;
 }

@@ -6,31 +6,31 @@ import { pageOnNode } from "./cluster-texts.ts";
 
 /** The nodes that serve a repository, and why these. */
 export function OwnersView({ owners }: { readonly owners: RepositoryOwners }): Child {
-  if (owners.owners.length === 0) return <p>No node can serve it now: none is ready.</p>;
+  if (owners.owners.length === 0) return <p>No owners: no node is ready.</p>;
   return (
     <>
       <p>{plainText(ownerReasons(owners).join(" "))}</p>
       <table class="list nodes">
-        <TableHead columns={["Owner", "Zone", "State", "Weight", "Cost", "If it leaves"]} />
+        <TableHead columns={["Owner", "Zone", "State", "Weight", "Cost", "Successor"]} />
         <tbody>
           {owners.owners.map(({ name, httpUrl, zone, status, weight, cost, successor }, i) => (
             <tr>
               <th scope="row">
                 <NodeLink name={name} httpUrl={httpUrl} />
-                {i === 0 && <small>takes the writes</small>}
+                {i === 0 && <small>handles writes</small>}
               </th>
               <td data-head="Zone">{plainText(zone) || "none"}</td>
               <td data-head="State">{status}</td>
               <td data-head="Weight">{Number(weight.toPrecision(3))}</td>
               <td data-head="Cost">{cost.toPrecision(3)}</td>
-              <td data-head="If it leaves">{successor === "" ? "nobody new" : plainText(successor)}</td>
+              <td data-head="Successor">{successor === "" ? "none" : plainText(successor)}</td>
             </tr>
           ))}
         </tbody>
       </table>
       <p class="quiet">
-        The cost follows from the names of the repository and of the node, and from the node's weight. The nodes with the lowest costs own
-        the repository, spread over the zones.
+        The cost is a hash of the repository and node names, scaled by the node's weight. The nodes with the lowest costs own the
+        repository, spread across zones.
       </p>
     </>
   );
@@ -44,10 +44,10 @@ function NodeLink({ name, httpUrl }: { readonly name: string; readonly httpUrl: 
 /** What decides about the number and the place of the owners, a sentence each. */
 export function ownerReasons({ owners, replicas, usualReplicas, zone, pinned }: RepositoryOwners): string[] {
   const nodes = (count: number) => `${count} ${count === 1 ? "node" : "nodes"}`;
-  const missing = owners.length < replicas ? `, but only ${nodes(owners.length)} can` : "";
+  const missing = owners.length < replicas ? `; only ${nodes(owners.length)} available` : "";
   return [
-    `${nodes(replicas)} ${replicas === 1 ? "is" : "are"} to serve it${missing}.`,
-    ...(replicas > usualReplicas ? [`Many calls read it at once. Otherwise ${nodes(usualReplicas)} would serve it.`] : []),
-    ...(zone === "" ? [] : [pinned ? `It stays in the zone ${zone} if a node there can serve it.` : `It prefers the zone ${zone}.`]),
+    `Replicas: ${replicas}${missing}.`,
+    ...(replicas > usualReplicas ? [`Hot repository: normally served by ${nodes(usualReplicas)}.`] : []),
+    ...(zone === "" ? [] : [pinned ? `Pinned to zone ${zone} while a node there is available.` : `Preferred zone: ${zone}.`]),
   ];
 }

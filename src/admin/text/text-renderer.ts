@@ -74,7 +74,7 @@ export class TextRenderer implements AsyncDisposable {
   }
 
   #ready(): Promise<Worker> {
-    if (this.#isClosed) throw new CodedError("cancelled", "the node stops");
+    if (this.#isClosed) throw new CodedError("cancelled", "the node is stopping");
     if (this.#thread) return this.#thread;
     const thread = this.#start(() => {
       if (this.#thread === thread) this.#thread = undefined;

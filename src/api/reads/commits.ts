@@ -15,7 +15,7 @@ export const listCommits = operation({
   pathIsOptional: true,
   summary: "List the commits of a revision, or those that changed a path",
   query: z.strictObject(pageQuery(cursorInOne)),
-  answers: { 200: { meaning: "The commits, the newest first.", schema: z.array(listedCommitShape), headers: pageHeaders } },
+  answers: { 200: { meaning: "The commits, newest first.", schema: z.array(listedCommitShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
     await using version = await openVersion(request, deps);

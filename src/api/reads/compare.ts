@@ -15,14 +15,14 @@ const sideDoc = "Zeros where there is no file.";
 const { path: oldPath, path_base64: oldBytes } = textShape("path", "The path before the change.");
 const changeShape = z
   .object({
-    status: z.enum(statuses).describe("`retyped`: a file became a link or a submodule, or the reverse."),
+    status: z.enum(statuses).describe("`retyped`: a file became a symlink or a submodule, or the reverse."),
     ...textShape("path", "The path after the change."),
     old_path: oldPath.optional().describe("The path before, if the file was renamed."),
     old_path_base64: oldBytes,
     mode: z.string().describe(`Git's mode. ${sideDoc}`),
     old_mode: z.string(),
     id: oidShape(`The id of the blob. ${sideDoc}`),
-    old_id: oidShape("The id before."),
+    old_id: oidShape("The blob id before the change."),
   })
   .meta({ id: "Change", description: "A changed file." });
 
@@ -35,7 +35,7 @@ export const compare = operation({
   summary: "List the files that changed",
   description: rangeDoc,
   query: z.strictObject(pageQuery(cursorInTwo)),
-  answers: { 200: { meaning: "The files, by their paths.", schema: z.array(changeShape), headers: pageHeaders } },
+  answers: { 200: { meaning: "The files, sorted by path.", schema: z.array(changeShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
     await using version = await openVersion(request, deps);
@@ -61,7 +61,7 @@ export const diff = operation({
   method: "GET",
   address: "/diff/{range}/{path}",
   pathIsOptional: true,
-  summary: "Show changed lines, as `git diff` does",
+  summary: "Get a diff, as `git diff` prints it",
   description: rangeDoc,
   answers: { 200: { meaning: "A patch for `git apply`." } },
   serve: async (request, deps) => {

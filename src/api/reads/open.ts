@@ -31,7 +31,7 @@ export async function foundAt<T>(place: Place, find: (place: Place) => Promise<T
 
 /** Refuses what is no directory. Errors: `ApiFailure`. */
 export function checkTree({ type }: Pick<ObjectInfo, "type">): void {
-  if (type !== "tree") throw new ApiFailure(404, "this is no directory; `raw` reads files");
+  if (type !== "tree") throw new ApiFailure(404, "this is not a directory; `raw` reads files");
 }
 
 /** Finds the commit that a revision leads to. Errors: `ApiFailure`. */

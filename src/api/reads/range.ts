@@ -16,8 +16,7 @@ export interface ComparedTrees {
 }
 
 /** What a range can be. */
-export const rangeDoc =
-  "`A...B`: what B did since it left A; `A..B`: the difference between A and B; a single commit: what it changed in its first parent.";
+export const rangeDoc = "`A...B`: diff from the merge base to B; `A..B`: diff from A to B; a single commit: diff against its first parent.";
 
 /**
  * Reads `{range}/{path}` of an address, which is not decoded yet, and finds the trees. Dots that are written as `%2E` belong to a name. Errors:
@@ -39,7 +38,7 @@ export async function treesOf(version: RepositoryVersion, raw: string, signal: A
   if (dots === "..") return { oldTree: await treeAt({ revision: old, path: "" }), newTree, path: place.path };
   const commits = [(await commitAt(version, old, signal)).oid, (await commitAt(version, place.revision, signal)).oid];
   const base = await mergeBase(version, commits, signal);
-  if (base === undefined) throw new ApiFailure(404, "the two have no commit in common; with `..` in place of `...` they can be compared");
+  if (base === undefined) throw new ApiFailure(404, "the revisions have no merge base; use `..` instead of `...` to compare them directly");
   return { oldTree: await treeAt({ revision: base, path: "" }), newTree, path: place.path };
 }
 

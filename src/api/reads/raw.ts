@@ -21,18 +21,18 @@ export const readFile = operation({
   description: "Takes a `Range` header with one range. The `ETag` is the id of the blob.",
   answers: {
     200: { meaning: "The file, byte for byte.", headers: ["ETag"] },
-    206: { meaning: "The part of the file that `Range` names.", headers: ["Content-Range", "ETag"] },
+    206: { meaning: "The requested byte range.", headers: ["Content-Range", "ETag"] },
   },
   serve: async (request, deps) =>
     await answerFrom(await openVersion(request, deps), async (version) => {
       const { rest, signal } = request;
       const blob = await foundAt(placeOf(version, rest), ({ revision, path }) => version.describeObject(revision, { path }, signal));
       const { type, oid, sizeBytes } = blob;
-      if (type !== "blob") throw new ApiFailure(404, "this is no file; `tree` lists directories, `commit` shows commits");
+      if (type !== "blob") throw new ApiFailure(404, "this is not a file; `tree` lists directories, `commit` shows commits");
       const read = (part: Part) => readBlobPart(version, blob, part, signal);
       const answer = await fileAnswer(request, { sizeBytes, etag: `"${oid}"`, headers: rawHeaders, read });
       if (answer.status !== 416) return answer;
       const headers = { "Content-Range": `bytes */${sizeBytes}` };
-      throw new ApiFailure(416, "the file ends before this range begins", { details: { size: sizeBytes }, headers });
+      throw new ApiFailure(416, "the range starts beyond the end of the file", { details: { size: sizeBytes }, headers });
     }),
 });

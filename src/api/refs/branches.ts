@@ -13,8 +13,8 @@ import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operatio
 const branchShape = z
   .object({
     ...textShape("name", "The name, without `refs/heads/`."),
-    target: oidShape("The id of its newest commit."),
-    is_default: z.boolean().describe("Whether git checks it out after a clone."),
+    target: oidShape("The id of its head commit."),
+    is_default: z.boolean().describe("Whether it is the default branch."),
   })
   .meta({ id: "Branch", description: "A branch." });
 
@@ -37,7 +37,7 @@ const readBranch = operation({
 
 const newBranch = z.strictObject({
   ...givenText("name", "The name, without `refs/heads/`.", 4096),
-  target: z.string().max(4096).describe("Where it begins: any revision."),
+  target: z.string().max(4096).describe("The start point: any revision."),
 });
 
 const createBranch = operation({

@@ -8,15 +8,15 @@ import type { ApiRequest } from "../operation.ts";
 import { shownText } from "../shapes/text.ts";
 
 const problems: Readonly<Record<RefProblem, readonly [status: number, message: string]>> = {
-  exists: [409, "this name is taken; PATCH moves what has it"],
-  elsewhere: [409, "somebody else has moved it; read it again, and decide anew"],
-  locked: [409, "somebody else moves it right now; try again"],
-  "name conflict": [409, "a name cannot be the beginning of another one up to a slash; choose another name"],
+  exists: [409, "this ref already exists; use PATCH to move it"],
+  elsewhere: [409, "the ref is not at the expected id; read it again before you retry"],
+  locked: [409, "the ref is being updated concurrently; try again"],
+  "name conflict": [409, "the name conflicts with an existing ref, as a/b does with a; choose another name"],
   "bad name": [400, "git does not allow this name; `git check-ref-format` has the rules"],
-  "missing object": [400, "the repository lacks a part of this history"],
-  "no commit": [400, "a branch can only lead to a commit"],
-  "bad object": [400, "git finds a fault in a new object"],
-  other: [409, "the ref cannot move"],
+  "missing object": [400, "the repository is missing objects of this history"],
+  "no commit": [400, "a branch must point to a commit"],
+  "bad object": [400, "a new object fails git's fsck"],
+  other: [409, "the ref cannot be updated"],
 };
 
 /** Begins a write to the request's repository. Errors: those of `writeForCaller`. */
@@ -46,11 +46,11 @@ export function explained(error: unknown): unknown {
     return new ApiFailure(status, message, { details: { ...shownText("ref", error.update.ref), ...(reason ? { reason } : {}) } });
   }
   if (!CodedError.is(error, "outcome_unknown")) return error;
-  return new ApiFailure(503, "nobody knows whether this was done; look before you try again");
+  return new ApiFailure(503, "outcome unknown; read the ref before you retry");
 }
 
 function ofHooks({ refusal, update, text }: HooksRefused): ApiFailure {
   const details = { ...shownText("ref", update.ref), reason: text.trim() };
-  if (refusal.by === "busy gitlab") return new ApiFailure(429, "GitLab has too much to do; try again in a moment", { details });
-  return new ApiFailure(403, "a hook refuses this, as it would refuse the same push", { details });
+  if (refusal.by === "busy gitlab") return new ApiFailure(429, "GitLab is overloaded; try again in a moment", { details });
+  return new ApiFailure(403, "rejected by a hook, as the same push would be", { details });
 }

@@ -20,7 +20,7 @@ export function refAt({ refs }: Pick<RepositoryVersion, "refs">, { prefix }: Ref
   const name = decodeBytes(raw);
   const ref = refs.get(prefix + name);
   if (ref) return ref;
-  throw new ApiFailure(404, "nothing has this name; without it, the address lists what exists", { details: shownText("name", name) });
+  throw new ApiFailure(404, "no such ref; omit the name to list the refs", { details: shownText("name", name) });
 }
 
 /** The object that a ref is to have. A branch can only have a commit. Errors: `ApiFailure`. */

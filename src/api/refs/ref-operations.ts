@@ -19,7 +19,7 @@ export interface DescribedKind extends RefKind {
   show(version: Pick<RepositoryVersion, "head">, ref: RefEntry): object;
 }
 
-const expectedDoc = "The id that it must have now; otherwise the request fails with 409. Default: any.";
+const expectedDoc = "The expected current id; on a mismatch the request fails with 409. Default: any.";
 
 /** Lists refs of one kind. */
 export function listRefs(kind: DescribedKind): Operation {
@@ -29,7 +29,7 @@ export function listRefs(kind: DescribedKind): Operation {
     address: `/${kind.address}`,
     summary: `List ${kind.address}`,
     query: z.strictObject({ ...pageQuery(/^[\w-]*$/), name: z.string().max(1000).optional().describe(nameDoc) }),
-    answers: { 200: { meaning: "In the order of their names.", schema: z.array(kind.shape), headers: pageHeaders } },
+    answers: { 200: { meaning: "Sorted by name.", schema: z.array(kind.shape), headers: pageHeaders } },
     serve: async (request, deps) => {
       await using version = await openVersion(request, deps);
       const { found, next } = await readRefs(version, kind.prefix, request.query);
@@ -47,9 +47,9 @@ export function moveRef(kind: DescribedKind): Operation {
     method: "PATCH",
     address: `/${kind.address}/{name}`,
     summary: `Move a ${kind.title.toLowerCase()}`,
-    description: "Commits that nothing else reaches are lost after a while.",
+    description: "Commits that become unreachable are eventually garbage-collected.",
     body: z.strictObject({ target, expected_target: oidShape(expectedDoc).optional() }),
-    answers: { 200: { meaning: "As it is now.", schema: kind.shape } },
+    answers: { 200: { meaning: "The updated ref.", schema: kind.shape } },
     serve: async (request, deps) => {
       const { body, signal } = request;
       await using write = await beginWrite(request, deps);
@@ -70,14 +70,13 @@ export function deleteRef(kind: DescribedKind): Operation {
     address: `/${kind.address}/{name}`,
     summary: `Delete a ${kind.title.toLowerCase()}`,
     query: z.strictObject({ expected_target: oidShape(expectedDoc).optional() }),
-    answers: { 200: { meaning: "As it was, so that you can create it again.", schema: kind.shape } },
+    answers: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.shape } },
     serve: async (request, deps) => {
       await using write = await beginWrite(request, deps);
       const { base } = write;
       const ref = refAt(base, kind, request.rest);
       checkTarget(ref, request.query.expected_target);
-      if (ref.name === base.head)
-        throw new ApiFailure(409, "this is the default branch, which git checks out after a clone; it has to stay");
+      if (ref.name === base.head) throw new ApiFailure(409, "the default branch cannot be deleted");
       await changeRef(write, { ref: ref.name, oldOid: ref.oid, newOid: zeroOid(base.objectFormat) }, [], request.signal);
       return jsonAnswer(kind.show(base, ref));
     },
@@ -86,5 +85,5 @@ export function deleteRef(kind: DescribedKind): Operation {
 
 function checkTarget({ oid }: RefEntry, expected: string | undefined): void {
   if (expected === undefined || expected === oid) return;
-  throw new ApiFailure(409, "somebody else has moved it; read it again, and decide anew", { details: { target: oid } });
+  throw new ApiFailure(409, "the ref is not at the expected id; read it again before you retry", { details: { target: oid } });
 }

@@ -18,12 +18,12 @@ import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operatio
 
 const tagFields = {
   ...textShape("name", "The name, without `refs/tags/`."),
-  target: oidShape("The id of its object: in most cases that of a commit, or that of an annotated tag, which has a message."),
-  peeled: oidShape("Only of annotated tags: the object that is tagged.").optional(),
+  target: oidShape("The object id: usually of a commit, or of an annotated tag."),
+  peeled: oidShape("Annotated tags only: the tagged object.").optional(),
 };
 const tagShape = z.object(tagFields).meta({ id: "Tag", description: "A tag." });
 
-const { message, message_base64 } = textShape("message", "Only of annotated tags: the message, up to 64 KiB.");
+const { message, message_base64 } = textShape("message", "Annotated tags only: the message, up to 64 KiB.");
 const wholeTagShape = z
   .object({ ...tagFields, tagger: personShape.optional(), message: message.optional(), message_base64 })
   .meta({ id: "TagWithMessage", description: "A tag with its message." });
@@ -58,7 +58,7 @@ const readTag = operation({
 
 const newTag = z.strictObject({
   ...givenText("name", "The name, without `refs/tags/`.", 4096),
-  target: z.string().max(4096).describe("What is tagged: any revision."),
+  target: z.string().max(4096).describe("The target: any revision."),
   ...givenText("message", "Makes an annotated tag, which needs an author.", maxMessageBytes),
   author: authorShape.optional(),
 });

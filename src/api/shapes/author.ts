@@ -4,7 +4,7 @@ import type { Signature } from "../../edits/index.ts";
 
 /** Git takes these away at both ends of a name. */
 const visible = /[^\s,:;<>"\\']/;
-const text = z.string().max(1000).regex(visible, "git needs more than these characters");
+const text = z.string().max(1000).regex(visible, "must contain more than characters that git strips");
 
 /** The schema of a person in a request. */
 export const authorShape = z
@@ -13,7 +13,7 @@ export const authorShape = z
     email: text.describe("For example `ada@example.com`."),
     date: z.iso.datetime({ offset: true }).optional().describe("For example `2026-03-01T09:30:00+01:00`. Default: now."),
   })
-  .meta({ id: "Author", description: "Who makes a change." });
+  .meta({ id: "Author", description: "The author or committer of a change." });
 
 /** The person as a commit or tag has it. */
 export function signatureBy({ name, email, date }: z.output<typeof authorShape>, clock: Clock): Signature {

@@ -11,13 +11,13 @@ export const maxMessageBytes = 64 * 1024;
 export const personShape = z
   .object({
     ...textShape("name", "The name."),
-    ...textShape("email", "The mail address."),
+    ...textShape("email", "The email address."),
     date: z
       .string()
       .nullable()
-      .describe("With the zone of that person, for example `2026-03-01T09:30:00+01:00`. Null if git cannot read it."),
+      .describe("With the person's UTC offset, for example `2026-03-01T09:30:00+01:00`. Null if git cannot parse it."),
   })
-  .meta({ id: "Person", description: "Who did something, and when." });
+  .meta({ id: "Person", description: "An author, committer or tagger, with a timestamp." });
 
 const oid = z.string().regex(/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/);
 
@@ -28,8 +28,8 @@ export function oidShape(meaning: string): z.ZodString {
 
 const shortShape = {
   id: oidShape("The commit's id."),
-  tree: oidShape("The id of the tree with its files."),
-  parents: z.array(oidShape("A commit's id.")).describe("The commits before it. A merge has several, the first commit none."),
+  tree: oidShape("The id of its root tree."),
+  parents: z.array(oidShape("A commit's id.")).describe("The parent commits. A merge has several, a root commit none."),
   author: personShape,
   committer: personShape,
   ...textShape("subject", `The first line of the message, up to ${maxSubjectBytes} bytes.`),

@@ -7,8 +7,8 @@ import { shownText, textShape } from "./text.ts";
 export const entryShape = z
   .object({
     ...textShape("path", "The path from the root of the repository."),
-    type: z.enum(["blob", "tree", "commit"]).describe("A file or link, a directory, or the commit of a submodule."),
-    mode: z.string().describe("Git's mode, for example `100644`, or `100755` for a program."),
+    type: z.enum(["blob", "tree", "commit"]).describe("A file or symlink, a directory, or the commit of a submodule."),
+    mode: z.string().describe("Git's mode, for example `100644`, or `100755` for an executable."),
     id: oidShape("The id of the object."),
   })
   .meta({ id: "Entry", description: "A file, directory or submodule." });

@@ -53,7 +53,7 @@ export function oneForm<T extends z.ZodObject>(schema: T, needed: readonly strin
       for (const name of [...needed, ...others]) {
         const forms = [name, `${name}_base64`].filter((key) => (value as Record<string, unknown>)[key] !== undefined).length;
         if (forms === 1 || (forms === 0 && others.includes(name))) continue;
-        const message = forms === 0 ? "this is missing" : `give either this or ${name}_base64`;
+        const message = forms === 0 ? "is required" : `give either this or ${name}_base64`;
         context.addIssue({ code: "custom", path: [name], message });
       }
     })

@@ -14,15 +14,15 @@ import { explainedFile, fileChangeShape, fileChanges } from "./file-changes.ts";
 import { checkParent, newCommit, newCommitShape } from "./new-commit.ts";
 
 const parentDoc =
-  "The commit on which you build: any revision. If the branch has another one, the request fails with 409. A new branch begins here. Default: what the branch has.";
+  "The expected parent: any revision. If the branch is at another commit, the request fails with 409. A new branch starts here. Default: the branch head.";
 
 const request = z.strictObject({
-  ...givenText("branch", "The branch that gets the commit, without `refs/heads/`.", 4096),
+  ...givenText("branch", "The target branch, without `refs/heads/`.", 4096),
   parent: z.string().max(4096).optional().describe(parentDoc),
-  ...givenText("message", "What the commit is for.", maxMessageBytes),
+  ...givenText("message", "The commit message.", maxMessageBytes),
   author: authorShape,
   committer: authorShape.optional().describe("Default: the author, now."),
-  changes: z.array(fileChangeShape).max(100_000).describe("All in one commit."),
+  changes: z.array(fileChangeShape).max(100_000).describe("The changes, applied as one commit."),
 });
 
 /** Commits changes of files. */
@@ -31,9 +31,9 @@ export const createCommit = operation({
   method: "POST",
   address: "/commits",
   summary: "Change files in a commit",
-  description: "It is as durable as a push, and the same hooks run. A request can have 16 MiB.",
+  description: "It is as durable as a push, and the same hooks run. The request body is limited to 16 MiB.",
   body: oneForm(request, ["branch", "message"]),
-  answers: { 201: { meaning: "The commit is in the branch.", schema: newCommitShape, headers: ["Location"] } },
+  answers: { 201: { meaning: "The commit was added to the branch.", schema: newCommitShape, headers: ["Location"] } },
   serve: async (request, deps) => {
     const { body, signal } = request;
     const { author, committer = { name: author.name, email: author.email } } = body;
@@ -66,6 +66,6 @@ async function startOf(base: RepositoryVersion, ref: ByteString, given: string |
     return { parent: tip.oid, oldOid: tip.oid };
   }
   const [anyBranch] = base.refs.withPrefix("refs/heads/");
-  if (parent === undefined && anyBranch) throw new ApiFailure(404, "there is no such branch; `parent` says where a new one begins");
+  if (parent === undefined && anyBranch) throw new ApiFailure(404, "there is no such branch; `parent` says where a new one starts");
   return { parent, oldOid: zeroOid(base.objectFormat) };
 }

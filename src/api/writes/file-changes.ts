@@ -6,7 +6,7 @@ import { givenBytes, givenText, oneForm, shownText } from "../shapes/text.ts";
 
 const path = givenText("path", "From the root of the repository.", 4096);
 const content = givenText("content", "The whole new content.", Number.MAX_SAFE_INTEGER);
-const executableDoc = "Whether it is a program.";
+const executableDoc = "Whether the file is executable.";
 
 /** The schema of a change of a file in a request. */
 export const fileChangeShape = z
@@ -16,7 +16,7 @@ export const fileChangeShape = z
         action: z.literal("write").describe("Creates or replaces a file."),
         ...path,
         ...content,
-        executable: z.boolean().optional().describe(`${executableDoc} Default: as the old file was.`),
+        executable: z.boolean().optional().describe(`${executableDoc} Default: unchanged.`),
       }),
       ["path", "content"],
     ),
@@ -26,7 +26,7 @@ export const fileChangeShape = z
         action: z.literal("move").describe("Moves a file."),
         ...givenText("from", "Its old path.", 4096),
         ...path,
-        ...givenText("content", "The new content. Default: it stays.", Number.MAX_SAFE_INTEGER),
+        ...givenText("content", "The new content. Default: unchanged.", Number.MAX_SAFE_INTEGER),
       }),
       ["from", "path"],
       ["content"],
@@ -40,7 +40,7 @@ export const fileChangeShape = z
       ["path"],
     ),
   ])
-  .meta({ id: "FileChange", description: "A change of a file. Each one sees what those before it did." });
+  .meta({ id: "FileChange", description: "A file change. Changes are applied in order." });
 
 /** Reads the changes of a request. The new contents stay in `contents`. */
 export async function fileChanges(given: readonly z.output<typeof fileChangeShape>[], contents: NewContents): Promise<FileChange[]> {
@@ -68,7 +68,7 @@ const problems: Readonly<Record<FileProblem, readonly [status: number, message: 
   "empty path": [400, "a file needs a path"],
   "invalid path": [400, "git does not allow this path"],
   "outside the repository": [400, "this path leads out of the repository"],
-  "reserved path": [400, "git keeps this path for itself"],
+  "reserved path": [400, "this path is reserved by git"],
   "directory exists": [409, "there is a directory at this path; delete it first"],
   "file exists": [409, "there is a file at this path, or above it; delete it first"],
   "file missing": [404, "there is no file at this path"],

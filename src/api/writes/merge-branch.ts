@@ -15,9 +15,9 @@ import { checkParent, newCommit, newCommitShape } from "./new-commit.ts";
 const maxNamedFiles = 1000;
 
 const request = z.strictObject({
-  ...givenText("branch", "The branch that gets the changes, without `refs/heads/`.", 4096),
-  source: z.string().max(4096).describe("What is merged into it: a branch, or any other revision."),
-  parent: z.string().max(4096).optional().describe("The commit that the branch must have: any revision. Default: what it has."),
+  ...givenText("branch", "The target branch, without `refs/heads/`.", 4096),
+  source: z.string().max(4096).describe("The source: a branch, or any other revision."),
+  parent: z.string().max(4096).optional().describe("The expected head of the target branch: any revision. Default: its current head."),
   ...givenText("message", "Default: that of `git merge`.", maxMessageBytes),
   author: authorShape,
 });
@@ -28,11 +28,11 @@ export const mergeBranch = operation({
   method: "POST",
   address: "/merges",
   summary: "Merge a branch into another one",
-  description: "If both have changed the same lines, the request fails with 409, and `files` has the paths.",
+  description: "On a merge conflict the request fails with 409, and `files` lists the paths.",
   body: oneForm(request, ["branch"], ["message"]),
   answers: {
-    200: { meaning: "The branch had everything already.", schema: newCommitShape, headers: ["Location"] },
-    201: { meaning: "The branch has a merge commit.", schema: newCommitShape, headers: ["Location"] },
+    200: { meaning: "The branch was already up to date.", schema: newCommitShape, headers: ["Location"] },
+    201: { meaning: "A merge commit was created.", schema: newCommitShape, headers: ["Location"] },
   },
   serve: async (request, deps) => {
     const { body, signal } = request;
@@ -66,5 +66,5 @@ async function merged(draft: Draft, merge: CommitsToMerge, signal: AbortSignal):
   if (made.status === "fulfilled") return made.value;
   if (!(made.reason instanceof MergeConflict)) throw made.reason;
   const files = made.reason.files.slice(0, maxNamedFiles).map((path: ByteString) => shownText("path", path));
-  throw new ApiFailure(409, "both sides have changed the same lines; merge them in a clone, and push that", { details: { files } });
+  throw new ApiFailure(409, "merge conflict; resolve it in a clone and push the result", { details: { files } });
 }

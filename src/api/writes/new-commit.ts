@@ -12,8 +12,8 @@ import { shownText, textShape } from "../shapes/text.ts";
 
 /** The schema of what a client learns about its commit. */
 export const newCommitShape = z
-  .object({ id: oidShape("The commit's id."), ...textShape("branch", "The branch that has it.") })
-  .meta({ id: "NewCommit", description: "A commit that a branch has got." });
+  .object({ id: oidShape("The commit's id."), ...textShape("branch", "The updated branch.") })
+  .meta({ id: "NewCommit", description: "A new commit on a branch." });
 
 /** Answers with the commit that a branch has now. */
 export function newCommit(request: ApiRequest, deps: ApiDeps, branch: ByteString, id: string, status: 200 | 201): WebAnswer {
@@ -23,6 +23,6 @@ export function newCommit(request: ApiRequest, deps: ApiDeps, branch: ByteString
 /** Refuses a request that was made for another commit than the branch has. Errors: `ApiFailure`. */
 export function checkParent({ oid }: RefEntry, parent: string | undefined): void {
   if (parent === undefined || parent === oid) return;
-  const message = "the branch has another commit than `parent`; read what has changed, and send the request with this id";
+  const message = "the branch is not at `parent`; review the new commits and retry with this id";
   throw new ApiFailure(409, message, { details: { parent: oid } });
 }

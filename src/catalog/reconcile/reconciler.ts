@@ -85,7 +85,7 @@ export class Reconciler implements AsyncDisposable {
     );
     deps.metrics.gauge(
       "gitaly_cluster_catalog_reconcile_age_seconds",
-      "Time since any node last compared the whole catalog with the object store; NaN: unknown",
+      "Time since any node last reconciled the whole catalog with the object store; NaN: unknown",
       [],
       (gauge) => gauge.set(this.#finishedAtMs === undefined ? Number.NaN : (deps.clock.monotonic() - this.#finishedAtMs) / 1000),
     );
@@ -115,7 +115,7 @@ export class Reconciler implements AsyncDisposable {
       } catch (error) {
         if (signal.aborted) return;
         if (CodedError.is(error, "conflict") || errnoOf(error) === undefinedTable)
-          logger.debug("comparison of the catalog postponed", { error });
+          logger.debug("catalog reconciliation postponed", { error });
         else this.#say("cannot compare the catalog with the object store; will retry", { error });
         // While the database was unavailable, a full queue may have dropped changes.
         if (!CodedError.is(error, "conflict")) this.#askedAtMs = clock.monotonic();
@@ -150,7 +150,7 @@ export class Reconciler implements AsyncDisposable {
     let whole = false;
     const onPage = async (sofar: ReconcileCounts) => {
       counts = sofar;
-      if (!(await renewMark(database, by, signal))) throw new CodedError("conflict", "another process compares the catalog");
+      if (!(await renewMark(database, by, signal))) throw new CodedError("conflict", "another process is reconciling the catalog");
     };
     const pace = atOnce ? {} : { concurrency, maxPerSecond };
     try {
@@ -164,7 +164,7 @@ export class Reconciler implements AsyncDisposable {
       if (differences.length > 0) logger.info("the catalog differed from the object store", { ...counts, whole });
       using deadline = startDeadline(clock, endTimeoutMs, neverAborted);
       await endMark(database, by.holder, whole, deadline.signal).catch((error) =>
-        logger.debug("cannot release the lease of a comparison", { error }),
+        logger.debug("cannot release the reconciliation lease", { error }),
       );
     }
   }

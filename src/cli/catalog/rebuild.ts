@@ -70,7 +70,7 @@ function shape(counts: CliRebuildCounts, dryRun: boolean, complete: boolean) {
 
 function summary(counts: CliRebuildCounts, dryRun: boolean, complete: boolean): string {
   const did = dryRun ? "nothing was written; it would be" : "done";
-  const ended = complete ? did : "stopped before its end; run it again";
+  const ended = complete ? did : "interrupted; run it again";
   return `${ended}\n\n${formatPairs([
     ["names in the store", counts.stored],
     ["rows compared", counts.rows],
@@ -78,7 +78,7 @@ function summary(counts: CliRebuildCounts, dryRun: boolean, complete: boolean): 
     ["corrected", counts.corrected],
     ["removed", counts.removed],
     ["removals noted", counts.noted],
-    ["changed by others meanwhile", counts.overtaken],
-    ["damaged, left alone", counts.damaged],
+    ["changed concurrently", counts.overtaken],
+    ["damaged, skipped", counts.damaged],
   ])}`;
 }

@@ -7,9 +7,9 @@ import { Progress } from "../progress.ts";
 import { type AddrOptions, longCommandTimeoutMs, withClient } from "../with-client.ts";
 
 const stepTexts: Readonly<Record<string, string>> = {
-  STEP_HAND_OVER: "the next owners fetch its repositories",
-  STEP_LEAVE_RING: "the other nodes take over",
-  STEP_FINISH_CALLS: "it takes no new calls and finishes the last ones",
+  STEP_HAND_OVER: "handing over repositories",
+  STEP_LEAVE_RING: "leaving the ring",
+  STEP_FINISH_CALLS: "refusing new calls and finishing those in flight",
 };
 
 /** Stops the node and shows its progress. Returns 0 once its last request has ended, and 1 if peers may still send it requests. */
@@ -21,7 +21,7 @@ export async function runDrain(options: AddrOptions, context: CliContext): Promi
   else io.stdout(`${plain(node)} has finished its calls and stops\n`);
   if (unconfirmedPeers.length === 0) return 0;
   io.stderr(`gitaly: these peers have not confirmed the drain: ${plain(unconfirmedPeers.join(", "))}\n`);
-  io.stderr('hint: they may send requests to the node until they find it gone; see "gitaly status" on them\n');
+  io.stderr('hint: they may send requests to the node until they detect that it left; see "gitaly status" on them\n');
   return 1;
 }
 
@@ -47,5 +47,5 @@ async function drain(client: CliClient, context: CliContext, signal: AbortSignal
     progress.end();
   }
   const fields = { node: last?.node, calls: last?.runningCalls };
-  throw new CodedError("deadline_exceeded", "the node has cut off calls that did not end in time", fields);
+  throw new CodedError("deadline_exceeded", "the node aborted calls that did not finish in time", fields);
 }

@@ -7,6 +7,6 @@ import { runDrain } from "./handler.ts";
 /** `gitaly drain` */
 export function addDrainCommand(parent: Command, submit: Submit): void {
   addAddrOptions(parent.command("drain"))
-    .description("Stop a node: it hands its repositories over, finishes its calls and leaves the cluster")
+    .description("Stop a node gracefully: hand over its repositories, finish in-flight requests and leave the cluster")
     .action((options: AddrOptions) => submit((context) => runDrain(options, context)));
 }

@@ -7,6 +7,6 @@ import { type MembersOptions, runMembers } from "./handler.ts";
 export function addMembersCommand(parent: Command, submit: Submit): void {
   addAddrOptions(parent.command("members"))
     .description("List the members of the cluster")
-    .option("--watch", "print them again whenever something changes, until a signal")
+    .option("--watch", "print the list again on every change, until interrupted")
     .action((options: MembersOptions) => submit((context) => runMembers(options, context)));
 }

@@ -25,7 +25,7 @@ export async function runPreview(options: PreviewOptions, context: CliContext): 
       printer.moves(moves);
       if (summary) return summary;
     }
-    throw new CodedError("node_unavailable", "the node has not finished its answer");
+    throw new CodedError("node_unavailable", "the node's response is incomplete");
   };
   const summary = await withClient(
     options,

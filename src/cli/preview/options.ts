@@ -8,10 +8,10 @@ const each = (value: string, before: readonly string[] = []) => [...before, valu
 /** `gitaly preview` */
 export function addPreviewCommand(parent: Command, submit: Submit): void {
   addAddrOptions(parent.command("preview"))
-    .description("Say which repositories would move if nodes came, left or had other weights; changes nothing")
-    .option("--add <name[=weight][@zone]>", "a node that joins (default weight: 1); can be given several times", each)
-    .option("--remove <name>", "a node that leaves; can be given several times", each)
-    .option("--weight <name=weight>", "another weight for a node; can be given several times", each)
+    .description("Show which repositories would move if nodes were added, removed or reweighted; changes nothing")
+    .option("--add <name[=weight][@zone]>", "a node to add (default weight: 1); repeatable", each)
+    .option("--remove <name>", "a node to remove; repeatable", each)
+    .option("--weight <name=weight>", "a new weight for a node; repeatable", each)
     .option("--all", "list every repository that would move, not only the largest")
     .action((options: PreviewOptions) => submit((context) => runPreview(options, context)));
 }

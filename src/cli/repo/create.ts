@@ -34,6 +34,6 @@ export async function runRepoCreate(path: string, options: CreateOptions, contex
     stdout(
       `created ${plain(path)}\n  clone  git clone ${plain(url)}\n  push   git push ${plain(url)} ${plain(options.defaultBranch ?? "main")}\n`,
     );
-  } else stdout(`created ${plain(path)}; the node does not say under which URL\n`);
+  } else stdout(`created ${plain(path)}; the node did not report its URL\n`);
   return 0;
 }

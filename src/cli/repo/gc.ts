@@ -23,7 +23,8 @@ export async function runRepoGc(path: string, options: GcOptions, context: CliCo
     const counts = { deleted_files: deletedFiles, deleted_bytes: Number(deletedBytes), held_back_files: heldBackFiles };
     context.io.stdout(formatJson({ relative_path: path, ...counts }));
   } else {
-    const held = heldBackFiles === 0 ? "" : `; ${heldBackFiles} more may still become part of a push, and go later (--now does not wait)`;
+    const held =
+      heldBackFiles === 0 ? "" : `; ${heldBackFiles} more may be needed by in-flight pushes and are deleted later (--now does not wait)`;
     const kept = deletedFiles + heldBackFiles === 0 ? "; what was replaced or removed stays for storage.retention" : "";
     context.io.stdout(`${plain(path)}: deleted ${deletedFiles} files, ${formatBytes(Number(deletedBytes))}${held}${kept}\n`);
   }

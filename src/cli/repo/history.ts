@@ -47,7 +47,7 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
 }
 
 function describe(refs: ShownChange["refs"]): string {
-  if (refs === null) return "no longer kept";
+  if (refs === null) return "no longer retained";
   const short = (oid: string | null) => oid?.slice(0, 10);
   const [first, ...more] = refs.map((ref) => {
     const name = ref.name.replace(/^refs\/(heads|tags)\//, "");

@@ -13,7 +13,7 @@ export async function runRepoInfo(path: string, options: RepoOptions, context: C
     const { name: storageName } = await askStorage(options, client, signal);
     return await client.cluster.getRepository({ repository: { storageName, relativePath } }, { signal });
   });
-  if (!info) throw new CodedError("protocol_error", "the node's answer names no repository", { relativePath: path });
+  if (!info) throw new CodedError("protocol_error", "the node's response has no repository", { relativePath: path });
   const leads = symbolicRefs.map(({ name, target }): [string, string] => [name.toString("utf8"), target.toString("utf8")]);
   const shown = { ...shownRepository(info), symbolic_refs: Object.fromEntries(leads) };
   if (options.json) context.io.stdout(formatJson(shown));

@@ -1,7 +1,7 @@
 import { parseLifetime } from "../../base/index.ts";
 import { UsageError } from "../errors.ts";
 
-export const expiresHelp = "remove it by itself after this time, for example 12h or 7d";
+export const expiresHelp = "remove it automatically after this duration, for example 12h or 7d";
 
 /** The request metadata that gives a new repository the lifetime of `--expires`. */
 export function lifetimeMetadata(expires: string | undefined): { readonly metadata?: Readonly<Record<string, string>> } {

@@ -19,7 +19,7 @@ export function placementChange({ replicas, zone, preferZone }: PlacementOptions
   if (replicas !== undefined && !/^(default|[1-9]\d{0,3})$/.test(replicas)) {
     throw new UsageError("--replicas must be a number from 1, or default");
   }
-  if (zone !== undefined && preferZone !== undefined) throw new UsageError("--prefer-zone does not go together with --zone or --no-zone");
+  if (zone !== undefined && preferZone !== undefined) throw new UsageError("--prefer-zone cannot be combined with --zone or --no-zone");
   const name = preferZone ?? zone;
   if (name === "") throw new UsageError("a zone needs a name", "--no-zone lets any zone serve the repository");
   return {

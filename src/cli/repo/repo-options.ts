@@ -3,5 +3,5 @@ import { addAddrOptions } from "../addr-options.ts";
 
 /** The options of every command about repositories. */
 export function addRepoOptions(command: Command): Command {
-  return addAddrOptions(command).option("--storage <name>", "storage of a node with several (default: its first)");
+  return addAddrOptions(command).option("--storage <name>", "storage name, if the node has several (default: its first)");
 }

@@ -62,7 +62,7 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
 
 async function setBranch({ client, repository, signal }: Place, branch: string): Promise<Changed> {
   const { exists } = await client.cluster.setDefaultBranch({ repository, defaultBranch: Buffer.from(branch, "utf8") }, { signal });
-  const note = exists ? "" : "; it has no such branch yet, and clones are empty until somebody pushes it";
+  const note = exists ? "" : "; it has no such branch yet, and clones are empty until it is pushed";
   return {
     json: { default_branch: branch, branch_exists: exists },
     line: `the default branch of ${plain(repository.relativePath)} is ${plain(branch)}${note}`,
@@ -73,9 +73,9 @@ async function setSymbolicRef({ client, repository, signal }: Place, { name, tar
   const symbolicRef = { name: Buffer.from(name, "utf8"), target: Buffer.from(target, "utf8") };
   const { exists } = await client.cluster.setSymbolicRef({ repository, symbolicRef }, { signal });
   const where = `in ${plain(repository.relativePath)}, ${plain(name)}`;
-  if (target === "") return { json: { symbolic_ref: name, target: null }, line: `${where} is no symbolic ref any more` };
-  const note = exists ? "" : "; that does not exist yet, and neither is listed until somebody pushes it";
-  return { json: { symbolic_ref: name, target, target_exists: exists }, line: `${where} leads to ${plain(target)}${note}` };
+  if (target === "") return { json: { symbolic_ref: name, target: null }, line: `${where} is no longer a symbolic ref` };
+  const note = exists ? "" : "; that does not exist yet, and neither is listed until it is pushed";
+  return { json: { symbolic_ref: name, target, target_exists: exists }, line: `${where} points to ${plain(target)}${note}` };
 }
 
 async function setPlacement(
@@ -96,6 +96,6 @@ async function setPlacement(
 async function setExpiry({ client, repository, signal }: Place, expiresAtMs: number): Promise<Changed> {
   await client.cluster.setExpiry({ repository, expiresAtMs }, { signal });
   const expiresAt = expiresAtMs === 0 ? null : new Date(expiresAtMs).toISOString();
-  const fate = expiresAt ? `will be removed at ${expiresAt}` : "stays until somebody removes it";
+  const fate = expiresAt ? `will be removed at ${expiresAt}` : "does not expire";
   return { json: { expires_at: expiresAt }, line: `${plain(repository.relativePath)} ${fate}` };
 }

@@ -11,10 +11,7 @@ export interface SymbolicRefOption {
 export function checkSymbolicRef(text: string): SymbolicRefOption {
   const [, name, target = ""] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   if (name === undefined) {
-    throw new UsageError(
-      "--symbolic-ref needs a name and what it leads to",
-      "for example --symbolic-ref master=main; master= removes the name",
-    );
+    throw new UsageError("--symbolic-ref needs a name and a target", "for example --symbolic-ref master=main; master= removes the name");
   }
   return { name: fullName(name), target: target === "" ? "" : fullName(target) };
 }

@@ -40,7 +40,7 @@ export async function runRepoWarm(repos: readonly string[], options: AddrOptions
   if (options.json) context.io.stdout(formatJson(rows));
   else {
     const result = ({ fetched_bytes, problem }: Row) =>
-      problem || (fetched_bytes === 0 ? "was there" : `fetched ${formatBytes(fetched_bytes)}`);
+      problem || (fetched_bytes === 0 ? "already cached" : `fetched ${formatBytes(fetched_bytes)}`);
     const cells = rows.map((row) => [row.relative_path, row.node, result(row)]);
     context.io.stdout(formatTable(["REPOSITORY", "NODE", "RESULT"], cells));
   }

@@ -36,10 +36,9 @@ export async function runRoute(repo: string, options: AddrOptions, context: CliC
     `${plain(repo)}: repository hash ${plain(route.repositoryHash)}, ${route.replicas} to own it, ring ${plain(route.ringFingerprint)}\n\n`,
   );
   if (route.replicas > route.usualReplicas) {
-    stdout(`many calls read it at once; without them, it has ${route.usualReplicas} ${route.usualReplicas === 1 ? "owner" : "owners"}\n\n`);
+    stdout(`hot repository; normally it has ${route.usualReplicas} ${route.usualReplicas === 1 ? "owner" : "owners"}\n\n`);
   }
-  if (route.zone !== "")
-    stdout(`its zone is ${plain(route.zone)}, ${route.zonePinned ? "nothing else if a node there can" : "preferred"}\n\n`);
+  if (route.zone !== "") stdout(`its zone is ${plain(route.zone)}, ${route.zonePinned ? "pinned" : "preferred"}\n\n`);
   const rows = owners.map((owner) => [
     owner.name,
     owner.grpc,
@@ -54,7 +53,7 @@ export async function runRoute(repo: string, options: AddrOptions, context: CliC
   stdout(
     formatTable(
       ["NODE", "ITS RING"],
-      [...views].map(([name, fingerprint]) => [name, fingerprint ?? "no answer"]),
+      [...views].map(([name, fingerprint]) => [name, fingerprint ?? "no response"]),
     ),
   );
   if (new Set([...views.values(), route.ringFingerprint].filter((view) => view !== null)).size > 1)

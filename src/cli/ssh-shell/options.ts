@@ -6,7 +6,7 @@ import { runSshShell, type SshShellOptions } from "./handler.ts";
 /** `gitaly ssh-shell` */
 export function addSshShellCommand(parent: Command, submit: Submit): void {
   addAddrOptions(parent.command("ssh-shell"))
-    .description("Serve git to a user of OpenSSH, as the command that sshd runs for a key")
-    .requiredOption("--user <name>", "whose key it is; the node decides what this user may read and write")
+    .description("Serve git over SSH, as the forced command of an OpenSSH key")
+    .requiredOption("--user <name>", "the key's user, whose read and write access the node checks")
     .action((options: SshShellOptions) => submit((context) => runSshShell(options, context)));
 }

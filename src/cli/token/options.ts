@@ -5,11 +5,11 @@ import { type CreateTokenOptions, runTokenCreate } from "./create.ts";
 
 /** `gitaly token …` */
 export function addTokenCommand(parent: Command, submit: Submit): void {
-  const token = parent.command("token").description("Make passwords that open one repository");
+  const token = parent.command("token").description("Manage repository tokens");
   addAddrOptions(token.command("create"))
-    .description("Print a token: a password, with any user name, with which git over HTTP opens one repository")
+    .description("Print a token for one repository, to use as the HTTP password with any user name")
     .argument("<repo>", "path of the repository")
     .option("--write", "allow pushes as well")
-    .option("--expires <time>", "how long it is valid, for example 8h or 90d", "1h")
+    .option("--expires <time>", "lifetime, for example 8h or 90d", "1h")
     .action((path: string, options: CreateTokenOptions) => submit((context) => runTokenCreate(path, options, context)));
 }

@@ -50,5 +50,5 @@ async function* exactly(content: AsyncIterable<Uint8Array>, sizeBytes: number): 
     if (received > sizeBytes) break;
     yield chunk;
   }
-  if (received !== sizeBytes) throw new CodedError("corrupt", "a large file does not have the announced size", { sizeBytes, received });
+  if (received !== sizeBytes) throw new CodedError("corrupt", "an LFS object does not have the announced size", { sizeBytes, received });
 }

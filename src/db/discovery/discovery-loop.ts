@@ -200,7 +200,7 @@ export class DiscoveryLoop implements AsyncDisposable {
     try {
       const { servers, ttlMs = 0 } = await this.#lookUp(signal);
       const answer = this.#bounded(tidyServers(servers));
-      if (answer.length === 0) throw new CodedError("not_found", "the answer of discovery names no server");
+      if (answer.length === 0) throw new CodedError("not_found", "the discovery response lists no server");
       this.#onAnswer(answer);
       // `#wait` adds the minimum gap.
       return Math.max(0, waitAfterAnswerMs(ttlMs, this.#options, random) - minGapMs);
@@ -216,7 +216,7 @@ export class DiscoveryLoop implements AsyncDisposable {
       throw new CodedError("deadline_exceeded", "the previous lookup is still running");
     }
     if (this.#running) {
-      logger.error("a lookup does not end and is abandoned", { event: "service_discovery_refresh_thread_interrupt" });
+      logger.error("a lookup timed out and was abandoned", { event: "service_discovery_refresh_thread_interrupt" });
     }
     using deadline = startDeadline(clock, this.#options.lookupTimeoutMs, signal);
     const running = { sinceMs: clock.monotonic() };
@@ -237,7 +237,7 @@ export class DiscoveryLoop implements AsyncDisposable {
   #onAnswer(answer: readonly DiscoveredServer[]): void {
     const { source, clock, logger } = this.#deps;
     this.#lookups.add(1, { source: source.name, result: "ok" satisfies LookupResult });
-    if (this.#failures > 0) logger.info("discovery answers again", { source: source.name, failures: this.#failures });
+    if (this.#failures > 0) logger.info("discovery has recovered", { source: source.name, failures: this.#failures });
     this.#failures = 0;
     this.#alarmed = false;
     this.#foundAtMs = clock.monotonic();

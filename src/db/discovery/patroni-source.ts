@@ -49,7 +49,7 @@ export class PatroniSource implements DiscoverySource {
       return { servers };
     } catch (error) {
       signal.throwIfAborted();
-      throw new CodedError("node_unavailable", "no endpoint of Patroni answers", { failures: failures.map(String) }, { cause: error });
+      throw new CodedError("node_unavailable", "no Patroni endpoint responds", { failures: failures.map(String) }, { cause: error });
     } finally {
       stop.abort();
     }
@@ -97,9 +97,9 @@ function serversOfCluster({ status, body }: HttpAnswer): DiscoveredServer[] {
   try {
     members = (JSON.parse(body) as { members?: unknown } | null)?.members;
   } catch (error) {
-    throw new CodedError("protocol_error", "cannot parse an answer of Patroni", {}, { cause: error });
+    throw new CodedError("protocol_error", "cannot parse a Patroni response", {}, { cause: error });
   }
-  if (!Array.isArray(members)) throw new CodedError("protocol_error", "an answer of Patroni contains no list of members");
+  if (!Array.isArray(members)) throw new CodedError("protocol_error", "a Patroni response contains no list of members");
   return members.flatMap((member: Record<string, unknown> | null) => {
     if (typeof member !== "object" || member === null) return [];
     const { host, port, role, state, name, tags } = member;

@@ -88,7 +88,7 @@ export class RdsSource implements DiscoverySource {
       marker = answer.Marker;
       if (marker === undefined) return found;
     }
-    throw new CodedError("limit_exceeded", "an answer of RDS has too many pages", { maxPages });
+    throw new CodedError("limit_exceeded", "an RDS response has too many pages", { maxPages });
   }
 
   #connected(): Promise<{ sdk: Sdk; client: RDSClient }> {

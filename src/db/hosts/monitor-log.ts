@@ -19,7 +19,7 @@ export class MonitorLog {
 
   /** Logs a server's first missed check. */
   missed(host: string, error: unknown): void {
-    this.#logger.debug("database server does not answer a check", { host, error });
+    this.#logger.debug("database server does not respond to a health check", { host, error });
   }
 
   topology({ primary, verified, conflict, roles, identity }: Topology): void {

@@ -49,13 +49,13 @@ export class PrimaryGate {
       fallback: { kind: "fallback", slots: slots.fallback, waitMs: options.fallbackWaitMs, inUse: 0, waiting: new Set() },
     };
     this.#budget = new FallbackBudget(options, deps.clock.monotonic());
-    deps.metrics.gauge("dblb_primary_queue", "Reads that wait for the primary, by kind", ["kind"], (gauge) => {
+    deps.metrics.gauge("dblb_primary_queue", "Reads queued for the primary, by kind", ["kind"], (gauge) => {
       for (const { kind, waiting } of Object.values(this.#lanes)) gauge.set(waiting.size, { kind });
     });
     deps.metrics.gauge("dblb_fallback_per_second", "Current limit of reads that fall back to the primary per second", [], (gauge) =>
       gauge.set(this.#budget.perSecond(deps.clock.monotonic())),
     );
-    deps.metrics.gauge("dblb_primary_reads", "Reads that run on the primary, by kind", ["kind"], (gauge) => {
+    deps.metrics.gauge("dblb_primary_reads", "Reads in flight on the primary, by kind", ["kind"], (gauge) => {
       for (const { kind, inUse } of Object.values(this.#lanes)) gauge.set(inUse, { kind });
     });
   }

@@ -83,8 +83,14 @@ export class Sticking {
       written: () => this.written(),
       reachedBy: (host) => this.reachedBy(host),
     });
-    this.#picks = deps.metrics.counter("dblb_sticky_picks_total", "Sessions with something to see, by which replicas had it", ["result"]);
-    this.#failures = deps.metrics.counter("dblb_sticking_failures_total", "Failed uses of the store and of positions", ["step"]);
+    this.#picks = deps.metrics.counter(
+      "dblb_sticky_picks_total",
+      "Sessions with a pending write position, by which replicas had caught up",
+      ["result"],
+    );
+    this.#failures = deps.metrics.counter("dblb_sticking_failures_total", "Failed sticking store operations and position lookups", [
+      "step",
+    ]);
   }
 
   /**
@@ -308,7 +314,7 @@ export class Sticking {
       const now = this.#deps.clock.monotonic();
       if (now - this.#warnedAtMs >= warnEveryMs) {
         this.#warnedAtMs = now;
-        this.#deps.logger.warn("the sticking store failed or did not answer in time", { step, error });
+        this.#deps.logger.warn("the sticking store failed or timed out", { step, error });
       }
       return undefined;
     }

@@ -16,7 +16,7 @@ export class PatchRefused extends CodedError {
   readonly subject: string;
 
   constructor(at: number, { message }: MailedPatch) {
-    super("failed_precondition", "a patch does not fit", { at });
+    super("failed_precondition", "a patch does not apply", { at });
     this.at = at;
     this.subject = message.toString("utf8").split("\n", 1)[0] as string;
   }

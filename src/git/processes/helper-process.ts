@@ -126,7 +126,7 @@ export class HelperProcess {
         socket.once("error", reject);
       });
     } catch (error) {
-      throw new CodedError("git_failed", "spawn helper does not answer", {}, { cause: error });
+      throw new CodedError("git_failed", "spawn helper does not respond", {}, { cause: error });
     }
     // A child may end before it has read everything. Its exit shows that.
     socket.on("error", () => {});

@@ -87,10 +87,15 @@ export class ProcessGate {
     this.#places = new Semaphore(options.maxChildren, options.maxWaiting);
     this.#hookPlaces = new Semaphore(options.maxChildren, options.maxWaiting);
     const buckets = [0.001, 0.002, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 10];
-    this.#running = deps.metrics.gauge("gitaly_commands_running", "Git children that run now");
-    this.#started = deps.metrics.counter("gitaly_cluster_git_commands_total", "Git children started", ["command"]);
-    this.#waitingSeconds = deps.metrics.histogram("gitaly_spawn_waiting_time_seconds", "Wait for a place to run a git child", [], buckets);
-    this.#forkingSeconds = deps.metrics.histogram("gitaly_spawn_forking_time_seconds", "Time to start a git child", [], buckets);
+    this.#running = deps.metrics.gauge("gitaly_commands_running", "Running git processes");
+    this.#started = deps.metrics.counter("gitaly_cluster_git_commands_total", "Git processes started", ["command"]);
+    this.#waitingSeconds = deps.metrics.histogram(
+      "gitaly_spawn_waiting_time_seconds",
+      "Time spent waiting for a permit to start a git process",
+      [],
+      buckets,
+    );
+    this.#forkingSeconds = deps.metrics.histogram("gitaly_spawn_forking_time_seconds", "Time to start a git process", [], buckets);
   }
 
   /** The children of single calls that run now. */

@@ -86,7 +86,7 @@ function parseHeader(header: ByteString): BundleHeader {
 }
 
 function notABundle(problem: string, line = ""): CodedError {
-  return new CodedError("invalid_argument", `this is no git bundle that the server can read: ${problem}`, { line: line.slice(0, 200) });
+  return new CodedError("invalid_argument", `this is not a git bundle that the server can read: ${problem}`, { line: line.slice(0, 200) });
 }
 
 async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {

@@ -50,7 +50,7 @@ export class GarbageSweep {
     this.#failures = metrics.counter("gitaly_storage_collection_failures_total", "Pools whose garbage collection failed.");
     metrics.gauge(
       "gitaly_storage_collection_age_seconds",
-      "Time since this node last looked for garbage in all pools that it looks after, or since its start.",
+      "Time since this node's last complete garbage collection sweep, or since its start.",
       [],
       (gauge) => gauge.set((clock.monotonic() - this.#searchedAtMs) / 1000),
     );

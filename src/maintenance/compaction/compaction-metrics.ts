@@ -11,21 +11,19 @@ export function compactionMetrics(
   metrics: Metrics,
   status: () => { readonly running: number; readonly waiting: number },
 ): CompactionMetrics {
-  metrics.gauge("gitaly_maintenance_compactions_running", "Repositories that are compacted now", [], (gauge) =>
-    gauge.set(status().running),
-  );
-  metrics.gauge("gitaly_maintenance_compactions_waiting", "Repositories that wait to be compacted by this node", [], (gauge) =>
+  metrics.gauge("gitaly_maintenance_compactions_running", "Compactions in progress", [], (gauge) => gauge.set(status().running));
+  metrics.gauge("gitaly_maintenance_compactions_waiting", "Repositories queued for compaction on this node", [], (gauge) =>
     gauge.set(status().waiting),
   );
   return {
     steps: metrics.counter(
       "gitaly_maintenance_compactions_total",
-      "Steps of compactions by kind (merge, repack, refs) and outcome (done, overtaken, failed)",
+      "Compaction steps by kind (merge, repack, refs) and outcome (done, overtaken, failed)",
       ["kind", "outcome"],
     ),
     seconds: metrics.histogram(
       "gitaly_maintenance_compaction_seconds",
-      "Time of one step of a compaction",
+      "Duration of one compaction step",
       ["kind"],
       [0.05, 0.2, 1, 5, 30, 120, 600, 3600],
     ),

@@ -93,7 +93,7 @@ export class Compactor implements AsyncDisposable {
     const stuck = [...this.#waiting].find(([, { failures }]) => failures > maxHiddenFailures);
     if (stuck) return { name, ok: false, message: `${stuck[0]} cannot be compacted: ${stuck[1].problem}` };
     const now = [...this.#running].map(([path, { doing }]) => `${doing} ${path}`);
-    const waiting = this.#waiting.size > 0 ? [`${this.#waiting.size} repositories wait`] : [];
+    const waiting = this.#waiting.size > 0 ? [`${this.#waiting.size} repositories queued`] : [];
     return { name, ok: true, message: [...now, ...waiting, ...(this.#last === "" ? [] : [`last: ${this.#last}`])].join("; ") };
   }
 
@@ -144,7 +144,7 @@ export class Compactor implements AsyncDisposable {
       try {
         await this.#step(version, plan, this.#stop.signal);
       } catch (error) {
-        this.#deps.logger.debug("packs were not merged while the others were packed anew", { relativePath: version.relativePath, error });
+        this.#deps.logger.debug("packs were not merged during a full repack", { relativePath: version.relativePath, error });
       } finally {
         run.beside = undefined;
       }
@@ -229,7 +229,7 @@ export class Compactor implements AsyncDisposable {
         // Small packs are merged all the same: a damaged object or a small disk must not make a repository unusable.
         const waitMs = noteFailure(task, error, random);
         task.repackAtMs = clock.monotonic() + waitMs;
-        logger.warn("a repository was not packed anew; will retry", { relativePath: path, error, failures: task.failures, waitMs });
+        logger.warn("a repository was not repacked; will retry", { relativePath: path, error, failures: task.failures, waitMs });
       }
     }
     return clock.monotonic() + pauseMs;

@@ -47,7 +47,7 @@ export class HeatWatch {
   constructor(options: HeatOptions, deps: HeatWatchDeps) {
     this.#options = options;
     this.#deps = deps;
-    deps.metrics.gauge("gitaly_cluster_hot_repositories", "Repositories for which this node wants more owners", [], (gauge) =>
+    deps.metrics.gauge("gitaly_cluster_hot_repositories", "Hot repositories for which this node requests more owners", [], (gauge) =>
       gauge.set(this.#hot.size),
     );
   }
@@ -92,9 +92,9 @@ export class HeatWatch {
       if (replicas === before) continue;
       const fields = { relativePath: path, reads: Math.round(reads * 10) / 10, owners: replicas || owners?.usualOwners };
       if (replicas > before) {
-        logger.info("many calls read a repository at once: it gets more owners", fields);
+        logger.info("a repository is hot and gets more owners", fields);
         raised.push(path);
-      } else logger.info("fewer calls read a repository at once: it needs fewer owners", fields);
+      } else logger.info("a hot repository has cooled down and needs fewer owners", fields);
       if (replicas === 0) this.#hot.delete(path);
       else this.#hot.set(path, { replicas, told: Math.min(replicas, before), changedMs: nowMs });
       this.#isNew ||= replicas < before;

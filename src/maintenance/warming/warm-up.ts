@@ -48,7 +48,7 @@ export class WarmUp {
   constructor(options: WarmUpOptions, deps: WarmUpDeps) {
     this.#options = options;
     this.#deps = { ...deps, logger: deps.logger.child({ part: "warm-up" }) };
-    deps.metrics.gauge("gitaly_cluster_warm_up_left", "Repositories that this node still fetches because it will own them", [], (gauge) =>
+    deps.metrics.gauge("gitaly_cluster_warm_up_left", "Repositories that this node has yet to prefetch during warm-up", [], (gauge) =>
       gauge.set(this.#total - this.#done),
     );
   }
@@ -78,7 +78,7 @@ export class WarmUp {
       this.#message = `${chosen.length - failed} repositories were there after ${seconds} s`;
       logger.info("warm", { repositories: chosen.length, failed, fetchedBytes, seconds });
     } catch (error) {
-      if (!signal.aborted) logger.warn("the repositories that this node will own are not fetched ahead of their calls", { error });
+      if (!signal.aborted) logger.warn("the repositories that this node will own were not prefetched", { error });
     } finally {
       this.#total = this.#done;
     }

@@ -41,9 +41,7 @@ export class Warmer {
     this.#options = options;
     this.#deps = { ...deps, logger: deps.logger.child({ part: "warm-up" }) };
     this.#places = new Semaphore(options.maxParallel);
-    this.#warmed = deps.metrics.counter("gitaly_cluster_warmed_total", "Repositories that were fetched before a call asked for them", [
-      "result",
-    ]);
+    this.#warmed = deps.metrics.counter("gitaly_cluster_warmed_total", "Repositories prefetched into the cache", ["result"]);
   }
 
   /** Ends what runs and refuses whatever comes later, because the node is shutting down. */
@@ -69,7 +67,7 @@ export class Warmer {
         yield warmed;
       }
     } finally {
-      abandoned.abort(new CodedError("cancelled", "nobody waits for the repositories any more"));
+      abandoned.abort(new CodedError("cancelled", "the prefetch was cancelled"));
       await Promise.all(all);
     }
   }
@@ -78,7 +76,7 @@ export class Warmer {
     const { fetch, clock, logger } = this.#deps;
     try {
       using _place = await this.#places.acquire(signal);
-      if (budget.leftBytes <= 0) return { relativePath, fetchedBytes: 0, problem: "the ones before it took all the room for one call" };
+      if (budget.leftBytes <= 0) return { relativePath, fetchedBytes: 0, problem: "earlier repositories used up this call's cache budget" };
       if (this.#paidAtMs > clock.monotonic()) await clock.sleep(this.#paidAtMs - clock.monotonic(), signal);
       const startedMs = clock.monotonic();
       const fetchedBytes = await fetch(relativePath, signal);
@@ -90,7 +88,7 @@ export class Warmer {
     } catch (error) {
       if (!signal.aborted) {
         this.#warmed.add(1, { result: "failed" });
-        logger.warn("a repository was not fetched ahead of its calls", { relativePath, error });
+        logger.warn("a repository was not prefetched", { relativePath, error });
       }
       return { relativePath, fetchedBytes: 0, problem: CodedError.is(error) ? error.message : "it could not be fetched" };
     }

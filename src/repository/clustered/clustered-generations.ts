@@ -144,7 +144,7 @@ function damagedInStore(error: unknown): readonly string[] {
 function tooOld({ path, n }: Generation, cause: CodedError): CodedError {
   return new CodedError(
     "not_found",
-    "the generation is no longer kept: it was replaced longer ago than storage.retention",
+    "the generation is no longer retained: it was replaced longer ago than storage.retention",
     { relativePath: path, generation: n },
     { cause },
   );

@@ -254,7 +254,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     await this.#joint[Symbol.asyncDispose]();
     await this.#pushHooks[Symbol.asyncDispose]();
     await this.#releasing.settled();
-    this.#stop.abort(new CodedError("cancelled", "the node stops"));
+    this.#stop.abort(new CodedError("cancelled", "the node is stopping"));
     await this.#notes[Symbol.asyncDispose]();
   }
 
@@ -262,7 +262,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   #checkWritable(): void {
     const { state, message } = this.#deps.storage.health;
     if (state !== "read_only") return;
-    throw new CodedError("store_refuses_writes", "the object store does not take writes", { storeAnswer: message });
+    throw new CodedError("store_refuses_writes", "the object store does not accept writes", { storeAnswer: message });
   }
 
   readonly #onCommitted = (generation: Generation, kept: Promise<unknown>): void => {

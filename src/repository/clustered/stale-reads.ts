@@ -64,6 +64,6 @@ export class StaleReads {
       signal.throwIfAborted();
     }
     if (CodedError.is(outage, "store_unavailable")) throw outage;
-    throw new CodedError("store_unavailable", "the object store does not answer in time", {}, { retryAfterMs: 2000, cause: outage });
+    throw new CodedError("store_unavailable", "the object store timed out", {}, { retryAfterMs: 2000, cause: outage });
   }
 }

@@ -101,13 +101,13 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
       await storage.look();
       if (!storage.status.readable)
         throw new CodedError("bad_config", "a storage cannot be used", { name: storage.name, problem: storage.trouble });
-      if (!storage.status.writeable) this.#deps.logger.warn("a storage takes no writes", { name: storage.name, problem: storage.trouble });
+      if (!storage.status.writeable) this.#deps.logger.warn("a storage is not writable", { name: storage.name, problem: storage.trouble });
       else await recoverRefUpdates(storage, { ...this.#deps, finish: (path, updates) => this.#finish(storage, path, updates) });
     }
     for (const storage of this.#storages)
       if (storage.status.writeable) this.#later("sweeping a storage", sweepDrafts(storage, this.#deps.clock));
     this.#later("watching the storages", this.#watch(this.#stop.signal));
-    this.#later("telling hooks of pushes", this.#pushHooks.run(this.#stop.signal));
+    this.#later("notifying hooks of pushes", this.#pushHooks.run(this.#stop.signal));
   }
 
   /** A plain disk keeps no earlier generations. */
@@ -240,7 +240,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async settle(): Promise<void> {}
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#stop.abort(new CodedError("cancelled", "the node stops"));
+    this.#stop.abort(new CodedError("cancelled", "the node is stopping"));
     await this.#pushHooks[Symbol.asyncDispose]();
     // The next start of the node continues what takes longer.
     using deadline = startDeadline(this.#deps.clock, stopTimeoutMs);
@@ -329,5 +329,7 @@ function checkHead({ relativePath }: RepositoryName, head: ByteString): void {
 /** Nothing would remove the repository: a plain disk belongs to its operator. */
 function checkNoExpiry({ relativePath }: RepositoryName, { expiresAtMs = 0 }: { readonly expiresAtMs?: number }): void {
   if (expiresAtMs === 0) return;
-  throw new CodedError("failed_precondition", "repositories on a plain disk cannot expire; create it without an end", { relativePath });
+  throw new CodedError("failed_precondition", "repositories cannot expire in standalone mode; create it without an expiry", {
+    relativePath,
+  });
 }

@@ -89,7 +89,7 @@ export class StorageDirectory {
       if (bavail === 0) trouble = `the disk of ${this.path} is full`;
     } catch (error) {
       const reason = isGone(error) ? "it does not exist" : (errnoOf(error) ?? String((error as Error).message));
-      trouble = readable ? `${this.path} takes no writes (${reason})` : `${this.path} cannot be read (${reason})`;
+      trouble = readable ? `${this.path} is not writable (${reason})` : `${this.path} cannot be read (${reason})`;
     }
     this.#readable = readable;
     this.#writeable = writeable;
@@ -108,7 +108,7 @@ export class StorageDirectory {
   /** Errors: `store_refuses_writes`. */
   checkWriteable(): void {
     if (!this.#writeable)
-      throw new CodedError("store_refuses_writes", "the storage takes no writes", { storageName: this.name, problem: this.#trouble });
+      throw new CodedError("store_refuses_writes", "the storage is not writable", { storageName: this.name, problem: this.#trouble });
   }
 
   /** The directory of a repository, which need not exist. Errors: `invalid_path`, also if a link leads out of the storage. */

@@ -32,7 +32,7 @@ const maxOwners = 16;
  * Redirects calls to the owners of their repository. It reads the first message and decides before the handler starts.
  */
 export function redirect(options: RoutingOptions, deps: RedirectDeps): Interceptor {
-  const decisions = deps.metrics.counter("gitaly_cluster_route_decisions_total", "Calls about repositories, by decision.", ["decision"]);
+  const decisions = deps.metrics.counter("gitaly_cluster_route_decisions_total", "Repository calls by routing decision.", ["decision"]);
   return ({ route: { target, intercepted, kind } }, next) => {
     if (target === undefined || intercepted) return next;
     return async (call) => {

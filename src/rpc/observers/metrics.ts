@@ -8,11 +8,11 @@ const buckets = [0.001, 0.005, 0.025, 0.1, 0.5, 1, 10, 30, 60, 300, 1500];
 
 /** Counts and times calls under the metric names of gRPC servers in Go. */
 export function metrics(registry: Metrics): (method: RpcMethod) => CallObserver {
-  const started = registry.counter("grpc_server_started_total", "Calls that started.", methodLabels);
-  const handled = registry.counter("grpc_server_handled_total", "Calls that ended, by status code.", [...methodLabels, "grpc_code"]);
-  const received = registry.counter("grpc_server_msg_received_total", "Request messages that handlers read.", methodLabels);
-  const sent = registry.counter("grpc_server_msg_sent_total", "Response messages that handlers wrote.", methodLabels);
-  const seconds = registry.histogram("grpc_server_handling_seconds", "Time from a call's start to its end.", methodLabels, buckets);
+  const started = registry.counter("grpc_server_started_total", "Calls started.", methodLabels);
+  const handled = registry.counter("grpc_server_handled_total", "Calls completed, by status code.", [...methodLabels, "grpc_code"]);
+  const received = registry.counter("grpc_server_msg_received_total", "Request messages received.", methodLabels);
+  const sent = registry.counter("grpc_server_msg_sent_total", "Response messages sent.", methodLabels);
+  const seconds = registry.histogram("grpc_server_handling_seconds", "Call duration.", methodLabels, buckets);
   return ({ type, service, shortName }) => {
     const labels = { grpc_type: type, grpc_service: service, grpc_method: shortName };
     return {

@@ -70,7 +70,8 @@ async function readAnswer(chunks: AsyncIterator<Buffer>): Promise<Buffer> {
     if (done) throw new CodedError("cancelled", "the client closed the sidechannel");
     received = Buffer.concat([received, value]);
   }
-  if (received.toString("latin1", 0, answer.length) !== answer) throw new CodedError("protocol_error", "the client answers something else");
+  if (received.toString("latin1", 0, answer.length) !== answer)
+    throw new CodedError("protocol_error", "the client sent an unexpected response");
   return received.subarray(answer.length);
 }
 

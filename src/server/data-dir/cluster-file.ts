@@ -27,7 +27,7 @@ export function clusterFactsOf(answer: Readonly<Record<keyof ClusterFacts, unkno
   const parsed = schema.safeParse(answer);
   if (parsed.success) return parsed.data;
   const wrong = [...new Set(parsed.error.issues.map(({ path }) => path.join(".")))].join(", ");
-  throw new CodedError("protocol_error", "a member's answer to a joiner is malformed", { wrong });
+  throw new CodedError("protocol_error", "a member's bootstrap response is malformed", { wrong });
 }
 
 /**

@@ -33,7 +33,7 @@ export function openHeatWatch(options: HeatOptions, { node, catalog, meter, call
           return "";
         } catch (error) {
           signal.throwIfAborted();
-          return error instanceof Error ? error.message : "the node does not answer";
+          return error instanceof Error ? error.message : "the node does not respond";
         }
       }),
     );

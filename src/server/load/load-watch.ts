@@ -50,9 +50,9 @@ export class LoadWatch {
     this.#options = options;
     this.#deps = deps;
     const { metrics } = deps;
-    this.#load = metrics.gauge("gitaly_cluster_load", "How busy the node is, without short peaks: 0 is idle, 1 is full");
-    this.#part = metrics.gauge("gitaly_cluster_load_part", "How busy the node is now, by what may be short", ["part"]);
-    this.#weight = metrics.gauge("gitaly_cluster_weight", "Weight that the node takes in the ring");
+    this.#load = metrics.gauge("gitaly_cluster_load", "Smoothed load of the node: 0 is idle, 1 is saturated");
+    this.#part = metrics.gauge("gitaly_cluster_load_part", "Current load of the node, by resource", ["part"]);
+    this.#weight = metrics.gauge("gitaly_cluster_weight", "Effective weight of the node in the ring");
     this.#weight.set(options.weight);
     this.#state = initialWeight(deps.clock.monotonic());
   }
@@ -98,8 +98,7 @@ export class LoadWatch {
     const weight = this.#options.weight * this.#weightShare;
     const load = rounded(this.#state.load);
     const parts = Object.fromEntries(Object.entries(figures).map(([part, value]) => [part, rounded(value)]));
-    const message =
-      this.#state.lastChange === "down" ? "the node has too much to do and gives repositories away" : "the node takes repositories back";
+    const message = this.#state.lastChange === "down" ? "the node is overloaded and lowers its weight" : "the node raises its weight again";
     logger.info(message, { weight, configuredWeight: this.#options.weight, load, parts });
     if (this.#state.lastChange === "down") {
       using deadline = startDeadline(clock, giveAwayMs, signal);

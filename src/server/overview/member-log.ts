@@ -13,11 +13,11 @@ export interface MemberEvent {
 const maxEvents = 100;
 
 const phrases: Readonly<Record<MemberStatus, string>> = {
-  warming: "starts",
+  warming: "is warming up",
   ready: "is ready",
-  draining: "leaves the ring",
+  draining: "is draining",
   alive: "is alive",
-  suspect: "does not answer the others",
+  suspect: "is suspect",
   failed: "has failed",
   left: "has left",
 };
@@ -27,7 +27,9 @@ export function memberChanges(before: readonly MemberInfo[], after: readonly Mem
   const known = new Map(before.map((member) => [member.name, member]));
   const present = new Set(after.map(({ name }) => name));
   const changed = after.flatMap((member) => changesOf(known.get(member.name), member).map((what) => ({ node: member.name, what })));
-  const forgotten = before.filter(({ name }) => !present.has(name)).map(({ name }) => ({ node: name, what: "is forgotten" }));
+  const forgotten = before
+    .filter(({ name }) => !present.has(name))
+    .map(({ name }) => ({ node: name, what: "was removed from the member list" }));
   return [...changed, ...forgotten];
 }
 
@@ -36,9 +38,11 @@ function changesOf(before: MemberInfo | undefined, { status, weight, version }: 
   // A member that is not there any more has no weight or version to speak of.
   const wasThere = before.weight > 0 && weight > 0;
   return [
-    ...(before.version !== version && before.version !== "" && version !== "" ? [`runs ${version} instead of ${before.version}`] : []),
+    ...(before.version !== version && before.version !== "" && version !== ""
+      ? [`changed version from ${before.version} to ${version}`]
+      : []),
     ...(before.status !== status ? [phrases[status]] : []),
-    ...(wasThere && before.weight !== weight ? [`has the weight ${weight} instead of ${before.weight}`] : []),
+    ...(wasThere && before.weight !== weight ? [`changed weight from ${before.weight} to ${weight}`] : []),
   ];
 }
 

@@ -45,7 +45,7 @@ export class MemberReports<Report> implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#stop.abort(new CodedError("cancelled", "the node stops"));
+    this.#stop.abort(new CodedError("cancelled", "the node is stopping"));
     await this.#round;
   }
 

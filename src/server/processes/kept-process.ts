@@ -80,7 +80,7 @@ export class KeptProcess {
       this.#current = undefined;
       this.#addresses = undefined;
       if (signal.aborted) return;
-      logger.error("a process has ended and is started again", { process: this.#options.number, reason: this.#lastEnd });
+      logger.error("a process exited and is being restarted", { process: this.#options.number, reason: this.#lastEnd });
       if (clock.monotonic() - startedMs >= soundAfterMs) backOff.reset();
       await backOff.wait(signal).catch(() => {});
     }

@@ -103,7 +103,7 @@ export class ProcessGroup implements GitalyServer {
   }
 
   #end(): void {
-    this.#stop.abort(new CodedError("node_unavailable", "the node stops"));
+    this.#stop.abort(new CodedError("node_unavailable", "the node is stopping"));
   }
 
   #fail(error: unknown): void {

@@ -26,7 +26,7 @@ export async function whenWarm(timeoutMs: number, deps: WhenWarmDeps, signal: Ab
   const ended = warm.then(() => true);
   const isWarm = await abortable(ended, patience.signal).catch(() => false);
   signal.throwIfAborted();
-  if (!isWarm) logger.warn("the node takes its place before it has fetched all that it will own", { alone: alone.signal.aborted });
+  if (!isWarm) logger.warn("the node enters the ring before its warm-up is complete", { alone: alone.signal.aborted });
 }
 
 /** Whether a node besides this one owns repositories. */

@@ -34,7 +34,7 @@ function tokenFor({ tokens, clock }: Deps, repositoryId: string, write: boolean)
   if (repositoryId === "") {
     throw new CodedError(
       "failed_precondition",
-      "a repository on a plain disk has no tokens; set lfs.url in the clone, and use a password there",
+      "repository tokens are not available in standalone mode; set lfs.url in the clone, and use a password there",
     );
   }
   return tokens.create({ repositoryId, write, expiresAtMs: clock.now() + lifetimeMs });

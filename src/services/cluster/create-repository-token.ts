@@ -18,7 +18,7 @@ export function createRepositoryToken(deps: Pick<ServicesDeps, "repositories" | 
     }
     await using version = await deps.repositories.value.open(name, call.signal);
     const { repoId: repositoryId } = await version.info(call.signal);
-    if (repositoryId === "") throw new CodedError("failed_precondition", "a repository on a plain disk has no id that a token could name");
+    if (repositoryId === "") throw new CodedError("failed_precondition", "repository tokens are not available in standalone mode");
     const expiresAtMs = deps.clock.now() + lifetimeMs;
     const token = deps.tokens.create({ repositoryId, write: request.write, expiresAtMs });
     const details = { token_for: request.write ? "write" : "read", expires_at: new Date(expiresAtMs).toISOString() };

@@ -14,7 +14,7 @@ export async function digestOfObject(store: ObjectStore, key: string, signal: Ab
   }
   // A short answer must not look like a damaged object.
   if (received < stream.sizeBytes) {
-    throw new CodedError("store_unavailable", "the object store's answer ended early", { key, transient: true });
+    throw new CodedError("store_unavailable", "the object store's response ended early", { key, transient: true });
   }
   return hash.digest("hex");
 }

@@ -125,7 +125,7 @@ export class ManagedStore implements ObjectStore {
       // The driver rejects only if nothing was applied. After a deadline or an abort, the write may have been applied.
       const expired = signal.aborted || CodedError.is(error, "deadline_exceeded");
       if (!sent || !expired) throw error;
-      return { outcome: "unknown", detail: "no answer in time", refused: false };
+      return { outcome: "unknown", detail: "timed out", refused: false };
     }
   }
 

@@ -37,7 +37,7 @@ export class Outage implements AsyncDisposable {
   check(): void {
     if (!this.#isDown) return;
     const silentMs = Math.round(this.#silentMs());
-    throw new CodedError("store_unavailable", "the object store has not answered for a while", { silentMs }, { retryAfterMs: 2000 });
+    throw new CodedError("store_unavailable", "the object store has not responded for a while", { silentMs }, { retryAfterMs: 2000 });
   }
 
   /** Call this when the store has answered a request, whatever it said. */
@@ -45,7 +45,7 @@ export class Outage implements AsyncDisposable {
     this.#answeredMs = this.#deps.clock.monotonic();
     this.#silentSinceMs = undefined;
     this.#isDown = false;
-    this.#asking?.stop.abort(new CodedError("cancelled", "the store answers"));
+    this.#asking?.stop.abort(new CodedError("cancelled", "the store responds"));
     this.#asking = undefined;
   }
 

@@ -56,10 +56,14 @@ export class Requests implements AsyncDisposable {
     this.#places = new Semaphore(options.maxConcurrency, 10_000);
     this.#gate = new SlowDownGate(options, deps);
     this.#outage = new Outage(options, { clock: deps.clock, ask: (signal) => this.#ask(signal) });
-    this.#sent = deps.metrics.counter("gitaly_storage_requests_total", "Requests to the object store.", ["op", "outcome"]);
+    this.#sent = deps.metrics.counter(
+      "gitaly_storage_requests_total",
+      "Requests to the object store, by op (get, open, put, part, create, list, delete, copy) and outcome (ok, absent, created, occupied, unknown, or an error code).",
+      ["op", "outcome"],
+    );
     this.#seconds = deps.metrics.histogram(
       "gitaly_storage_request_seconds",
-      "Time of one request to the object store; of a download, until its first byte.",
+      "Object store request latency; for a download, the time to first byte.",
       ["op"],
       [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
     );
@@ -247,7 +251,7 @@ export class Requests implements AsyncDisposable {
         this.#setTrouble(error instanceof Error ? error.message : String(error), late || isSilence(error));
       }
       if (late && op !== "create") {
-        throw new CodedError("store_unavailable", "the object store does not answer in time", { op, timeoutMs, transient: true });
+        throw new CodedError("store_unavailable", "the object store timed out", { op, timeoutMs, transient: true });
       }
       throw error;
     } finally {

@@ -8,21 +8,21 @@ const unasked = { answers: undefined, report: undefined };
 const otherRing = { report: nodeReport({ ringFingerprint: "bb" }) };
 
 test.each<[string, boolean, ...ClusterNode[]]>([
-  ["This node is the only one.", true, clusterNode("a")],
+  ["Single-node cluster.", true, clusterNode("a")],
   ["Both nodes see the same ring.", true, clusterNode("a"), clusterNode("b")],
   ["All 3 nodes see the same ring.", true, clusterNode("a"), clusterNode("b"), clusterNode("c"), clusterNode("d", { status: "left" })],
-  ["The other nodes are being asked.", true, clusterNode("a"), clusterNode("b", unasked)],
+  ["Waiting for status from the other nodes.", true, clusterNode("a"), clusterNode("b", unasked)],
   ["Both nodes see the same ring.", true, clusterNode("a"), clusterNode("b"), clusterNode("foreign", { ...unasked, status: "alive" })],
-  ["b does not answer this node.", false, clusterNode("a"), clusterNode("b", silent), clusterNode("c", unasked)],
-  ["b and c do not answer this node.", false, clusterNode("a"), clusterNode("b", silent), clusterNode("c", silent)],
+  ["b is unreachable from this node.", false, clusterNode("a"), clusterNode("b", silent), clusterNode("c", unasked)],
+  ["b and c are unreachable from this node.", false, clusterNode("a"), clusterNode("b", silent), clusterNode("c", silent)],
   ["b has failed.", false, clusterNode("a"), clusterNode("b", { ...silent, status: "failed" })],
   [
-    "b sees another ring than this node. That ends within seconds, unless the network is split.",
+    "b sees a different ring than this node. Rings converge within seconds, unless the network is partitioned.",
     false,
     ...[clusterNode("a"), clusterNode("b", otherRing), clusterNode("c", silent)],
   ],
   [
-    "b and c see another ring than this node. That ends within seconds, unless the network is split.",
+    "b and c see a different ring than this node. Rings converge within seconds, unless the network is partitioned.",
     false,
     ...[clusterNode("a"), clusterNode("b", otherRing), clusterNode("c", otherRing)],
   ],
@@ -37,12 +37,12 @@ test.each<[Partial<ClusterNode>, string, string]>([
     "warming",
     "it fetches what it will own, 40 % are there",
   ],
-  [{ report: nodeReport({ drain: { step: "hand_over", runningCalls: 2 } }) }, "draining", "the next owners fetch its repositories"],
-  [{ report: nodeReport({ drain: { step: "leave_ring", runningCalls: 2 } }) }, "draining", "the others hear that it leaves the ring"],
-  [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 1 } }) }, "draining", "1 call still runs"],
-  [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 2 } }) }, "draining", "2 calls still run"],
-  [{ report: nodeReport({ drain: { step: "done", runningCalls: 0 } }) }, "draining", "it stops"],
-  [{ status: "suspect", answers: false }, "suspect", "does not answer this node"],
+  [{ report: nodeReport({ drain: { step: "hand_over", runningCalls: 2 } }) }, "draining", "handing over repositories"],
+  [{ report: nodeReport({ drain: { step: "leave_ring", runningCalls: 2 } }) }, "draining", "leaving the ring"],
+  [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 1 } }) }, "draining", "1 request in flight"],
+  [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 2 } }) }, "draining", "2 requests in flight"],
+  [{ report: nodeReport({ drain: { step: "done", runningCalls: 0 } }) }, "draining", "shutting down"],
+  [{ status: "suspect", answers: false }, "suspect", "unreachable from this node"],
   [{ status: "failed", answers: false, note: "owns nothing: it failed" }, "failed", ""],
 ])("a node with %j is %s: %s", (given, state, remark) => {
   expect(nodeState(clusterNode("a", given))).toEqual({ state, remark });

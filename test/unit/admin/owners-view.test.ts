@@ -6,11 +6,11 @@ const owner = { name: "a", httpUrl: "", zone: "", status: "ready", weight: 1, co
 const usual: RepositoryOwners = { owners: [owner], replicas: 1, usualReplicas: 1, zone: "", pinned: false };
 
 test.each<[Partial<RepositoryOwners>, string[]]>([
-  [{}, ["1 node is to serve it."]],
-  [{ replicas: 3, usualReplicas: 3 }, ["3 nodes are to serve it, but only 1 node can."]],
-  [{ owners: [owner, owner], replicas: 2 }, ["2 nodes are to serve it.", "Many calls read it at once. Otherwise 1 node would serve it."]],
-  [{ zone: "eu" }, ["1 node is to serve it.", "It prefers the zone eu."]],
-  [{ zone: "eu", pinned: true }, ["1 node is to serve it.", "It stays in the zone eu if a node there can serve it."]],
+  [{}, ["Replicas: 1."]],
+  [{ replicas: 3, usualReplicas: 3 }, ["Replicas: 3; only 1 node available."]],
+  [{ owners: [owner, owner], replicas: 2 }, ["Replicas: 2.", "Hot repository: normally served by 1 node."]],
+  [{ zone: "eu" }, ["Replicas: 1.", "Preferred zone: eu."]],
+  [{ zone: "eu", pinned: true }, ["Replicas: 1.", "Pinned to zone eu while a node there is available."]],
 ])("the owners are explained: %j", (given, reasons) => {
   expect(ownerReasons({ ...usual, ...given })).toEqual(reasons);
 });

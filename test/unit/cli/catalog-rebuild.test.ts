@@ -66,7 +66,9 @@ test("a signal ends it with what was done so far; an error is told as one", asyn
   const { code, stdout } = await runFakeCli("catalog rebuild --json", { deps: { rebuildCatalog: stopped }, onStart });
   expect(code).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({ complete: false, added: 2 });
-  expect((await runFakeCli("catalog rebuild", { deps: { rebuildCatalog: stopped }, onStart })).stdout).toMatch(/^stopped before its end/);
+  expect((await runFakeCli("catalog rebuild", { deps: { rebuildCatalog: stopped }, onStart })).stdout).toMatch(
+    /^interrupted; run it again/,
+  );
   const failing: Rebuild = async () => {
     throw new CodedError("store_unavailable", "the object store does not answer");
   };

@@ -90,7 +90,7 @@ test("repo create succeeds on an older node, which does not name the URL", async
   const older = await runFakeCli("repo create a", {
     deps: { connect: fakeConnect({ cluster: { status }, repository: { createRepository } }) },
   });
-  expect([older.code, older.stdout]).toEqual([0, "created a; the node does not say under which URL\n"]);
+  expect([older.code, older.stdout]).toEqual([0, "created a; the node did not report its URL\n"]);
 });
 
 test("the repo commands work on the storage that --storage names, else on the node's first one", async () => {

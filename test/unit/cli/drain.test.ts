@@ -29,9 +29,9 @@ test("drain names each step once, and ends well when the node has finished its c
   const { code, stdout, stderr } = await runFakeCli("drain", draining(steps));
   expect([code, stdout]).toEqual([0, "n1 has finished its calls and stops\n"]);
   expect(stderr.split("\n")).toEqual([
-    "n1: the next owners fetch its repositories",
-    "n1: the other nodes take over",
-    "n1: it takes no new calls and finishes the last ones",
+    "n1: handing over repositories",
+    "n1: leaving the ring",
+    "n1: refusing new calls and finishing those in flight",
     "",
   ]);
   expect(JSON.parse((await runFakeCli("drain --json", draining(steps))).stdout)).toEqual({
@@ -49,7 +49,7 @@ test("drain fails and names the peers that have not confirmed it", async () => {
 test("drain fails if the node cut calls off, and says how many", async () => {
   const { code, stderr } = await runFakeCli("drain", draining([["STEP_FINISH_CALLS", 2]], unavailable));
   expect(code).toBe(1);
-  expect(stderr).toContain("gitaly: the node has cut off calls that did not end in time (node: n1, calls: 2)");
+  expect(stderr).toContain("gitaly: the node aborted calls that did not finish in time (node: n1, calls: 2)");
 });
 
 test("drain fails with the node's own reason if it did not get that far", async () => {

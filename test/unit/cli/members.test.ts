@@ -126,7 +126,7 @@ test("route says if a repository is hot, and where it is to be served", async ()
   const connect = fakeConnect({ ...fake, cluster: { ...fake.cluster, route: async () => hot } });
   const { stdout } = await runFakeCli("route demo/app.git", { deps: { clock, connect } });
   expect(stdout).toContain("2 to own it");
-  expect(stdout).toContain("many calls read it at once; without them, it has 1 owner\n");
+  expect(stdout).toContain("hot repository; normally it has 1 owner\n");
   expect(stdout).toContain("its zone is eu, ");
   const json = await runFakeCli("route demo/app.git --json", { deps: { clock, connect } });
   expect(JSON.parse(json.stdout)).toMatchObject({ replicas: 2, usual_replicas: 1, zone: "eu", zone_pinned: true });
@@ -137,7 +137,7 @@ test("route for people shows what the order comes from, and says when nodes disa
   const fake = cluster(clock);
   const agree = await runFakeCli("route demo/app.git", { deps: { clock, connect: fakeConnect(fake) } });
   expect(agree.stdout).toContain("b      b:8075  http://b:8076  -     1       00000000000000bb  0.25000000");
-  expect(agree.stdout).toContain("b     no answer");
+  expect(agree.stdout).toContain("b     no response");
   expect(agree.stdout).not.toContain("do not see the same ring");
   const statusAt = async (address: string) =>
     fakeStatus("x", { ringFingerprint: address.includes("b:") ? "00000000000000ff" : "00000000000000aa" });

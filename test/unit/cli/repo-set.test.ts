@@ -28,9 +28,9 @@ test("repo set makes and removes a symbolic ref; short names are those of branch
     runFakeCli(["repo", "set", "a.git", "--symbolic-ref", ref, ...more], {
       deps: { connect: fakeConnect({ cluster: { setSymbolicRef } }) },
     });
-  expect((await run("master=main")).stdout).toBe("in a.git, refs/heads/master leads to refs/heads/main\n");
-  expect((await run("refs/remotes/origin/HEAD=refs/heads/dev")).stdout).toContain("leads to refs/heads/dev; that does not exist yet");
-  expect((await run("master=")).stdout).toBe("in a.git, refs/heads/master is no symbolic ref any more\n");
+  expect((await run("master=main")).stdout).toBe("in a.git, refs/heads/master points to refs/heads/main\n");
+  expect((await run("refs/remotes/origin/HEAD=refs/heads/dev")).stdout).toContain("points to refs/heads/dev; that does not exist yet");
+  expect((await run("master=")).stdout).toBe("in a.git, refs/heads/master is no longer a symbolic ref\n");
   expect(JSON.parse((await run("master=", "--json")).stdout)).toEqual({
     relative_path: "a.git",
     symbolic_ref: "refs/heads/master",

@@ -46,7 +46,7 @@ test("repo warm asks every owner for its repositories, in the given order, and s
       .filter((line) => line !== ""),
   ).toEqual([
     "REPOSITORY  NODE  RESULT",
-    "a.git       n1    was there",
+    "a.git       n1    already cached",
     "a.git       n2    fetched 2.0 KiB",
     "b.git       n2    fetched 2.0 KiB",
   ]);

@@ -51,10 +51,10 @@ test("with a token that is asked for, gRPC and HTTP may listen beyond loopback, 
   const env = { GITALY_AUTH_TOKEN: secret };
   expect(loadConfig(input({ flags: { ...open, "http-addr": "0.0.0.0:2" }, env })).insecure).toBe(false);
   expect(problemsOf(() => loadConfig(input({ flags: open })))).toEqual([
-    expect.stringContaining("nothing guards it; give auth.token, listen on loopback, or give --insecure"),
+    expect.stringContaining("without authentication; give auth.token, listen on loopback, or give --insecure"),
   ]);
   expect(problemsOf(() => loadConfig(input({ flags: open, env: { ...env, GITALY_AUTH_TRANSITIONING: "true" } })))).toEqual([
-    expect.stringContaining("nothing guards it; turn auth.transitioning off, listen on loopback"),
+    expect.stringContaining("without authentication; turn auth.transitioning off, listen on loopback"),
   ]);
   const gossip = { "gossip-addr": "0.0.0.0:1" };
   expect(problemsOf(() => loadConfig(input({ flags: gossip, env })))).toEqual([expect.stringContaining("--insecure")]);

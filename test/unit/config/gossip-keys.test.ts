@@ -31,5 +31,5 @@ test("gossip beyond loopback is guarded by a key that is required, and the other
   ]);
   expect(problems({ flags: open, env: { ...env, GITALY_CLUSTER_ENCRYPTION: "preferred" } })).toHaveLength(1);
   const metrics = { ...env, GITALY_PROMETHEUS_LISTEN_ADDR: "0.0.0.0:1" };
-  expect(problems({ env: metrics })).toEqual([expect.stringContaining("nothing guards it yet; listen on")]);
+  expect(problems({ env: metrics })).toEqual([expect.stringContaining("without authentication; listen on")]);
 });

@@ -37,7 +37,7 @@ test.each([
   ['https_addr = "127.0.0.1:1"', "https_addr: needs tls.certificate_path"],
   ['tls.certificate_path = "c"', "tls.certificate_path: needs tls.key_path, or tls.key"],
   ['tls.key_path = "k"', "tls.key_path: needs tls.certificate_path"],
-  [`${pair}key = "${key}"`, "tls.key: must not stand beside tls.key_path; give one of them"],
+  [`${pair}key = "${key}"`, "tls.key: cannot be combined with tls.key_path; give one of them"],
   [`${pair}client_ca_path = "c"`, "tls.client_ca_path: needs tls_listen_addr"],
   [`${pair}min_version = "TLS 1.1"`, 'tls.min_version: must be "TLS 1.2" or "TLS 1.3", not "TLS 1.1"'],
 ])("%j is refused", (toml, problem) => {

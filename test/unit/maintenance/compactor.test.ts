@@ -196,7 +196,7 @@ test("one repository is compacted at a time, the others wait, and what was pushe
     });
   for (const path of ["a", "b", "c", "d"]) upkeep.push(path, 10);
   await clock.advance(minute);
-  expect(compactor_.check.message).toBe("merges packs of a; 2 repositories wait");
+  expect(compactor_.check.message).toBe("merges packs of a; 2 repositories queued");
   upkeep.push("a", 10);
   upkeep.inStep = async () => {};
   release();

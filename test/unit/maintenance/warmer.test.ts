@@ -80,7 +80,7 @@ test("one caller gets only so many bytes, and another one gets as many again", a
   for (let round = 0; round < 2; round++) {
     const results = await all(subject.warm(["a", "b", "c"], neverAborted));
     expect(results.map(({ fetchedBytes }) => fetchedBytes)).toEqual([60, 60, 0]);
-    expect(results[2]?.problem).toContain("room");
+    expect(results[2]?.problem).toContain("cache budget");
   }
 });
 

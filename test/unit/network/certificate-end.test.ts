@@ -8,12 +8,12 @@ const year = valid("2026-01-01", "2027-01-01");
 const week = valid("2026-01-01", "2026-01-09");
 
 test.each([
-  ["a year's certificate 15 days before its end", year, "2026-12-17", false, "ends on 2027-01-01, in 15 days"],
-  ["a year's certificate 13 days before its end", year, "2026-12-19", true, "ends on 2027-01-01, in 13 days"],
-  ["a week's certificate on its fifth day", week, "2026-01-06", false, "ends on 2026-01-09, in 3 days"],
-  ["a week's certificate on its last day but one", week, "2026-01-07T12:00:00Z", true, "ends on 2026-01-09, in 1 day"],
-  ["a certificate after its end", week, "2026-01-10", true, "ended on 2026-01-09"],
-  ["a certificate with an authority that ends earlier", year + week, "2026-01-08", true, "ends on 2026-01-09, in 1 day"],
+  ["a year's certificate 15 days before its end", year, "2026-12-17", false, "expires on 2027-01-01, in 15 days"],
+  ["a year's certificate 13 days before its end", year, "2026-12-19", true, "expires on 2027-01-01, in 13 days"],
+  ["a week's certificate on its fifth day", week, "2026-01-06", false, "expires on 2026-01-09, in 3 days"],
+  ["a week's certificate on its last day but one", week, "2026-01-07T12:00:00Z", true, "expires on 2026-01-09, in 1 day"],
+  ["a certificate after its end", week, "2026-01-10", true, "expired on 2026-01-09"],
+  ["a certificate with an authority that ends earlier", year + week, "2026-01-08", true, "expires on 2026-01-09, in 1 day"],
 ])("%s", (_what, certificate, now, soon, text) => {
   expect(certificateEnd(certificate, at(now))).toMatchObject({ soon, text });
 });

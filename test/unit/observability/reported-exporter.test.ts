@@ -15,7 +15,7 @@ test("a receiver that takes no traces is logged once, and once more when it take
   const send = () => exporter.export([], ({ code }) => void results.push(code));
   send();
   send();
-  expect(lines).toEqual(["traces are lost: their receiver does not take them"]);
+  expect(lines).toEqual(["traces are lost: the collector does not accept them"]);
   fails = false;
   send();
   send();

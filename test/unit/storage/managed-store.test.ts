@@ -185,7 +185,7 @@ test("a connection that hung, or that broke after a long upload, does not keep a
 
 test("a request that fails while others are answered does not make the store count as down", async () => {
   const { clock, store } = simulated((key) => (key === "a" ? never : undefined));
-  const reading = expect(store.get("a", 1, neverAborted)).rejects.toMatchObject({ message: "the object store does not answer in time" });
+  const reading = expect(store.get("a", 1, neverAborted)).rejects.toMatchObject({ message: "the object store timed out" });
   for (let i = 0; i < 130; i++) {
     await clock.advance(1000);
     expect(await store.get("b", 1, neverAborted)).toBeUndefined();
@@ -199,7 +199,7 @@ test("a create-only write is sent once, and is unknown when its deadline passes"
   const creating = store.createIfAbsent("a", Buffer.from("x"), neverAborted);
   await settle();
   expire();
-  expect(await creating).toEqual({ outcome: "unknown", detail: "no answer in time", refused: false });
+  expect(await creating).toEqual({ outcome: "unknown", detail: "timed out", refused: false });
   expect(driver.requests).toHaveLength(1);
 });
 

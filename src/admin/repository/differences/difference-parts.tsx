@@ -48,7 +48,7 @@ export async function* differenceParts(shown: ShownDifferences, deps: PagesDeps,
   try {
     for await (const difference of fileDifferences(version, trees, options, deadline.signal)) {
       if (difference.isOverflow) {
-        yield <LeftOut why="This page shows no more files." url={shown.plainUrl} />;
+        yield <LeftOut why="Too many files to show them all." url={shown.plainUrl} />;
         return;
       }
       const { path: filePath } = difference.file;
@@ -56,10 +56,10 @@ export async function* differenceParts(shown: ShownDifferences, deps: PagesDeps,
       yield <FileSection {...shown} difference={difference} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
       lastPath = filePath;
     }
-    if (path !== "" && lastPath === undefined) yield <p>These changes leave the file as it was.</p>;
+    if (path !== "" && lastPath === undefined) yield <p>No net change to this file.</p>;
   } catch (error) {
     if (!deadline.signal.aborted || signal.aborted) throw error;
-    yield <LeftOut why="Comparing the other files takes too long for a page." url={shown.plainUrl} />;
+    yield <LeftOut why="The diff of the remaining files timed out." url={shown.plainUrl} />;
   }
 }
 
@@ -72,7 +72,7 @@ function pathsOf(path: ByteString, counted: CountedFiles | undefined): readonly 
 function LeftOut({ why, url }: { readonly why: string; readonly url: string }): Child {
   return (
     <p class="notice">
-      {why} <a href={url}>Read all changes as plain text</a>
+      {why} <a href={url}>View the full diff as plain text</a>
     </p>
   );
 }

@@ -76,18 +76,18 @@ export function ChangedPath({ file }: { readonly file: Pick<ChangedFile, "path" 
 
 function MoreOfFile({ difference, ownUrl, plainUrl }: FileSectionProps): Child {
   if (difference.patch.isBinary || difference.patch.sizeBytes === 0) return null;
-  return ownUrl === undefined ? <a href={plainUrl}>Read them as plain text</a> : <a href={ownUrl}>Show them</a>;
+  return ownUrl === undefined ? <a href={plainUrl}>View the diff as plain text</a> : <a href={ownUrl}>Show diff</a>;
 }
 
 /** Why no lines are shown. */
 function missingReason({ file, patch, ...verdict }: FileDifference): string | undefined {
   if (patch.isBinary) return "This file is binary.";
   if (verdict.isTooLarge || (verdict.isCollapsed && patch.sizeBytes >= longPatchBytes))
-    return `The changes of this file are long: ${Math.ceil(patch.sizeBytes / 1024)} KiB.`;
-  if (verdict.isCollapsed || verdict.isOverflow) return "The page is long enough without the changes of this file.";
+    return `Large diff: ${Math.ceil(patch.sizeBytes / 1024)} KiB.`;
+  if (verdict.isCollapsed || verdict.isOverflow) return "Diff collapsed to limit the page size.";
   if (patch.content.length > 0) return undefined;
   if (file.status === "A" || file.status === "D") return "The file is empty.";
-  return "The content is the same.";
+  return "Content unchanged.";
 }
 
 const words: Readonly<Record<ChangedFile["status"], string>> = { A: "new", C: "copied", D: "deleted", M: "", R: "renamed", T: "" };

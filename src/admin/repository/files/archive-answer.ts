@@ -15,7 +15,7 @@ const types: Readonly<Record<string, string>> = {
 /** Sends the files of a revision as an archive. `rest` is, for example, `v1.0.tar.gz`. Errors: `not_found`. */
 export async function archiveAnswer(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
   const [, revision = "", format = ""] = /^(.+?)\.(tar\.gz|tar|zip)$/s.exec(rest) ?? [];
-  if (revision === "") throw new CodedError("not_found", "an archive's address ends in .tar.gz, .tar or .zip");
+  if (revision === "") throw new CodedError("not_found", "an archive URL must end in .tar.gz, .tar or .zip");
   return await answerFrom(await openView(request, revision, deps), async (view) => {
     const { repository, version, path, commitOid } = view;
     if (commitOid === undefined || path !== "") throw new CodedError("not_found", "there is no such branch, tag or commit");

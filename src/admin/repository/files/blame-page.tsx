@@ -40,7 +40,7 @@ export async function blamePage(request: WebRequest, rest: string, deps: PagesDe
 async function content(view: RepositoryView, window: TextWindow, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
   const { repository, revision, path, version, commitOid = "" } = view;
   const { lines, first, next, isBinary, isCut } = window;
-  if (isBinary) return <p class="notice">This file is not text, so it has no lines.</p>;
+  if (isBinary) return <p class="notice">Blame is not available for binary files.</p>;
   if (isCut) return <p class="notice">Some lines of this file are too long.</p>;
   if (lines.length === 0) return <p class="quiet">There are no lines here.</p>;
   const find = async (inTime: AbortSignal) => {
@@ -53,8 +53,7 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
   if (!groups) {
     return (
       <p class="notice">
-        The history of this file is too long to find who wrote its lines in time.{" "}
-        <a href={pageUrl(repository, "commits", revision, path)}>Show its commits</a>
+        Blame timed out: the history of this file is too long. <a href={pageUrl(repository, "commits", revision, path)}>Show its commits</a>
       </p>
     );
   }

@@ -55,7 +55,7 @@ async function* parts(
   const commits = await deps.lastCommits.of(view, names, request.signal);
   yield (
     <>
-      {!commits && <p class="notice">Finding the last commits takes a while in this history. Load the page again to see them.</p>}
+      {!commits && <p class="notice">The last commits are still being computed. Reload the page to see them.</p>}
       <DirectoryTable view={view} entries={entries} commits={commits} nowMs={deps.clock.now()} />
       {total > pageSize && <p class="quiet">{total} entries</p>}
       <PageLinks url={pageUrl(repository, "tree", revision, path)} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />

@@ -28,7 +28,7 @@ export function DirectoryTable({ view, entries, commits, nowMs }: DirectoryTable
         {path !== "" && (
           <tr>
             <td colspan={3}>
-              <a class="entry tree" href={pageUrl(repository, "tree", revision, above)} aria-label="Directory above">
+              <a class="entry tree" href={pageUrl(repository, "tree", revision, above)} aria-label="Parent directory">
                 ..
               </a>
             </td>

@@ -62,7 +62,7 @@ async function content({ view, blob, window, asSource, isLink }: ShownFile, sign
   if (isBinary) {
     return (
       <p class="notice">
-        This file is not text. <a href={rawUrl}>Download it</a>
+        This is a binary file. <a href={rawUrl}>Download it</a>
       </p>
     );
   }
@@ -74,18 +74,14 @@ async function content({ view, blob, window, asSource, isLink }: ShownFile, sign
   const large = parseLfsPointer(Buffer.from(text));
   return (
     <>
-      {isLink && <p class="notice">This is a symbolic link. It leads to:</p>}
-      {large && (
-        <p class="notice">
-          git-lfs keeps the content of this file, {large.fileBytes} bytes, outside of the repository. This is its pointer.
-        </p>
-      )}
-      {isDocument && !document && <p class="notice">This document takes too long to render, so this is its source.</p>}
-      {!highlighted && <p class="quiet">The colours are left out, because this text takes too long.</p>}
+      {isLink && <p class="notice">This is a symbolic link to:</p>}
+      {large && <p class="notice">Stored with Git LFS: {large.fileBytes} bytes. This is the LFS pointer.</p>}
+      {isDocument && !document && <p class="notice">Rendering timed out, so the source is shown.</p>}
+      {!highlighted && <p class="quiet">Syntax highlighting timed out.</p>}
       {document ?? <SourceLines {...{ first, lines, highlighted }} />}
       {isCut && (
         <p class="notice">
-          Some lines are too long to show whole. <a href={rawUrl}>Open the file itself</a>
+          Long lines are truncated. <a href={rawUrl}>View raw</a>
         </p>
       )}
       <LineLinks url={pageUrl(repository, "blob", revision, path)} first={first} next={next} />

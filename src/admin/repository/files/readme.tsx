@@ -24,7 +24,7 @@ export async function readmeOf(view: RepositoryView, entry: ListedEntry, signal:
       {document ?? <pre class="plain">{plainText(text)}</pre>}
       {(isCut || next !== undefined) && (
         <p class="notice">
-          This is the beginning. <a href={url}>Read all of it</a>
+          This file is truncated. <a href={url}>View the whole file</a>
         </p>
       )}
     </section>

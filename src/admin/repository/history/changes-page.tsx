@@ -25,7 +25,7 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   const { generations } = repositories.value;
   const title = `Changes · ${repository.relativePath}`;
   if (!generations) {
-    const why = "This repository is on a plain disk, which keeps no record of pushes. Repositories in an object store have one.";
+    const why = "Push history is not recorded in standalone mode. It requires an object store.";
     return await documentAnswer(
       { title, repository },
       <RepositoryFrame repository={repository} tab="Changes">
@@ -98,7 +98,7 @@ function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
             {refs.length > maxRefs && <li class="quiet">and more</li>}
           </ul>
         ) : (
-          <span class="quiet">no longer kept</span>
+          <span class="quiet">no longer retained</span>
         )}
       </td>
     </tr>

@@ -24,11 +24,11 @@ export function CommitFacts({ repository, commit, nowMs }: CommitFactsProps): Ch
       {body !== "" && <pre class="message">{body}</pre>}
       {isCut && (
         <p class="notice">
-          The message goes on. <a href={pageUrl(repository, "commit", `${oid}.txt`)}>Read all of it</a>
+          The message is truncated. <a href={pageUrl(repository, "commit", `${oid}.txt`)}>View the whole file</a>
         </p>
       )}
       <dl class="facts">
-        <dt>{isSame ? "Author" : "Written by"}</dt>
+        <dt>{isSame ? "Author" : "Authored by"}</dt>
         <dd>
           <Person person={author} nowMs={nowMs} />
         </dd>

@@ -58,11 +58,11 @@ async function* commitParts(view: RepositoryView, commit: ShownCommit, request: 
     </RepositoryFrame>
   );
   const holders = path === "" ? await within(deps, holdersMs, (soon) => refsWith(view, oid, soon), signal) : [];
-  if (holders === undefined) yield <p class="quiet">Finding the branches and tags that have this commit takes too long for a page.</p>;
+  if (holders === undefined) yield <p class="quiet">The search for branches and tags that contain this commit timed out.</p>;
   else if (holders.length > 0) {
     yield (
       <p class="quiet">
-        Part of <RefLabels repository={repository} names={holders.map(({ name }) => name)} most={maxHolderLabels} />
+        Contained in <RefLabels repository={repository} names={holders.map(({ name }) => name)} most={maxHolderLabels} />
       </p>
     );
   }

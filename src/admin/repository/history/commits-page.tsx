@@ -53,7 +53,7 @@ async function* commitsParts(view: RepositoryView, { query, signal }: WebRequest
   if (!found) {
     yield (
       <p class="notice">
-        Finding these commits takes too long for a page. <code>git log</code> in a clone shows them.
+        The search for these commits timed out. <code>git log</code> in a clone shows them.
       </p>
     );
     return;

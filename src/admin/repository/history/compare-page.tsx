@@ -58,7 +58,7 @@ async function* compareParts(
   );
   if (typeof range === "string") return;
   const { dots, path, fromCommit, toCommit, base } = range;
-  if (base === undefined) yield <p class="notice">These have no common history, so all their differences are shown.</p>;
+  if (base === undefined) yield <p class="notice">These revisions have no common history, so they are compared directly.</p>;
   if (path === "") yield await commitsBetween(view, range, deps, signal);
   const urlOf = (one: ByteString) => pageUrl(repository, "compare", `${from}${dots}${to}`, one);
   const shown = {
@@ -87,8 +87,8 @@ async function commitsBetween(
     return oids;
   };
   const oids = await within(deps, walkMs, find, signal);
-  if (!oids) return <p class="notice">Finding the commits between the two takes too long for a page.</p>;
-  if (oids.length === 0) return <p>No commit is only in the second one.</p>;
+  if (!oids) return <p class="notice">The search for commits between the two revisions timed out.</p>;
+  if (oids.length === 0) return <p>The second revision has no additional commits.</p>;
   const listed = await listedCommits(version, oids.slice(0, maxCommits), signal);
   const count = oids.length > maxCommits ? `The newest ${maxCommits} commits` : oids.length === 1 ? "1 commit" : `${oids.length} commits`;
   return (

@@ -54,10 +54,10 @@ async function* refsParts(kind: Kind, view: RepositoryView, { query, signal }: W
   const { refs, total, isByDate } = await findRefs(version, wanted, signal);
   const listed = await listedRefs(version, top && start === 0 ? [top, ...refs] : refs, signal);
   const shared = { repository, nowMs: deps.clock.now(), refs: listed };
-  if (listed.length === 0) yield <p>{search === "" ? `There is no ${one}.` : `No ${one} has such a name.`}</p>;
+  if (listed.length === 0) yield <p>{search === "" ? `There is no ${one}.` : `No ${one} matches.`}</p>;
   else if (kind === "tags") yield <TagTable {...shared} />;
   else yield <BranchTable {...shared} head={version.head} divergence={await divergenceOf(version, refs, deps, signal)} />;
-  if (!isByDate) yield <p class="quiet">There are {total}, in the order of their names.</p>;
+  if (!isByDate) yield <p class="quiet">There are {total}, sorted by name.</p>;
   const links = { url: pageUrl(repository, kind), query: search === "" ? {} : { search } };
   yield <PageLinks {...links} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />;
 }

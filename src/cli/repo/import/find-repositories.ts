@@ -64,7 +64,7 @@ class Search {
     }
     const counts = await Promise.all(entries.map((entry) => this.#entry(path, entry)));
     const found = counts.reduce((sum, count) => sum + count, 0);
-    if (found === 0 && path.endsWith(".git")) return this.#problem(path, "it is no git repository, whatever its name says");
+    if (found === 0 && path.endsWith(".git")) return this.#problem(path, "it is not a git repository, despite its name");
     return found;
   }
 

@@ -79,7 +79,7 @@ function prefixed(path: string, prefix: string | undefined): string {
 /** What git takes for a URL: with a scheme, or HOST:PATH for SSH. */
 function checkUrl(name: string): string {
   if (/^[a-z][a-z0-9+.-]*:\/\/[^/?#]*:[^/?#]*@/i.test(name)) {
-    throw new UsageError("a URL with a password can be seen by everyone on this machine", "let a credential helper of git give it");
+    throw new UsageError("a password in a URL is visible to every user of this machine", "use a git credential helper");
   }
   if (!/^[a-z][a-z0-9+.-]*:\/\/./i.test(name) && !/^[^/:\s-][^/:\s]*:[^:]/.test(name)) {
     throw new UsageError(`there is no directory ${plain(name)}`, "a source is a directory, or a URL that git can fetch");

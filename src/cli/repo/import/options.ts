@@ -7,15 +7,15 @@ import { type RepoImportOptions, runRepoImport } from "./run-import.ts";
 export function addImportCommand(repo: Command, submit: Submit): void {
   addRepoOptions(repo.command("import"))
     .description(
-      "Copy repositories into the cluster, with all refs and HEAD. Run it again to go on after an interruption, or to copy what has changed " +
-        "since. A repository that nobody else has written to becomes equal to its source: refs that were deleted there are deleted here. " +
-        "Once others have written to it, refs are only created and fast-forwarded, and everything else is listed",
+      "Copy repositories into the cluster, with all refs and HEAD. Run it again to resume after an interruption, or to copy what has changed " +
+        "since. A repository that nobody else has written to mirrors its source: refs that were deleted there are deleted here. " +
+        "Once others have written to it, refs are only created and fast-forwarded, and everything else is reported",
     )
     .argument("<source...>", "directory with git repositories at any depth, or a URL that git can fetch")
-    .option("--prefix <path>", "put this before the path of each repository, which is its path below the directory")
-    .option("--as <path>", "path of the repository, where there is only one")
-    .option("--jobs <number>", "repositories to copy at a time", "4")
-    .option("--force", "make repositories equal to their sources even if others have written to them; what they wrote is lost")
+    .option("--prefix <path>", "prefix for each repository's path, which is relative to the source directory")
+    .option("--as <path>", "destination path, for a single repository")
+    .option("--jobs <number>", "number of repositories to import concurrently", "4")
+    .option("--force", "mirror the sources even if others have written to the repositories; their changes are lost")
     .option("--dry-run", "show what would be done, and write nothing")
     .action((sources: string[], options: RepoImportOptions) => submit((context) => runRepoImport(sources, options, context)));
 }

@@ -15,7 +15,7 @@ export function pushCommands(updates: readonly RefUpdate[], format: ObjectFormat
 export function parsePushReport(report: Buffer, updates: readonly RefUpdate[]): PushVerdicts {
   const lines = [...packets(report)];
   const unpack = /^unpack (.*)$/.exec(lines[0] ?? "")?.[1];
-  if (unpack === undefined) throw new CodedError("protocol_error", "the answer to a push has no report");
+  if (unpack === undefined) throw new CodedError("protocol_error", "the push response has no status report");
   const told = new Map<ByteString, string | undefined>();
   for (const line of lines.slice(1)) {
     const [, ok, refused, reason] = /^(?:ok (\S+)|ng (\S+) (.*))$/.exec(line) ?? [];
@@ -24,7 +24,7 @@ export function parsePushReport(report: Buffer, updates: readonly RefUpdate[]): 
   }
   const verdicts = new Map<ByteString, string>();
   for (const { ref } of updates) {
-    const reason = told.has(ref) ? told.get(ref) : "the node did not say what became of it";
+    const reason = told.has(ref) ? told.get(ref) : "the node reported no status for it";
     if (reason !== undefined) verdicts.set(ref, reason);
   }
   return verdicts;
@@ -42,5 +42,5 @@ function* packets(bytes: Buffer): Generator<string> {
     yield bytes.toString("latin1", at + 4, at + length).replace(/\n$/, "");
     at += length;
   }
-  throw new CodedError("protocol_error", "the answer to a push ends too early");
+  throw new CodedError("protocol_error", "the push response is truncated");
 }

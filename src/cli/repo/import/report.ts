@@ -81,8 +81,7 @@ export class ImportReport {
     }
     const kept = this.#entries.reduce((sum, { keptRefs }) => sum + keptRefs, 0);
     if (kept > 0) lines.push(`${refs(kept)} that only the cluster has stay there`);
-    if (!this.isComplete)
-      lines.push(`stopped before its end: ${this.#total - this.#entries.length} repositories are left; run it again to go on`);
+    if (!this.isComplete) lines.push(`interrupted: ${this.#total - this.#entries.length} repositories are left; run it again to resume`);
     return `${lines.join("\n")}\n`;
   }
 

@@ -122,7 +122,7 @@ export function resolveRefs(values: ReadonlyMap<ByteString, string>, rawHead: st
     // git passes over a symbolic ref that leads nowhere.
     if (value === undefined) continue;
     if (!objectId.test(value) || isZeroOid(value)) leftOut.push({ ref: name, reason: "its value is damaged" });
-    else if (!isRefName(name)) leftOut.push({ ref: name, reason: "git takes no ref of this name from a push" });
+    else if (!isRefName(name)) leftOut.push({ ref: name, reason: "git rejects this ref name in a push" });
     else refs.set(name, value);
   }
   const leads = [...targets].filter(([name, target]) => refs.has(target) && mayLeadTo(name, target));
@@ -135,7 +135,7 @@ export function resolveRefs(values: ReadonlyMap<ByteString, string>, rawHead: st
     leftOut.push({ ref: "HEAD", reason: `no ref names its commit ${rawHead}` });
   }
   const head = target?.startsWith("refs/heads/") ? target : undefined;
-  if (target !== undefined && head === undefined) leftOut.push({ ref: "HEAD", reason: "it names a ref that is no branch" });
+  if (target !== undefined && head === undefined) leftOut.push({ ref: "HEAD", reason: "it points to a ref that is not a branch" });
   return { head, refs, symbolicRefs, leftOut };
 }
 

@@ -97,7 +97,7 @@ export class Target {
     let reportBytes = 0;
     for await (const { data } of this.#client.smartHttp.postReceivePack(requests(), { signal })) {
       reportBytes += data.length;
-      if (reportBytes > maxReportBytes) throw new CodedError("protocol_error", "the answer to a push is too long");
+      if (reportBytes > maxReportBytes) throw new CodedError("protocol_error", "the push response is too large");
       report.push(data);
     }
     return parsePushReport(Buffer.concat(report), updates);

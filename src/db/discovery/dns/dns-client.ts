@@ -61,7 +61,7 @@ export class DnsClient {
     if (code !== 0) throw new CodedError("node_unavailable", "the nameserver failed", { name, type, responseCode: code });
     const { answers = [], additionals = [] } = packet;
     if (answers.length + additionals.length > maxRecords)
-      throw new CodedError("limit_exceeded", "a DNS answer has too many records", { name });
+      throw new CodedError("limit_exceeded", "a DNS response has too many records", { name });
     return { answers: answers.filter(leadsOn), additionals: additionals.filter(leadsOn) };
   }
 
@@ -125,12 +125,12 @@ function read(message: Buffer, name: string, type: RecordType): DecodedPacket {
   try {
     packet = decode(message);
   } catch (error) {
-    throw new CodedError("protocol_error", "cannot parse a DNS answer", { name, type }, { cause: error });
+    throw new CodedError("protocol_error", "cannot parse a DNS response", { name, type }, { cause: error });
   }
   const [question] = packet.questions ?? [];
   // A server that refuses a query without parsing it omits the question.
   const isOurs = question ? sameName(question.name, name) && question.type === type : responseCode(packet) !== 0;
-  if (!isOurs) throw new CodedError("protocol_error", "a DNS answer is about another name", { name, type });
+  if (!isOurs) throw new CodedError("protocol_error", "a DNS response is for another name", { name, type });
   return packet;
 }
 

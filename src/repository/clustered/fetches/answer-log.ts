@@ -73,7 +73,7 @@ export class AnswerLog {
       moved.map(({ bytes }) => bytes),
       this.diskBytes,
     );
-    if (bytesWritten < sizeBytes) throw new CodedError("limit_exceeded", "no disk space left for an answer", { sizeBytes });
+    if (bytesWritten < sizeBytes) throw new CodedError("limit_exceeded", "no disk space left for a response", { sizeBytes });
     // All readers may have passed the file meanwhile.
     if (this.#file !== file) return;
     this.#pieces.splice(0, moved.length);

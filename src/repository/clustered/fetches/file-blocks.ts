@@ -54,6 +54,6 @@ export class FileBlocks {
 /** Fills `into` with the bytes of a file from `at` on. Errors: `internal` if there are fewer. */
 export async function readFully(file: FileHandle, at: number, into: Uint8Array): Promise<Uint8Array> {
   const { bytesRead } = await file.read(into, 0, into.length, at);
-  if (bytesRead < into.length) throw new CodedError("internal", "a kept answer has lost its end", { at });
+  if (bytesRead < into.length) throw new CodedError("internal", "a cached response is truncated", { at });
   return into;
 }

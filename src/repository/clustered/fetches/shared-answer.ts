@@ -134,7 +134,7 @@ export class SharedAnswer {
 
   #abandon(): void {
     this.#finish("abandoned");
-    this.#stop.abort(new CodedError("cancelled", "nobody reads the answer any more"));
+    this.#stop.abort(new CodedError("cancelled", "the response has no readers left"));
     void Promise.resolve(this.#source.return?.()).catch(() => {});
   }
 

@@ -65,10 +65,12 @@ export class SharedFetches implements Disposable {
   constructor(options: Partial<SharedFetchesOptions>, deps: SharedFetchesDeps) {
     this.#options = { ...defaultSharedFetchesOptions, ...options };
     this.#deps = deps;
-    this.#fetches = deps.metrics.counter("gitaly_cluster_fetches_total", "Fetches whose answer git computed, or that shared one", [
-      "answer",
-    ]);
-    deps.metrics.gauge("gitaly_cluster_kept_answer_bytes", "Bytes of answers to fetches that are kept", ["place"], (gauge) => {
+    this.#fetches = deps.metrics.counter(
+      "gitaly_cluster_fetches_total",
+      "Fetches by whether git computed the response or a shared response was reused",
+      ["answer"],
+    );
+    deps.metrics.gauge("gitaly_cluster_kept_answer_bytes", "Bytes of cached fetch responses", ["place"], (gauge) => {
       gauge.set(this.#usage.memoryBytes, { place: "memory" });
       gauge.set(this.#usage.diskBytes, { place: "disk" });
     });
@@ -185,7 +187,7 @@ export class SharedFetches implements Disposable {
       }
       await log.write(() => this.#openFile());
     } catch (error) {
-      this.#deps.logger.debug("an answer to a fetch is not kept", { error });
+      this.#deps.logger.debug("a fetch response is not cached", { error });
       this.#forget(entry);
     }
   }
@@ -198,7 +200,7 @@ export class SharedFetches implements Disposable {
       if (!entry.answer.isRead && entry.answer.log.diskBytes > 0) this.#forget(entry);
     }
     if (this.#usage.diskBytes + neededBytes > maxDiskBytes)
-      throw new CodedError("limit_exceeded", "too many bytes of answers", { maxDiskBytes });
+      throw new CodedError("limit_exceeded", "too many bytes of responses", { maxDiskBytes });
   }
 
   /** A file without a name: it goes when it is closed, or with the process. */

@@ -307,7 +307,7 @@ test("a failure is logged once, an error after three intervals once, and the rec
     expect(told()[1]?.fields["ageMs"]).toBeGreaterThanOrEqual(180_000);
     answer({ servers: some });
     await clock.advance(60_000);
-    expect(lines.at(-1)).toMatchObject({ level: "info", message: "discovery answers again" });
+    expect(lines.at(-1)).toMatchObject({ level: "info", message: "discovery has recovered" });
   });
 });
 

@@ -60,7 +60,7 @@ test("a node with too much to do announces a smaller weight, says so in one line
   expect(announced.filter(({ weightShare }) => weightShare === 1).length).toBeLessThanOrEqual(4);
   expect(lines).toEqual([
     [
-      "the node has too much to do and gives repositories away",
+      "the node is overloaded and lowers its weight",
       { weight: 1.5, configuredWeight: 2, load: expect.closeTo(0.97, 1), parts: { ...idle, disk: 2 } },
     ],
   ]);

@@ -5,18 +5,18 @@ import { memberInfo } from "../../../support/member-view.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 
 test.each<[string, MemberInfo[], MemberInfo[], string[]]>([
-  ["a new member", [], [memberInfo("a", { status: "warming" })], ["a starts"]],
+  ["a new member", [], [memberInfo("a", { status: "warming" })], ["a is warming up"]],
   ["the same state", [memberInfo("a")], [memberInfo("a", { loadPercent: 80 })], []],
-  ["another state", [memberInfo("a")], [memberInfo("a", { status: "draining" })], ["a leaves the ring"]],
-  ["another weight", [memberInfo("a")], [memberInfo("a", { weight: 0.75 })], ["a has the weight 0.75 instead of 1"]],
+  ["another state", [memberInfo("a")], [memberInfo("a", { status: "draining" })], ["a is draining"]],
+  ["another weight", [memberInfo("a")], [memberInfo("a", { weight: 0.75 })], ["a changed weight from 1 to 0.75"]],
   ["a member that is gone has no weight", [memberInfo("a")], [memberInfo("a", { status: "left", weight: 0 })], ["a has left"]],
   [
     "a restart with another version",
     [memberInfo("a", { status: "left", version: "1" })],
     [memberInfo("a", { status: "warming", version: "2" })],
-    ["a runs 2 instead of 1", "a starts"],
+    ["a changed version from 1 to 2", "a is warming up"],
   ],
-  ["a forgotten member", [memberInfo("a"), memberInfo("b")], [memberInfo("b")], ["a is forgotten"]],
+  ["a forgotten member", [memberInfo("a"), memberInfo("b")], [memberInfo("b")], ["a was removed from the member list"]],
 ])("what people hear of %s", (_title, before, after, told) => {
   expect(memberChanges(before, after).map(({ node, what }) => `${node} ${what}`)).toEqual(told);
 });
@@ -29,5 +29,5 @@ test("the newest events come first, and old ones are dropped", async () => {
     await clock.advance(10);
   }
   expect(log.events).toHaveLength(100);
-  expect(log.events[0]).toEqual({ atMs: clock.now() - 10, node: "a", what: "does not answer the others" });
+  expect(log.events[0]).toEqual({ atMs: clock.now() - 10, node: "a", what: "is suspect" });
 });

@@ -113,7 +113,7 @@ test("a check of the content finds a damaged large file", async () => {
   const key = largeFileKey(source, sha("damaged"));
   await scene.store.put(key, Buffer.from("dAmaged"), neverAborted);
   expect(await check(join(dir.path, "file"))).toEqual([
-    `large file ${sha("damaged")} is damaged: delete ${key} from the store and push the file again`,
+    `LFS object ${sha("damaged")} is damaged: delete ${key} from the store and push the file again`,
   ]);
   expect(await check()).toEqual([]);
 });
