@@ -29,7 +29,11 @@ try {
   const dependencies = ["@types/pg", ...imported().filter((name) => name !== "pg")];
   const { version, license, type, engines, optionalDependencies } = whole;
   const manifest = {
-    ...{ name: "gitaly-gossip-db", version, license, type, engines },
+    name: "gitaly-gossip-db",
+    version,
+    license,
+    type,
+    engines,
     description: "A load balancer for PostgreSQL that stands where pg.Pool stands",
     exports: { ".": { types: "./src/db/index.d.ts", default: "./src/db/index.js" }, "./package.json": "./package.json" },
     dependencies: Object.fromEntries(dependencies.map((name) => [name, whole.dependencies[name]])),

@@ -3,6 +3,7 @@ export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteS
 export { type Caller, unknownCaller } from "./caller.ts";
 export { backgroundClock, type Clock, type Deadline, endOfTurn, ProcessHold, platformDelay, startDeadline, systemClock } from "./clock.ts";
 export { commaList } from "./comma-list.ts";
+export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
 export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";
 export { parseGoDuration } from "./go-duration.ts";

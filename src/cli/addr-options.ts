@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { configFileVariable } from "./config-options.ts";
+import { configFileVariable } from "../base/index.ts";
 import type { CliClientConfig, CliDeps, CliIo } from "./context.ts";
 
 /** The options of every command that asks a node. */
@@ -13,7 +13,7 @@ export function addAddrOptions(command: Command): Command {
 
 /**
  * Reads the file in `GITALY_CONFIG_FILE` for a command that calls a node, and makes that node the default of `--addr`. Undefined without
- * such a file. Errors: `bad_config`, unless the command has a token of its own: its user may have no right to read the file.
+ * such a file. Errors: `bad_config`, unless the flags or the environment name both the node and the token.
  */
 export function applyConfigFile(command: Command, io: CliIo, load: CliDeps["loadClientConfig"]): CliClientConfig | undefined {
   const addrSource = command.getOptionValueSource("addr");
@@ -23,7 +23,8 @@ export function applyConfigFile(command: Command, io: CliIo, load: CliDeps["load
     if (addrSource === "default") command.setOptionValue("addr", config.addr);
     return config;
   } catch (error) {
-    if (command.getOptionValue("tokenFile") !== undefined || io.env["GITALY_AUTH_TOKEN"]) return undefined;
+    const hasToken = command.getOptionValue("tokenFile") !== undefined || Boolean(io.env["GITALY_AUTH_TOKEN"]);
+    if (hasToken && addrSource !== "default") return undefined;
     throw error;
   }
 }

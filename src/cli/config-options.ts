@@ -1,9 +1,7 @@
 import type { Command } from "commander";
+import { configFileVariable } from "../base/index.ts";
 import type { CliConfigInput, CliContext, Flags } from "./context.ts";
 import { UsageError } from "./errors.ts";
-
-/** Names the configuration file if no flag does. */
-export const configFileVariable = "GITALY_CONFIG_FILE";
 
 /** Takes the values of an option that can be given several times. */
 export function collect(value: string, before: readonly string[] | undefined): readonly string[] {

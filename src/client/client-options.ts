@@ -1,3 +1,4 @@
+import type { AddedLater } from "../base/index.ts";
 import type { ClientTls } from "../network/index.ts";
 
 export interface ClientOptions {
@@ -20,8 +21,8 @@ export interface ClientOptions {
    * is a trace of its own.
    */
   readonly traceparent?: () => string | undefined;
-  /** The failure zone of this client. Nodes there answer its reads, if there are any. Default: "", none. */
-  readonly zone?: string;
+  /** The failure zone of this client, a string. Nodes there answer its reads, if there are any. Default: "", none. */
+  readonly zone?: AddedLater;
   /** The deadline of a unary call, in milliseconds. Default 30 s. */
   readonly deadlineMs: number;
   /**

@@ -18,7 +18,9 @@ export interface ClientConfig {
 export function loadClientConfig(input: Omit<ConfigInput, "flags">): ClientConfig {
   // The node may get its --insecure on the command line.
   const config = loadConfig({ ...input, flags: { insecure: true } });
-  const { caPath, certificatePath, keyPath } = config.tls;
+  const { caPath, clientCaPath } = config.tls;
+  // The user may have no right to read the node's key, and needs it only for mutual TLS.
+  const { certificatePath, keyPath } = clientCaPath === undefined ? { certificatePath: undefined, keyPath: undefined } : config.tls;
   return { addr: localGrpcUrl(config), token: config.auth.token, caPath, certificatePath, keyPath };
 }
 

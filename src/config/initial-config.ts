@@ -1,7 +1,7 @@
 import { stringify } from "smol-toml";
-import type { Random } from "../base/index.ts";
+import { configFileVariable, type Random } from "../base/index.ts";
 import { envName, type KeyName, keys } from "./keys.ts";
-import { type ConfigInput, configFileVariable, mergeSources } from "./merge.ts";
+import { type ConfigInput, mergeSources } from "./merge.ts";
 import { configError, type Problem } from "./problems.ts";
 
 const requiredKeys = ["object_storage.url", "database.url"] as const;

@@ -1,5 +1,5 @@
 import { secretInFile } from "../access/index.ts";
-import { CodedError, errnoOf } from "../base/index.ts";
+import { CodedError, configFileVariable, errnoOf } from "../base/index.ts";
 import { emptyIsUnset, ignoredEnv } from "./ignored-keys.ts";
 import type { KeyKind, KeySpec, RawValue } from "./key-spec.ts";
 import { envName, type KeyName, keys } from "./keys.ts";
@@ -22,9 +22,6 @@ export interface ConfigInput {
   /** The directory to which relative paths refer. */
   readonly cwd: string;
 }
-
-/** Names the file if no flag does, as in GitLab's container images. */
-export const configFileVariable = "GITALY_CONFIG_FILE";
 
 /** The sources of a value. Later ones win. */
 export const sources = ["default", "file", "environment", "flag"] as const;

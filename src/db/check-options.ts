@@ -25,7 +25,7 @@ const count: Rule = { least: 0, whole: true };
 const amount: Rule = { least: 0 };
 const share: Rule = { least: 0, most: 1 };
 
-const rules: Readonly<Record<NumberKeys<LoadBalancerOptions>, Rule>> = {
+const rules: Readonly<Record<NumberKeys<Omit<LoadBalancerOptions, "followsLateWork">>, Rule>> = {
   poolSize: atLeastOne,
   connectTimeoutMs: wait,
   statementTimeoutMs: wait,

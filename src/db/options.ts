@@ -1,4 +1,4 @@
-import type { Clock, Random } from "../base/index.ts";
+import type { AddedLater, Clock, Random } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { type ClassifierOptions, defaultClassifierOptions } from "./classify.ts";
 import type { DiscoveryOptions } from "./discovery/discovery-options.ts";
@@ -37,9 +37,9 @@ export interface LoadBalancerOptions extends HostOptions, Omit<HostMonitorOption
   readonly processRole: ProcessRole;
   /**
    * Whether work that a session or block leaves running still belongs to it after its end. A program that waits for all such work can turn this
-   * off. Before Node 24, all its promises are then faster while no session or block runs. Default true.
+   * off. Before Node 24, all its promises are then faster while no session or block runs. A boolean, default true.
    */
-  readonly followsLateWork?: boolean;
+  readonly followsLateWork?: AddedLater;
   /** Initial values of the switches. `switches.set` changes them at run time. Several load balancers may share one `Switches`. */
   readonly switches: SwitchSettings | Switches;
 }

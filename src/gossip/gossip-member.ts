@@ -1,6 +1,6 @@
 import { CodedError, ipToBytes, linkSignals, sharedAbortController, startDeadline } from "../base/index.ts";
 import { Acks } from "./acks.ts";
-import { bytesToIp, checkPort, formatAddress, type GossipAddress } from "./address.ts";
+import { bytesToIp, checkPort, type GossipAddress } from "./address.ts";
 import { Awareness } from "./awareness.ts";
 import { BroadcastQueue, retransmitLimit } from "./broadcast-queue.ts";
 import { checkBytes } from "./check-bytes.ts";
@@ -15,7 +15,7 @@ import { type GossipMetrics, gossipMetrics } from "./gossip-metrics.ts";
 import { GossipRounds } from "./gossip-rounds.ts";
 import { HookCalls } from "./hook-calls.ts";
 import { Joiner } from "./joiner.ts";
-import { LimitedWarnings } from "./limited-warnings.ts";
+import { logRejoinAttempts } from "./log-rejoin-attempts.ts";
 import type { LocalMember, PeerView, PingOptions, SendOptions } from "./member.ts";
 import type { MemberEvent, MemberRecord } from "./member-event.ts";
 import type { NodeRecord } from "./node-record.ts";
@@ -82,7 +82,7 @@ export class GossipMember implements LocalMember {
     this.#queue = new BroadcastQueue({ retransmitMultiplier: tuning.retransmitMultiplier, maxEntries: maxQueueEntries });
     this.#awareness = new Awareness(tuning.awarenessMaxMultiplier);
     this.#metrics = gossipMetrics(deps.metrics, {
-      countByState: () => this.#countByState(),
+      nodes: () => this.#state.nodes,
       queueLength: () => this.#queue.size,
       healthScore: () => this.#awareness.score,
     });
@@ -96,7 +96,10 @@ export class GossipMember implements LocalMember {
     this.#rounds = new GossipRounds(
       { ...tuning, name },
       {
-        ...{ clock, random, node, queue: this.#queue },
+        clock,
+        random,
+        node,
+        queue: this.#queue,
         living: () => this.#state.table.living,
         failed: () => this.#state.table.failed,
         transmissions: () => retransmitLimit(tuning.retransmitMultiplier, this.#state.size),
@@ -123,8 +126,14 @@ export class GossipMember implements LocalMember {
     this.#rejoiner = this.#createRejoiner();
     this.#runner = this.#createRunner();
     const packets = new PacketDispatch({
-      ...{ name, acks: this.#acks, events: this.#events, helper: this.#helper, hooks: this.#hooks, io: this.#io },
-      ...{ metrics: this.#metrics, isAllowed: deps.isAllowed },
+      name,
+      acks: this.#acks,
+      events: this.#events,
+      helper: this.#helper,
+      hooks: this.#hooks,
+      io: this.#io,
+      metrics: this.#metrics,
+      isAllowed: deps.isAllowed,
       onClaim: (claim) => this.#runner.apply(claim),
       onProbed: (by) => this.#onProbed(by),
     });
@@ -273,8 +282,14 @@ export class GossipMember implements LocalMember {
       { clock, synchronize: (to) => this.#pushPull.synchronize(to, true, this.#life.signal).catch(() => {}) },
     );
     return new StateRunner({
-      ...{ clock, state: this.#state, queue: this.#queue, suspicions: this.#suspicions, awareness: this.#awareness },
-      ...{ metrics: this.#metrics, events: this.#events, send: this.#io.send.bind(this.#io) },
+      clock,
+      state: this.#state,
+      queue: this.#queue,
+      suspicions: this.#suspicions,
+      awareness: this.#awareness,
+      metrics: this.#metrics,
+      events: this.#events,
+      send: this.#io.send.bind(this.#io),
       onQueued: () => this.#rounds.wake(),
       onEvent: (event) => this.#onEvent(event),
       onUnknown: (address) => {
@@ -301,8 +316,7 @@ export class GossipMember implements LocalMember {
   }
 
   #createRejoiner(): Rejoiner {
-    const { transport, logger } = this.#deps;
-    const refusals = new LimitedWarnings(this.#deps);
+    const { transport } = this.#deps;
     return new Rejoiner(this.#tuning, {
       ...this.#deps,
       nodes: () => this.#state.nodes,
@@ -310,12 +324,7 @@ export class GossipMember implements LocalMember {
       resolve: transport.resolve.bind(transport),
       viewOf: async (to, signal) => (await this.#pushPull.preview(to, signal)).nodes,
       synchronize: (to, signal) => this.#pushPull.synchronize(to, true, signal),
-      onAttempt: (to, error) => {
-        const fields = { address: formatAddress(to), error };
-        if (error === undefined) logger.info("reached a lost gossip peer", fields);
-        else if (CodedError.is(error, "cluster_mismatch")) refusals.warn(error.message, fields);
-        else logger.debug("a lost gossip peer does not respond", fields);
-      },
+      onAttempt: logRejoinAttempts(this.#deps),
     });
   }
 
@@ -326,7 +335,11 @@ export class GossipMember implements LocalMember {
     const prober = new Prober(
       { ...this.#tuning, name: this.name, confirmations: this.#tuning.suspicionMultiplier - 2 },
       {
-        ...{ clock, random, acks: this.#acks, awareness: this.#awareness, metrics: this.#metrics },
+        clock,
+        random,
+        acks: this.#acks,
+        awareness: this.#awareness,
+        metrics: this.#metrics,
         living: () => this.#state.table.living,
         nodes: () => this.#state.nodes,
         node: (name) => this.#state.node(name),
@@ -382,11 +395,5 @@ export class GossipMember implements LocalMember {
   #source(): Source {
     const { address, port, node } = this.#state.own;
     return { address, port, node };
-  }
-
-  #countByState(): Record<string, number> {
-    const counts = { alive: 0, suspect: 0, dead: 0, left: 0 };
-    for (const { state } of this.#state.nodes) counts[state]++;
-    return counts;
   }
 }

@@ -1,4 +1,5 @@
 import type { Counter, Metrics } from "../observability/index.ts";
+import type { MemberRecord } from "./member-event.ts";
 
 /** Counters of the gossip part. */
 export interface GossipMetrics {
@@ -14,10 +15,12 @@ export interface GossipMetrics {
 /** Registers the metrics. The gauges read `sources` at each scrape. */
 export function gossipMetrics(
   metrics: Metrics,
-  sources: { countByState: () => Readonly<Record<string, number>>; queueLength: () => number; healthScore: () => number },
+  sources: { nodes: () => readonly Pick<MemberRecord, "state">[]; queueLength: () => number; healthScore: () => number },
 ): GossipMetrics {
   metrics.gauge("gitaly_cluster_gossip_members", "Known members by state", ["state"], (gauge) => {
-    for (const [state, count] of Object.entries(sources.countByState())) gauge.set(count, { state });
+    const counts = { alive: 0, suspect: 0, dead: 0, left: 0 };
+    for (const { state } of sources.nodes()) counts[state]++;
+    for (const [state, count] of Object.entries(counts)) gauge.set(count, { state });
   });
   metrics.gauge("gitaly_cluster_gossip_queue_length", "Messages in the gossip queue", [], (gauge) => gauge.set(sources.queueLength()));
   metrics.gauge("gitaly_cluster_gossip_health_score", "Local health score of the failure detector; 0 is healthy", [], (gauge) =>

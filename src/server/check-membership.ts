@@ -156,7 +156,7 @@ async function askRunningNode(config: Config, { token, tls }: PeerCredentials, t
   const { node, checks } = await client.cluster.status({}, { signal }).catch(() => {
     throw new CodedError("failed_precondition", `${String(taken.fields["address"])} is in use, but not by a node with this configuration`);
   });
-  const { ok = true, message = "it reports no membership check" } =
+  const { ok = true, message = "it has an older version, so its ports were not tested" } =
     checks.find(({ name }) => name === "membership" || name === "start") ?? {};
   const text = `the node ${node} runs${message === "" ? " and reaches its peers" : `: ${message}`}`;
   if (!ok) throw new CodedError("failed_precondition", text);

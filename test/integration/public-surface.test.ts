@@ -8,6 +8,7 @@ import { releases } from "../release/releases.ts";
 import { findBreaks } from "../release/surface/find-breaks.ts";
 import type { Surface } from "../release/surface/graph.ts";
 import { readSurface } from "../release/surface/read-surface.ts";
+import { releases as releaseBuilds } from "../support/releases/builds.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
 const surfaceIn = (dir: string) => JSON.parse(readFileSync(join(dir, "surface.json"), "utf8")) as Surface;
@@ -19,6 +20,10 @@ beforeAll(async () => {
 
 test.each(releases)("nothing public in $name is removed or narrowed", ({ dir }) => {
   expect(findBreaks(surfaceIn(dir), current).filter((line) => !(line in acceptedChanges))).toEqual([]);
+});
+
+test("every release with stored data has a frozen surface", () => {
+  expect(releases.length).toBeGreaterThanOrEqual(releaseBuilds.length);
 });
 
 test("every accepted change is one", () => {

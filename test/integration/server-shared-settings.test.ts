@@ -74,3 +74,12 @@ test("a node with the name of the one behind its join address does not start", a
     "another live node uses this name",
   );
 });
+
+test("a node whose record format is pinned refuses what needs a newer one, and names the key", async () => {
+  const { server } = await start("a", {}, { GITALY_STORAGE_MAX_RECORD_FORMAT: "1" });
+  await using client = new GitalyClient({ addresses: `http://${server.info.grpc}` });
+  const named = (relativePath: string) => ({ storageName: "default", relativePath });
+  await client.repository.createRepository({ repository: named("a.git") });
+  const fork = client.repository.createFork({ repository: named("b.git"), sourceRepository: named("a.git") });
+  await expect(fork).rejects.toThrow("storage.max_record_format");
+});

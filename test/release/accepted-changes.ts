@@ -3,9 +3,7 @@
  * docs/guides/upgrading.md. No command writes this list.
  */
 export const acceptedChanges: Readonly<Record<string, string>> = {
-  "ClientDeps.connect: may now be undefined": "8a084eb4's programs build these options without it",
-  "ClientOptions.zone: may now be undefined": "8a084eb4's programs build these options without it",
-  "LoadBalancerOptions.followsLateWork: may now be undefined": "8a084eb4's programs build these options without it",
+  "ClientDeps.connect: may now be undefined": "8a084eb4's programs build these options without it, and `any` would untype its parameter",
   "TransactionHandle.query().(0): may now be an object":
     "a test double that takes only strings still compiles, and gets only what its program passes",
 };

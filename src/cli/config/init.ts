@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { errnoOf, shellWord } from "../../base/index.ts";
-import { configFileVariable, configInput } from "../config-options.ts";
+import { configFileVariable, errnoOf, shellWord } from "../../base/index.ts";
+import { configInput } from "../config-options.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatPairs, plain } from "../output.ts";

@@ -1,5 +1,6 @@
 import type { Command } from "commander";
-import { addConfigOptions, collect, configFileVariable, withConfigFile } from "../config-options.ts";
+import { configFileVariable } from "../../base/index.ts";
+import { addConfigOptions, collect, withConfigFile } from "../config-options.ts";
 import type { Submit } from "../context.ts";
 import { runConfigShow, type ShowOptions } from "./handler.ts";
 import { runConfigInit } from "./init.ts";

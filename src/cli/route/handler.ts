@@ -26,8 +26,13 @@ export async function runRoute(repo: string, options: AddrOptions, context: CliC
     const shown = owners.map(({ name, grpc, httpUrl }) => ({ name, grpc, http: httpUrl }));
     stdout(
       formatJson({
-        ...{ repository: repo, replicas, usual_replicas: usualReplicas, ...zone, owners: shown },
-        ...{ fingerprint: ringFingerprint, views: Object.fromEntries(views) },
+        repository: repo,
+        replicas,
+        usual_replicas: usualReplicas,
+        ...zone,
+        owners: shown,
+        fingerprint: ringFingerprint,
+        views: Object.fromEntries(views),
       }),
     );
     return 0;

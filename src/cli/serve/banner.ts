@@ -1,4 +1,4 @@
-import { configFileVariable } from "../config-options.ts";
+import { configFileVariable } from "../../base/index.ts";
 import type { CliConfig, CliIo, CliServer } from "../context.ts";
 import { formatPairs, plain } from "../output.ts";
 

@@ -35,7 +35,7 @@ export async function findCluster(
       }
     }
     if (refusal) throw refusal;
-    onWaiting(`no member answers yet (${failures.join("; ")})`);
+    onWaiting(`no member responds yet (${failures.join("; ")})`);
     if (deps.clock.monotonic() - remindedAtMs >= reminderIntervalMs) {
       remindedAtMs = deps.clock.monotonic();
       // A node that responds and names no store is waiting too.

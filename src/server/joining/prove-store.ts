@@ -32,9 +32,9 @@ export async function proveStore(deps: ProveStoreDeps, signal: AbortSignal): Pro
       const id = await clusterIdOf(deps, health.state === "read_only", signal);
       if (id !== undefined) return id;
     }
-    const reason = health.message || "the object store does not answer";
+    const reason = health.message || "the object store does not respond";
     deps.onWaiting(`the object store: ${reason}`);
-    deps.logger.warn("the object store does not answer yet", { reason });
+    deps.logger.warn("the object store does not respond yet", { reason });
     await backOff.wait(signal);
   }
 }

@@ -118,7 +118,13 @@ function createGrpc(
   return createRpcServer(
     { unawareClients: config.routing.unawareClients },
     {
-      ...{ limits, audit, clock, random, logger, metrics, tracer },
+      limits,
+      audit,
+      clock,
+      random,
+      logger,
+      metrics,
+      tracer,
       access: token === undefined ? undefined : createGrpcAccess({ token, transitioning }, { clock, metrics }),
       services: served,
       view: () => services.routingView("grpc"),
@@ -138,11 +144,22 @@ async function createHttp(config: Config, deps: ListenersDeps): Promise<Gateway>
   deps.httpAccess.set(access);
   return createGateway(
     {
-      ...{ nodeName: node.name, storageNames, http: config.routing.http, metricsRoute: config.prometheus === undefined },
+      nodeName: node.name,
+      storageNames,
+      http: config.routing.http,
+      metricsRoute: config.prometheus === undefined,
       advertisedUrl: config.advertiseHttp,
     },
     {
-      ...{ access, limits, audit, clock, logger, metrics, tracer: deps.tracer, largeFiles, tls: deps.tls.forCalls },
+      access,
+      limits,
+      audit,
+      clock,
+      logger,
+      metrics,
+      tracer: deps.tracer,
+      largeFiles,
+      tls: deps.tls.forCalls,
       smartHttp: services.smartHttp,
       openObject: (path, query, signal) => publicObjects.value.open(path, query, signal),
       consistency: (name, given, signal) => tokenAfterChange(services, name, given, signal),

@@ -27,13 +27,10 @@ export function readCpuQuotas(readFile: ReadFile): readonly CpuQuota[] {
   const cpu = findHierarchy("cpu", cgroups, mounts);
   const accounting = findHierarchy("cpuacct", cgroups, mounts);
   const v2 = withAncestors(unified.path).map((path) => quotaV2(posix.join(unified.mountPoint, path), readFile));
+  // The two controllers may be mounted apart. With another path in each, the usage would be that of other processes.
   const v1 =
-    cpu && accounting
-      ? withAncestors(cpu.path).map((path) => {
-          // The two controllers may be mounted apart, with another path in each.
-          const usagePath = cpu.path === accounting.path ? path : accounting.path;
-          return quotaV1(posix.join(cpu.mountPoint, path), posix.join(accounting.mountPoint, usagePath), readFile);
-        })
+    cpu && accounting?.path === cpu.path
+      ? withAncestors(cpu.path).map((path) => quotaV1(posix.join(cpu.mountPoint, path), posix.join(accounting.mountPoint, path), readFile))
       : [];
   return [...v2, ...v1].filter((quota) => quota !== undefined);
 }

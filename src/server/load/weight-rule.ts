@@ -47,8 +47,14 @@ const forgetRelapsesMs = 24 * 60 * minuteMs;
 /** The state of a node that has just started. */
 export function initialWeight(atMs: number): WeightState {
   return {
-    ...{ step: 0, load: 0, sampledAtMs: atMs, changedAtMs: atMs, lastChange: "down" },
-    ...{ mood: "busy", moodSinceMs: atMs, relapses: 0 },
+    step: 0,
+    load: 0,
+    sampledAtMs: atMs,
+    changedAtMs: atMs,
+    lastChange: "down",
+    mood: "busy",
+    moodSinceMs: atMs,
+    relapses: 0,
   };
 }
 

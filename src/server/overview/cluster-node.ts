@@ -28,8 +28,16 @@ export function clusterNode(member: MemberInfo, answer: MemberAnswer<NodeReport>
 export function loneNode(own: StatusResponse): ClusterNode {
   const { node = "", state = "", version = "", storages = [] } = own;
   return {
-    ...{ name: node, status: state, httpUrl: storages[0]?.httpUrl ?? "", version },
-    ...{ zone: "", weight: 0, loadPercent: undefined, note: "", share: 0, nextShare: undefined },
+    name: node,
+    status: state,
+    httpUrl: storages[0]?.httpUrl ?? "",
+    version,
+    zone: "",
+    weight: 0,
+    loadPercent: undefined,
+    note: "",
+    share: 0,
+    nextShare: undefined,
     answers: true,
     report: reportOf(own),
   };

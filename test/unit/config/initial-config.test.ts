@@ -62,6 +62,12 @@ test.each([
   expect(loadClientConfig(throughVariable(toml)).addr).toBe(addr);
 });
 
+test("commands use the node's certificate only if the node demands one from clients", () => {
+  const toml = '[tls]\ncertificate_path = "/node.crt"\nkey_path = "/node.key"\n';
+  const keyPathOf = (more: string) => loadClientConfig(throughVariable(`tls_listen_addr = "127.0.0.1:9999"\n${toml}${more}`)).keyPath;
+  expect([keyPathOf(""), keyPathOf('client_ca_path = "/ca.crt"')]).toEqual([undefined, "/node.key"]);
+});
+
 test("advertised ports cannot be shared by several processes", () => {
   expect(problemsOf(() => loadConfig(configInput({ toml: "processes = 2\nadvertise_grpc_port = 9000" })))).toEqual([
     expect.stringContaining("advertise_grpc_port: cannot name each of several processes"),
@@ -72,7 +78,8 @@ test.each([
   ["members", {}, ["grpc://127.0.0.1:9000", "of-file"]],
   ["members --addr http://other", {}, ["grpc://other:8075", "of-file"]],
   ["members", { GITALY_AUTH_TOKEN: "of-env" }, ["grpc://127.0.0.1:9000", "of-env"]],
-  ["members", { GITALY_AUTH_TOKEN: "of-env", GITALY_CONFIG_FILE: "gone.toml" }, ["grpc://127.0.0.1:8075", "of-env"]],
+  ["members --addr http://other", { GITALY_AUTH_TOKEN: "of-env", GITALY_CONFIG_FILE: "gone.toml" }, ["grpc://other:8075", "of-env"]],
+  ["members", { GITALY_AUTH_TOKEN: "of-env", GITALY_CONFIG_FILE: "gone.toml" }, []],
   ["members", { GITALY_CONFIG_FILE: "gone.toml" }, []],
 ])("%s with %j connects to %j", async (line, env, expected) => {
   const connected: unknown[] = [];
