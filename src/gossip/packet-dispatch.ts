@@ -76,7 +76,10 @@ export class PacketDispatch {
     const to = replyAddress(source, from);
     if (!isAllowed(to.host)) return this.#drop("network");
     onProbed(source);
-    io.send(to, [{ type: "ack", seqNo, payload: hooks.ackPayload() }]);
+    const ack: PacketMessage = { type: "ack", seqNo, payload: hooks.ackPayload() };
+    // An anonymous sender may only test the path. Gossip in the response would make it a member without a join.
+    if (source.node === "" && source.address.length === 0) io.sendAlone(to, ack);
+    else io.send(to, [ack]);
   }
 
   #isMeant(node: string): boolean {

@@ -50,5 +50,5 @@ function describeHttps({ https, httpAccess }: Config): string[] {
 function grpcRisk({ token, transitioning }: Config["auth"]): string {
   if (token === undefined) return "";
   if (transitioning) return ", because auth.transitioning lets callers in without auth.token";
-  return "; whoever can read the traffic sees it all and can replay a caller's token for 30 seconds, so give tls_listen_addr instead";
+  return "; whoever can read the traffic sees it all and can replay a caller's token for 30 seconds, so keep listen_addr on loopback and use tls_listen_addr";
 }

@@ -8,7 +8,9 @@ export async function describeHttpAccess({ http, httpAccess }: Config): Promise<
   const { auth, tokenKeys } = httpAccess;
   if (auth === undefined) return `git over HTTP on ${visitors(http, undefined)} may read and write every repository`;
   const tokens = tokenKeys.length > 0 ? ", whoever has a token only its repository" : "";
-  const risk = isLoopback(http.host) ? "" : "; passwords are sent in plaintext, so use https_addr or a proxy with TLS";
+  const risk = isLoopback(http.host)
+    ? ""
+    : "; passwords are sent in plaintext, so keep http_addr on loopback and use https_addr, or use a proxy with TLS";
   if (auth.method === "token") {
     const advice = 'this secret also opens gRPC, so give people tokens or http.auth = "basic" instead';
     return `git over HTTP on ${visitors(http, "knows auth.token")} may read and write every repository${tokens}; ${advice}${risk}`;

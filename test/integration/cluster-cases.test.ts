@@ -185,7 +185,7 @@ test("nodes that joined through each other while the first join address was down
   await new Promise((resolve) => free.close(resolve));
   const b = await nodes.start("b", { "join-addr": `http://127.0.0.1:${port}` });
   const c = await nodes.start("c", { "join-addr": `http://${b.server.info.grpc}` });
-  for (const { server } of [b, c]) await until(() => server.waitingFor().includes("no member answers"));
+  for (const { server } of [b, c]) await until(() => server.waitingFor().includes("no member responds"));
   const a = await start("a", { "listen-addr": `127.0.0.1:${port}` });
   for (const { server } of [b, c]) await server.whenReady(neverAborted);
   await settled([a, b, c]);
@@ -198,7 +198,7 @@ test("while the join address does not resolve, a node with a store serves alone 
   const later = { "join-addr": `http://later.test:${founder.server.info.grpc.split(":")[1]}` };
   const alone = await start("alone", { ...store, ...later });
   const waiting = await nodes.start("waiting", later);
-  await until(() => waiting.server.waitingFor().includes("no member answers"));
+  await until(() => waiting.server.waitingFor().includes("no member responds"));
   await using client = clientOf(alone);
   expect(await readyMembers(client)).toEqual(["alone"]);
   await client.repository.createRepository({ repository: repositoryAt("a.git") });

@@ -7,6 +7,8 @@ const start = (name: string, bindHost = "127.0.0.1") => createMember({ name, bin
 test.each([true, false])("a ping (reliable: %s) is acknowledged only by the named member, and changes no view", async (reliable) => {
   await using a = await start("a");
   await using b = await start("b");
+  // This waits in the gossip queue, because b has no peer.
+  b.setMeta(Uint8Array.of(1));
   expect(await a.ping(b.address, { name: "b", reliable, signal: AbortSignal.timeout(30_000) })).toBe(true);
   expect(await a.ping(b.address, { name: "c", reliable, signal: AbortSignal.timeout(700) })).toBe(false);
   expect([a.members().length, b.members().length]).toEqual([1, 1]);

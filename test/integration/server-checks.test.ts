@@ -53,7 +53,7 @@ test("the checks say who may use git over HTTP", async () => {
   const env = { GITALY_HTTP_AUTH: "basic", GITALY_HTTP_PASSWORD_FILE: file, GITALY_HTTP_TOKEN_KEYS: "0123456789abcdef" };
   await writeFile(file, `ada:$2y$10$${"a".repeat(53)}\n`);
   expect(await describeHttpAccess(config(env))).toBe(
-    `git over HTTP on 0.0.0.0:80: 1 user of ${file} may read and write every repository, whoever has a token only its repository; passwords are sent in plaintext, so use https_addr or a proxy with TLS`,
+    `git over HTTP on 0.0.0.0:80: 1 user of ${file} may read and write every repository, whoever has a token only its repository; passwords are sent in plaintext, so keep http_addr on loopback and use https_addr, or use a proxy with TLS`,
   );
   await writeFile(file, "ada:plain\n");
   await expect(describeHttpAccess(config(env))).rejects.toThrow(`${file}: line 1 lets nobody in; make it with htpasswd -B`);

@@ -133,7 +133,7 @@ test("a node whose only join address is its own founds a cluster, unless it alre
 test("joiners without a store that find only each other keep waiting and report what is missing", async () => {
   const a = await nodes.start("a", { "join-addr": ["http://127.0.0.1:1"] });
   const b = await nodes.start("b", via(a));
-  await until(() => b.server.waitingFor().includes("no member answers"));
+  await until(() => b.server.waitingFor().includes("no member responds"));
   expect(b.log.join("\n")).toContain("one node must be started without --join-addr or with object_storage.url");
   expect([existsSync(join(a.dataDir, "objects")), existsSync(join(b.dataDir, "objects"))]).toEqual([false, false]);
 });

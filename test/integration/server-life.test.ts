@@ -98,7 +98,7 @@ test("a node that drains waits for the configured time if there are other member
 
 test("a node that waits for its cluster can be stopped at once", async () => {
   const { server, readyFile, dataDir } = await nodes.start("n1", { "join-addr": ["http://127.0.0.1:1"] });
-  await until(() => server.waitingFor().includes("no member answers"));
+  await until(() => server.waitingFor().includes("no member responds"));
   expect((await ask(portOf(server.info.http), "/-/ready")).status).toBe(503);
   const startedMs = performance.now();
   await server.drain();

@@ -77,7 +77,7 @@ test("a node that does not trust the others waits, and says why", async () => {
   const first = await ready("n1");
   const node = await nodes.start("n2", { "join-addr": [overTls(first)] });
   await until(() => node.server.waitingFor().includes("certificate"));
-  expect(node.server.waitingFor()).toMatch(/^no member answers yet \(https:.*certificate/);
+  expect(node.server.waitingFor()).toMatch(/^no member responds yet \(https:.*certificate/);
 });
 
 test("commands reach a node over TLS with its authority from a flag or the environment", async () => {

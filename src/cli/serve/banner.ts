@@ -10,7 +10,9 @@ export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: Cl
   // Others reach a node with TLS by its advertised name. These commands are for its own machine.
   const grpcHost = info.grpcs === undefined ? advertiseHost : undefined;
   const grpc = hasScheme ? info.grpc : `http://${reachable(info.grpc, grpcHost)}`;
-  const http = `http://${reachable(info.http, info.https === undefined ? advertiseHost : undefined)}`;
+  const plainHttp = reachable(info.http, info.https === undefined ? advertiseHost : undefined);
+  // With TLS, a password must not cross the network in plaintext.
+  const http = info.https === undefined || isOnLoopback(plainHttp) ? `http://${plainHttp}` : `https://${info.https}`;
   const addr = !hasScheme && portOf(info.grpc) === defaultGrpcPort && grpcHost === undefined ? "" : ` --addr ${grpc}`;
   const findsToken = auth.token === undefined || Boolean(env[configFileVariable] || env["GITALY_AUTH_TOKEN"]);
   const token = findsToken ? "" : " --token-file FILE";
@@ -45,7 +47,7 @@ export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: Cl
 
 /** How to add a node. Other hosts cannot join one that gossips on loopback. */
 function joinLines(command: string, gossip: string): readonly (readonly [string, string])[] {
-  if (!/^(127\.|\[::1\])/.test(gossip))
+  if (!isOnLoopback(gossip))
     return [
       ["add a node", command],
       ["", "on another host with the same configuration file"],
@@ -62,6 +64,10 @@ function reachable(address: string, advertiseHost: string | undefined): string {
   const isWildcard = host === "0.0.0.0" || host === "[::]" || host === "";
   const chosen = advertiseHost ?? (isWildcard ? "127.0.0.1" : host);
   return `${chosen.includes(":") && !chosen.startsWith("[") ? `[${chosen}]` : chosen}:${portOf(address)}`;
+}
+
+function isOnLoopback(address: string): boolean {
+  return /^(127\.|\[::1\])/.test(address);
 }
 
 function portOf(address: string): string {

@@ -25,7 +25,10 @@ const gossipJoinTimeoutMs = 5000;
 export async function joinSeed(answer: PeerAnswer, deps: JoinSeedDeps, signal: AbortSignal): Promise<boolean> {
   const { clock, own, view, membership, monitor } = deps;
   checkNotOnLoopback(answer, own);
-  if (!(await monitor.verifySeed(answer.endpoints, answer.via, signal))) return false;
+  const verify = () => monitor.verifySeed(answer.endpoints, answer.via, signal);
+  // Version 0.1.0 adds gossip to its response to a ping, which would bypass the join's check of this node's name.
+  const verifiesFirst = answer.endpoints.supportsProbe === true;
+  if (verifiesFirst && !(await verify())) return false;
   using deadline = startDeadline(clock, gossipJoinTimeoutMs, signal);
   await membership.join(answer.gossipAddresses, deadline.signal).catch((error: unknown) => {
     signal.throwIfAborted();
@@ -33,6 +36,7 @@ export async function joinSeed(answer: PeerAnswer, deps: JoinSeedDeps, signal: A
   });
   // A join also succeeds if the address leads to another member, or to this node.
   if (isMember(answer, view())) return true;
+  if (!verifiesFirst) await verify();
   if (monitor.hasFailuresWith(answer.node)) return false;
   const message = `${answer.node} does not take part in gossip at ${answer.endpoints.gossipAddress}; check cluster.encryption_keys, cluster.label and its advertise_host`;
   throw new CodedError("node_unavailable", message);

@@ -1,6 +1,6 @@
 import dns from "node:dns/promises";
 import { type Clock, CodedError, hostPort, type Random, randomHex } from "../../base/index.ts";
-import type { Config } from "../../config/index.ts";
+import { type Config, isLoopback } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { BootstrapResponse__Output } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
@@ -8,7 +8,7 @@ import { clusterFactsOf } from "../data-dir/cluster-file.ts";
 import { gossipEncryption } from "../membership/gossip-encryption.ts";
 import { decodeNodeMeta } from "../membership/node-meta.ts";
 import { type GrpcPeer, grpcPeerOf, isRefusal, type PeerCredentials, peerClient } from "../peer-client.ts";
-import { explainCause } from "../reachability/explain-failure.ts";
+import { explainCause, loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { Path } from "../reachability/paths.ts";
 import { endpointsOf } from "../reachability/probe-messages.ts";
 import { sharedLookups } from "../reachability/shared-lookups.ts";
@@ -69,7 +69,9 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPe
 /** The gRPC client does not say why a connection fails. Errors: `node_unavailable` with the cause and its remedy. */
 async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, path: Path, signal: AbortSignal): Promise<void> {
   const cause = await testConnection(host, port, signal);
-  if (cause !== "ok") throw new CodedError("node_unavailable", explainCause(hostPort(host, port), { path, cause }));
+  if (cause === "ok") return;
+  const hint = cause === "refused" && !isLoopback(host) ? ` (${loopbackRemedy})` : "";
+  throw new CodedError("node_unavailable", `${explainCause(hostPort(host, port), { path, cause })}${hint}`);
 }
 
 function answerOf(response: BootstrapResponse__Output, via: GrpcPeer): PeerAnswer {

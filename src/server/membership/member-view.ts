@@ -72,7 +72,7 @@ function placeOf({ state }: GossipRecord, node: AnnouncedFacts | undefined): Pic
 }
 
 /** Note of a node that left the ring by itself, for example while its cache disk is full. */
-export const withdrawnNote = "owns nothing: it has withdrawn from the ring, see its `gitaly status`";
+export const withdrawnNote = "owns nothing: it has withdrawn from the ring, and its status says why";
 const goneNotes = { dead: "it failed", left: "it left the cluster" } as const;
 const stateNotes = {
   warming: "it is starting",

@@ -37,12 +37,15 @@ function changesOf(before: MemberInfo | undefined, { status, weight, version }: 
   if (!before) return [phrases[status]];
   // A member that is not there any more has no weight or version to speak of.
   const wasThere = before.weight > 0 && weight > 0;
+  const isOwnChange = before.status === "ready" && status === "ready";
   return [
     ...(before.version !== version && before.version !== "" && version !== ""
       ? [`changed version from ${before.version} to ${version}`]
       : []),
     ...(before.status !== status ? [phrases[status]] : []),
     ...(wasThere && before.weight !== weight ? [`changed weight from ${before.weight} to ${weight}`] : []),
+    ...(isOwnChange && weight === 0 && before.weight > 0 ? ["withdrew from the ring"] : []),
+    ...(isOwnChange && weight > 0 && before.weight === 0 ? ["returned to the ring"] : []),
   ];
 }
 

@@ -16,7 +16,7 @@ export function explainCause(address: string, { path, cause }: PathFailure): str
   const { name, protocol, key } = pathNames[path];
   const port = `${protocol} port ${address.slice(address.lastIndexOf(":") + 1)}`;
   const texts: Readonly<Record<Cause, string>> = {
-    refused: `connection refused; check that the node runs, its ${key} and advertise_host, and that no firewall rejects ${port} (${loopbackRemedy})`,
+    refused: `connection refused; check that the node runs, its ${key} and advertise_host, and that no firewall rejects ${port}`,
     timeout: `timed out; allow ${port} between the hosts, or correct advertise_host`,
     no_route: "no route to the host; check that the host is up, and its advertise_host",
     dns: "the host name does not resolve; correct DNS or the hosts file, or use an IP address",

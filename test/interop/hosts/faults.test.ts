@@ -108,7 +108,8 @@ async function runCase(fault: Fault, scope: "one" | "all", expect: ExpectStatic)
   await expect.poll(() => cluster.failures(third), inTime).toMatch(message);
   await expect.poll(() => cluster.ringSize([first, second]), inTime).toBe(ring);
   const hasWithdrawn = !fault.atStart && ring === 2;
-  expect(await Promise.all([first, third].map((host) => cluster.readiness(host)))).toEqual([200, hasWithdrawn ? 503 : 200]);
+  const readiness = await Promise.all([first, third].map((host) => cluster.readiness(host)));
+  expect(readiness, cluster.nodes.get(third)?.output).toEqual([200, hasWithdrawn ? 503 : 200]);
   if (scope === "all") await expect.poll(() => cluster.failures(second), inTime).toMatch(message);
   if (scope === "all" && fault.isOutage) {
     expect(await cluster.metrics(third)).toContain("\ngitaly_storage_answers 0\n");

@@ -56,6 +56,13 @@ test.each([
     "http://127.0.0.1:8076",
     "https://git.example:9999",
   ],
+  [
+    { grpc: "127.0.0.1:8075", http: "10.0.0.1:8076", grpcs: "git.example:9999", https: "git.example:8443" },
+    "git.example",
+    "",
+    "https://git.example:8443",
+    "https://git.example:9999",
+  ],
   [{ grpc: "[::1]:9000", http: "[::1]:9001" }, undefined, " --addr http://[::1]:9000", "http://[::1]:9001", "http://[::1]:9000"],
 ])("the commands name addresses that can be reached: %j", async (addresses, advertiseHost, addr, http, join) => {
   let signal = () => {};

@@ -37,7 +37,7 @@ function create(envelope: Envelope, { protocolVersion = 2, packetBytes = 1400, c
   const sent: Uint8Array[] = [];
   const dropped: string[] = [];
   const warned: string[] = [];
-  const metrics = gossipMetrics(noMetrics, { countByState: () => ({}), queueLength: () => 0, healthScore: () => 0 });
+  const metrics = gossipMetrics(noMetrics, { nodes: () => [], queueLength: () => 0, healthScore: () => 0 });
   const queue = new BroadcastQueue({ retransmitMultiplier: 4, maxEntries: 100 });
   const io = new PacketIo(
     { envelope, compress, packetBytes, protocolVersion },

@@ -60,7 +60,7 @@ function create(
       random,
       acks,
       awareness,
-      metrics: gossipMetrics(noMetrics, { countByState: () => ({}), queueLength: () => 0, healthScore: () => 0 }),
+      metrics: gossipMetrics(noMetrics, { nodes: () => [], queueLength: () => 0, healthScore: () => 0 }),
       sample: (count, accept) => table.sample(random, count, accept),
       living: () => table.living,
       nodes: () => table.snapshot,

@@ -29,7 +29,7 @@ function create({ guard = openClusterGuard, hooks = {}, transport = {} as Transp
   const merged: number[] = [];
   const soles: boolean[] = [];
   const dropped = new Map<string, number>();
-  const metrics = gossipMetrics(noMetrics, { countByState: () => ({}), queueLength: () => 0, healthScore: () => 0 });
+  const metrics = gossipMetrics(noMetrics, { nodes: () => [], queueLength: () => 0, healthScore: () => 0 });
   const pushPull = new PushPull(
     { name: "n1", envelope, compress: false, streamTimeoutMs: 10_000, protocolVersion: 2 },
     {

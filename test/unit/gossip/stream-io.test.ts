@@ -51,7 +51,7 @@ function create(envelope: Envelope, dialled?: GossipStream) {
   const clock = new SimClock();
   const dropped: string[] = [];
   const warned: string[] = [];
-  const metrics = gossipMetrics(noMetrics, { countByState: () => ({}), queueLength: () => 0, healthScore: () => 0 });
+  const metrics = gossipMetrics(noMetrics, { nodes: () => [], queueLength: () => 0, healthScore: () => 0 });
   const logger = { ...silentLogger, warn: (message: string) => void warned.push(message) };
   const io = new StreamIo(
     { envelope, compress: false, streamTimeoutMs: 1000 },

@@ -22,7 +22,7 @@ test("a token guards gRPC, and keys guard gossip", () => {
   const env = { GITALY_AUTH_TOKEN: "secret", GITALY_CLUSTER_ENCRYPTION_KEYS: key };
   expect(access({ flags: { "listen-addr": "0.0.0.0:1" }, env })).toEqual({
     grpc_access: expect.stringMatching(
-      /: anyone who reaches the port and knows auth\.token may .*; whoever can read the traffic .*, so give tls_listen_addr instead$/,
+      /: anyone who reaches the port and knows auth\.token may .*; whoever can read the traffic .*, so keep listen_addr on loopback and use tls_listen_addr$/,
     ),
     gossip_access: "gossip on 127.0.0.1:7946: every user of this machine who has a key of cluster.encryption_keys may join the cluster",
   });

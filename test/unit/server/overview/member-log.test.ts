@@ -9,6 +9,8 @@ test.each<[string, MemberInfo[], MemberInfo[], string[]]>([
   ["the same state", [memberInfo("a")], [memberInfo("a", { loadPercent: 80 })], []],
   ["another state", [memberInfo("a")], [memberInfo("a", { status: "draining" })], ["a is draining"]],
   ["another weight", [memberInfo("a")], [memberInfo("a", { weight: 0.75 })], ["a changed weight from 1 to 0.75"]],
+  ["a withdrawal", [memberInfo("a")], [memberInfo("a", { weight: 0 })], ["a withdrew from the ring"]],
+  ["a return", [memberInfo("a", { weight: 0 })], [memberInfo("a")], ["a returned to the ring"]],
   ["a member that is gone has no weight", [memberInfo("a")], [memberInfo("a", { status: "left", weight: 0 })], ["a has left"]],
   [
     "a restart with another version",
