@@ -80,7 +80,7 @@ export interface CliServer {
     /** What is wrong with the node's membership, each with its remedy. */
     readonly membershipProblems?: readonly string[];
     /** The nodes in further processes. */
-    readonly processes: readonly { readonly grpc: string; readonly http: string; readonly gossip: string }[];
+    readonly processes: readonly Pick<CliServer["info"], "grpc" | "grpcs" | "http" | "https" | "gossip">[];
   };
   /** Resolves once the node can serve. */
   whenReady(signal: AbortSignal): Promise<void>;

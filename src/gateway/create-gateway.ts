@@ -127,7 +127,7 @@ class HttpGateway implements Gateway {
     this.#addNodeRoutes();
     await this.#deps.extraRoutes?.(app);
     const git = new GitHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder);
-    const largeFiles = new LargeFileHandler(this.#options, this.#deps, this.#exchanges);
+    const largeFiles = new LargeFileHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder);
     const objects = new ObjectHandler(this.#options, this.#deps, this.#exchanges);
     const { tracer } = this.#deps;
     const handlers = [

@@ -50,6 +50,18 @@ export class Forwarder {
     return true;
   }
 
+  /**
+   * Relays a request that any node can serve, if this node has withdrawn from the ring and so may not reach the store. The owner authenticates
+   * the client itself, because only the body says what access an LFS request needs. False if this node has to serve the request.
+   */
+  async relayIfWithdrawn(operation: PlacedOperation, tail: string, exchange: Exchange): Promise<boolean> {
+    const { self, members } = this.#deps.view();
+    if (!members.some(({ name, status, weight }) => name === self && status === "ready" && weight === 0)) return false;
+    const { authorization } = exchange.request.headers;
+    const headers = authorization === undefined ? {} : { Authorization: authorization };
+    return await this.#relay.pass({ path: operation.place.path, tail, headers }, this.#owners(operation, false), exchange);
+  }
+
   /** Git forgets a redirect that comes after it was asked for a password. */
   #mayRedirect({ headers }: IncomingMessage): boolean {
     if (this.#options.http === "relay" || this.#deps.access.isGuarded || headers.authorization !== undefined) return false;

@@ -2,6 +2,7 @@ import { CodedError, type KnownRepository, parseJson, type RepositoryName } from
 import type { LargeFileService, NodeLinks, Pointer } from "../lfs/index.ts";
 import { clientBaseUrl } from "./client-url.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
+import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { httpError } from "./http-error.ts";
 import { type LargeFileUrl, parseLargeFileUrl } from "./large-file-url.ts";
@@ -32,11 +33,12 @@ const tusVersion = { "Tus-Resumable": "1.0.0" };
 /** The type of every message to and from git-lfs. */
 export const largeFileMediaType = "application/vnd.git-lfs+json";
 
-/** Serves the API of git-lfs. Every node answers for every repository, since the files are not on its disk. */
+/** Serves the API of git-lfs. Every node in the ring serves every repository, since the LFS objects are not on its disk. */
 export class LargeFileHandler {
   readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
+  readonly #forwarder: Forwarder;
   readonly #routes: readonly Route[] = [
     { method: "POST", resource: /^objects\/batch$/, access: "read", serve: (call) => this.#batch(call) },
     { method: "POST", resource: /^objects\/verify$/, access: "write", serve: (call) => this.#verify(call) },
@@ -50,10 +52,11 @@ export class LargeFileHandler {
     { method: "POST", resource: /^locks\/([\w-]{1,64})\/unlock$/, access: "write", serve: (call, [id = ""]) => this.#unlock(call, id) },
   ];
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges) {
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder) {
     this.#options = options;
     this.#deps = deps;
     this.#exchanges = exchanges;
+    this.#forwarder = forwarder;
   }
 
   /** Serves one request whose raw target is `target`. Never rejects. */
@@ -81,6 +84,10 @@ export class LargeFileHandler {
     const wish = { access: route.access, repository: name, action: `${method} info/lfs/${url.resource}` };
     try {
       const user = await this.#admit(exchange, name, route.access);
+      // The batch response of another node sends the uploads to that node.
+      const mayRelay = route.resource !== uploadResource;
+      const tail = `info/lfs/${url.resource}${url.query.size === 0 ? "" : `?${url.query}`}`;
+      if (mayRelay && (await this.#forwarder.relayIfWithdrawn(this.#forwarder.operationOn(url, route.access), tail, exchange))) return;
       using _place = await this.#exchanges.takePlace(exchange);
       const [, ...captured] = route.resource.exec(url.resource) ?? [];
       await route.serve(

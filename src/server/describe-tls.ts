@@ -21,7 +21,7 @@ export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Co
     if (isIP(host) === 0 ? own.checkHost(host) : own.checkIP(host)) continue;
     throw new CodedError(
       "bad_config",
-      `${tls.certificatePath} is for ${names}, and clients are sent to ${host}; advertise_host names another`,
+      `${tls.certificatePath} is for ${names}, and clients are sent to ${host}; set advertise_host to a name in the certificate`,
     );
   }
   return `${tls.certificatePath} is for ${names} and ${text}${soon ? "; it is time for a new one" : ""}`;

@@ -32,7 +32,10 @@ export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: Cl
       ...(standalone
         ? info.storages.map(({ name, path }): [string, string] => [`storage ${name}`, path])
         : [["gossip", info.gossip] as const]),
-      ...info.processes.map(({ grpc, http, gossip }, i) => [`process ${i + 2}`, `gRPC ${grpc}, HTTP ${http}, gossip ${gossip}`] as const),
+      ...info.processes.map(
+        ({ grpc, grpcs = grpc, http, https = http, gossip }, i) =>
+          [`process ${i + 2}`, `gRPC ${grpcs}, HTTP ${https}, gossip ${gossip}`] as const,
+      ),
     ]),
     "\n",
     formatPairs([

@@ -90,6 +90,19 @@ const faults: readonly Fault[] = [
   },
 ];
 
+/** git-lfs uploads, locks and downloads through the node on `through`. */
+async function pushAndCloneLfs(cluster: HostCluster, through: Host, path: string): Promise<void> {
+  const url = `http://admin:${cluster.token}@${through.address}:8076/${path}`;
+  await cluster.host(1).must(`git lfs install; git init -q -b lfs lfs; cd lfs; git remote add origin ${url}
+    git lfs track '*.bin'; echo large >a.bin; git add .
+    git -c user.name=a -c user.email=a@example.com commit -q -m large
+    timeout 60 git push -q origin lfs
+    timeout 60 git lfs lock a.bin
+    timeout 60 git lfs locks --path a.bin | grep admin
+    timeout 60 git clone -q -b lfs ${url} ../lfs-clone
+    cmp a.bin ../lfs-clone/a.bin`);
+}
+
 async function runCase(fault: Fault, scope: "one" | "all", expect: ExpectStatic): Promise<void> {
   await using cluster = await open();
   const [first, second, third] = [cluster.host(1), cluster.host(2), cluster.host(3)];
@@ -117,6 +130,7 @@ async function runCase(fault: Fault, scope: "one" | "all", expect: ExpectStatic)
     for (const host of broken) await expect.poll(() => cluster.failures(host), inTime).toBe("");
     for (const node of cluster.nodes.values()) expect(node.output).not.toContain("withdraws");
   }
+  if (hasWithdrawn && fault.isOutage) await pushAndCloneLfs(cluster, third, [...(before?.values() ?? [])][0] ?? "");
   if (/membership/.test(await cluster.failures(third))) {
     expect(await cluster.metrics(third)).toMatch(/^gitaly_cluster_membership_problems [1-9]/m);
     await expect.poll(() => cluster.nodes.get(third)?.output).toContain('"membership problem"');
