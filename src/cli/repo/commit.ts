@@ -48,7 +48,10 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
     const exists = async ({ path }: NewFile) =>
       start !== undefined && !isDeleted(path) && (await hasFile(client, { repository, revision: start, path }, signal));
     const header = {
-      repository, user, branchName: Buffer.from(options.branch), commitMessage: Buffer.from(`${options.message}\n`),
+      repository,
+      user,
+      branchName: Buffer.from(options.branch),
+      commitMessage: Buffer.from(`${options.message}\n`),
       // The commit fails if somebody else moves the branch meanwhile.
       startSha: start ?? "",
       expectedOldOid: tip ?? "",

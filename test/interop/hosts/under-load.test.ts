@@ -143,7 +143,8 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
     await third.setFirewall({ output: [`${peers} tcp dport {8075, 8076} drop`, `${peers} tcp sport {8075, 8076} drop`] });
     for (const host of [first, second]) await expect.poll(() => ownerFor(host), { timeout: 15_000 }).not.toBe(cluster.nameOf(third));
     const redirectAt = async ({ address }: Host) =>
-      (await fetch(`http://${address}:8076/${path}/info/refs?service=git-upload-pack`, { redirect: "manual" })).headers.get("location") ?? "";
+      (await fetch(`http://${address}:8076/${path}/info/refs?service=git-upload-pack`, { redirect: "manual" })).headers.get("location") ??
+      "";
     for (const host of [first, second]) await expect.poll(() => redirectAt(host), inTime).not.toContain(`${third.address}:`);
     expect(await ownerFor(first)).toBe(await ownerFor(second));
     expect(await cluster.ringSize()).toBe(3);
