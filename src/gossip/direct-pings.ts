@@ -1,12 +1,12 @@
 import { type Clock, CodedError, linkSignals, sharedAbortController } from "../base/index.ts";
 import type { Acks } from "./acks.ts";
 import { checkPort, type GossipAddress } from "./address.ts";
-import type { Source } from "./codec/message.ts";
 import type { PingOptions } from "./member.ts";
 import type { PacketIo } from "./packet-io.ts";
 import type { PushPull } from "./push-pull.ts";
 
 export interface DirectPingsDeps {
+  readonly name: string;
   readonly clock: Clock;
   readonly acks: Acks;
   readonly io: Pick<PacketIo, "sendAlone">;
@@ -16,9 +16,6 @@ export interface DirectPingsDeps {
 }
 
 const resendMs = 500;
-
-/** Without a source, the peer acknowledges to the sender's socket and learns nothing about this member. */
-const anonymous: Source = { address: new Uint8Array(), port: 0, node: "" };
 
 /** Pings that test the network path to a member and change no view. */
 export class DirectPings {
@@ -37,12 +34,14 @@ export class DirectPings {
   }
 
   async #pingOverUdp(node: string, to: GossipAddress, signal: AbortSignal): Promise<boolean> {
-    const { clock, acks, io } = this.#deps;
+    const { name, clock, acks, io } = this.#deps;
+    // A name without an address marks a path test: the peer acknowledges to the sender's socket, and adds no gossip.
+    const source = { node: name, address: new Uint8Array(), port: 0 };
     const acknowledged = sharedAbortController();
     const seqNo = acks.expect({ onAck: () => acknowledged.abort(new CodedError("cancelled", "acknowledged")), onNack: () => {} });
     using ended = linkSignals(signal, acknowledged.signal);
     while (!ended.signal.aborted) {
-      io.sendAlone(to, { type: "ping", seqNo, node, source: anonymous });
+      io.sendAlone(to, { type: "ping", seqNo, node, source });
       await clock.sleep(resendMs, ended.signal).catch(() => {});
     }
     acks.forget(seqNo);

@@ -120,7 +120,7 @@ export class GossipMember implements LocalMember {
     );
     this.#pushPull = this.#createPushPull({ ...tuning, name, envelope, protocolVersion });
     this.#messages = new DirectMessages({ node, transport, io: this.#io, pushPull: this.#pushPull, life: this.#life.signal });
-    this.#pings = new DirectPings({ clock, acks: this.#acks, io: this.#io, pushPull: this.#pushPull, life: this.#life.signal });
+    this.#pings = new DirectPings({ name, clock, acks: this.#acks, io: this.#io, pushPull: this.#pushPull, life: this.#life.signal });
     const succeed = (incarnation: number) => this.#runner.apply({ type: "succeed", incarnation });
     this.#joiner = new Joiner({ clock, random, transport, pushPull: this.#pushPull, own: () => this.#state.own, succeed });
     this.#rejoiner = this.#createRejoiner();

@@ -77,8 +77,8 @@ export class PacketDispatch {
     if (!isAllowed(to.host)) return this.#drop("network");
     onProbed(source);
     const ack: PacketMessage = { type: "ack", seqNo, payload: hooks.ackPayload() };
-    // An anonymous sender may only test the path. Gossip in the response would make it a member without a join.
-    if (source.node === "" && source.address.length === 0) io.sendAlone(to, ack);
+    // A sender with a name and no address only tests the path. Gossip in the response would make it a member without a join.
+    if (source.node !== "" && source.address.length === 0) io.sendAlone(to, ack);
     else io.send(to, [ack]);
   }
 

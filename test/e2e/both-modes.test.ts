@@ -239,6 +239,11 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     });
   },
   "gitaly_gossip.v1.ClusterService/Bootstrap": (scene) => onlyInCluster(scene, scene.client.cluster.bootstrap({ node: "test" })),
+  "gitaly_gossip.v1.ClusterService/Probe": (scene) => onlyInCluster(scene, scene.client.cluster.probe({})),
+  "gitaly_gossip.v1.ClusterService/DialBack": (scene) => {
+    const { node: name, grpc: grpcAddress, gossip: gossipAddress } = scene.facts;
+    return onlyInCluster(scene, scene.client.cluster.dialBack({ endpoints: { name, grpcAddress, gossipAddress, supportsProbe: true } }));
+  },
   "gitaly_gossip.v1.ClusterService/ListMembers": (scene) => onlyInCluster(scene, scene.client.cluster.listMembers({})),
   "gitaly_gossip.v1.ClusterService/Route": (scene) => onlyInCluster(scene, scene.client.cluster.route({ repository })),
   "gitaly_gossip.v1.ClusterService/DatabaseStatus": (scene) => onlyInCluster(scene, scene.client.cluster.databaseStatus({})),
