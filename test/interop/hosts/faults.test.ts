@@ -1,6 +1,7 @@
 import { describe, type ExpectStatic, test } from "vitest";
 import type { HostCluster } from "../../support/host-cluster.ts";
 import type { Host } from "../../support/hosts.ts";
+import { sized } from "../../support/soak.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("faults between hosts");
@@ -8,8 +9,12 @@ const { skip, open } = hostsSuite("faults between hosts");
 /** Every fault must be named within this time. */
 const inTime = { timeout: 20_000, interval: 250 };
 
+type Scope = "one" | "all";
+
 interface Fault {
   readonly name: string;
+  /** The soak run has both scopes of every fault. */
+  readonly inCi: readonly Scope[];
   /** Applies the fault to one host. */
   readonly inject?: (host: Host, cluster: HostCluster) => unknown;
   /** Whether it is there before the nodes start. */
@@ -34,6 +39,7 @@ const dropFromPeers =
 const faults: readonly Fault[] = [
   {
     name: "a wrong advertised address",
+    inCi: ["one"],
     atStart: true,
     args: ({ hosts }) => `--advertise-host ${hosts.idleAddress}`,
     message: /membership: gitaly-1:8075 cannot reach this node at \S+\.13:8075 \(gRPC, TCP\): connection refused; .*advertise_host/,
@@ -41,6 +47,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "a filtered gossip port",
+    inCi: ["all"],
     atStart: true,
     inject: dropFromPeers("th dport 7946"),
     message: /membership: .*cannot reach this node at \S+:7946 \(gossip, TCP\): timed out; allow TCP port 7946/,
@@ -48,6 +55,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "a gRPC port that becomes filtered",
+    inCi: ["one"],
     inject: dropFromPeers("tcp dport 8075"),
     message: /ring: withdrawn: .* cannot reach this node at \S+:8075 \(gRPC, TCP\): timed out; allow TCP port 8075/,
     messageIfAll: /^membership: cannot reach gitaly-\d:8075 at \S+:8075 \(gRPC, TCP\): timed out; allow TCP port 8075/,
@@ -55,6 +63,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "an HTTP port that becomes filtered",
+    inCi: ["all"],
     inject: dropFromPeers("tcp dport 8076"),
     message: /ring: withdrawn: .* cannot reach this node at \S+:8076 \(HTTP, TCP\): timed out; allow TCP port 8076/,
     messageIfAll: /^membership: .*:8076 \(HTTP, TCP\): timed out; allow TCP port 8076/,
@@ -62,6 +71,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "filtered UDP",
+    inCi: ["all"],
     atStart: true,
     inject: dropFromPeers("meta l4proto udp"),
     message: /^membership: .*:7946 \(gossip, UDP\): timed out; allow UDP port 7946/,
@@ -69,6 +79,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "no DNS",
+    inCi: ["one"],
     atStart: true,
     inject: (host) => host.setHostsFile([]),
     message: /^membership: cannot join http:\/\/gitaly-1.internal: the host name does not resolve/,
@@ -76,6 +87,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "a store that becomes silent",
+    inCi: ["one", "all"],
     inject: (host, { store }) => host.setFirewall({ output: [`tcp dport ${store.port} drop`] }),
     message: /object_storage: the object store does not respond[\s\S]*ring: withdrawn: .*although a peer reaches it/,
     messageIfAll: /^object_storage: the object store does not respond$/,
@@ -84,6 +96,7 @@ const faults: readonly Fault[] = [
   },
   {
     name: "a database that becomes silent",
+    inCi: ["one"],
     inject: (host, { database }) => host.setFirewall({ output: [`tcp dport ${database.port} drop`] }),
     message: /^database: .*database\.url$/,
     ring: [3, 3],
@@ -103,7 +116,7 @@ async function pushAndCloneLfs(cluster: HostCluster, through: Host, path: string
     cmp a.bin ../lfs-clone/a.bin`);
 }
 
-async function runCase(fault: Fault, scope: "one" | "all", expect: ExpectStatic): Promise<void> {
+async function runCase(fault: Fault, scope: Scope, expect: ExpectStatic): Promise<void> {
   await using cluster = await open();
   const [first, second, third] = [cluster.host(1), cluster.host(2), cluster.host(3)];
   const broken = scope === "one" ? [third] : cluster.hosts.all;
@@ -143,7 +156,8 @@ async function runCase(fault: Fault, scope: "one" | "all", expect: ExpectStatic)
 
 describe.skipIf(skip).concurrent("a fault is named, and every repository is served", () => {
   for (const fault of faults) {
-    test(`${fault.name}, on one host`, ({ expect }) => runCase(fault, "one", expect));
-    test(`${fault.name}, on all hosts`, ({ expect }) => runCase(fault, "all", expect));
+    for (const scope of sized({ ci: fault.inCi, soak: ["one", "all"] as const })) {
+      test(`${fault.name}, on ${scope === "one" ? "one host" : "all hosts"}`, ({ expect }) => runCase(fault, scope, expect));
+    }
   }
 });
