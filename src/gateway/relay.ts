@@ -3,7 +3,7 @@ import { finished } from "node:stream/promises";
 import { abortable, type Clock, CodedError, linkSignals, Semaphore, sharedAbortController, startDeadline } from "../base/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
-import type { MemberView } from "../routing/index.ts";
+import { isGone, type MemberView } from "../routing/index.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import { type OwnerCall, OwnerConnections } from "./owner-call.ts";
 import type { Owner } from "./owner-urls.ts";
@@ -97,7 +97,7 @@ export class Relay implements Disposable {
     using running = linkSignals(signal, dead.signal);
     using _watch = watchTransfer(exchange, call.request, this.#options.idleTimeoutMs, this.#deps.clock, () => {
       const status = this.#deps.view().members.find((member) => member.name === name)?.status ?? "left";
-      if (status === "failed" || status === "left") dead.abort(new Error("the owner was declared failed"));
+      if (isGone(status)) dead.abort(new Error("the owner was declared failed"));
     });
     try {
       // Not a pipeline, which would close the client's connection if the owner answers early.

@@ -5,6 +5,11 @@ export const maxWeight = 1e6;
 
 export type MemberStatus = "warming" | "ready" | "draining" | "alive" | "suspect" | "failed" | "left";
 
+/** Whether gossip lists a member with this status as dead or as having left. A suspect member is not gone. */
+export function isGone(status: MemberStatus): boolean {
+  return status === "failed" || status === "left";
+}
+
 /** One member as this node sees it. */
 export interface MemberInfo {
   readonly name: string;

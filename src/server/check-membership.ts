@@ -7,7 +7,7 @@ import { createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import { CloseStack } from "./close-stack.ts";
-import { type AskPeersDeps, askAddress, explainJoinFailure, maxAddressesPerTarget, resolveTarget } from "./joining/ask-peers.ts";
+import { type AskPeersDeps, askAddress, cannotJoin, maxAddressesPerTarget, resolveTarget } from "./joining/ask-peers.ts";
 import { type BoundSchemes, checkNotOnLoopback, isOwnAddress } from "./joining/join-seed.ts";
 import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 import { peerCalls } from "./joining/peer-calls.ts";
@@ -124,7 +124,7 @@ async function checkTarget(
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
   const { own, bound, inbound } = deps;
-  const failed = (error: unknown): Finding => ({ problems: [`cannot join ${explainJoinFailure(target, error)}`] });
+  const failed = (error: unknown): Finding => ({ problems: [cannotJoin(target, error)] });
   const checkAddress = async (address: Parameters<typeof askAddress>[1]): Promise<Finding> => {
     const answer = await askAddress(target, address, deps, signal);
     checkNotOnLoopback(answer, own);

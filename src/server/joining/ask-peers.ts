@@ -116,6 +116,11 @@ export function explainJoinFailure(target: JoinAddress, error: unknown): string 
   return `${target.text}: ${message}${tls === undefined ? "" : `: ${String(tls)}`}${ids}`;
 }
 
+/** The membership problem for a join target, in `gitaly status` and `gitaly check`. */
+export function cannotJoin(target: JoinAddress, error: unknown): string {
+  return `cannot join ${explainJoinFailure(target, error)}`;
+}
+
 /** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
 export function checkCluster(answer: PeerAnswer, target: JoinAddress, clusterId: string): void {
   if (answer.clusterId === clusterId) return;

@@ -6,8 +6,8 @@ import { isRefusal } from "../peer-client.ts";
 import {
   type AskPeersDeps,
   askAddress,
+  cannotJoin,
   checkCluster,
-  explainJoinFailure,
   maxAddressesPerTarget,
   type PeerAnswer,
   resolveTarget,
@@ -156,8 +156,4 @@ export class JoinLoop {
     const wanted = [...this.#failures.values()].flat().filter(isWanted);
     return [...new Set(wanted.flatMap(({ message }) => message ?? []))].sort();
   }
-}
-
-function cannotJoin(target: JoinAddress, error: unknown): string {
-  return `cannot join ${explainJoinFailure(target, error)}`;
 }

@@ -1,7 +1,7 @@
 import { type Clock, CodedError, hostPort, splitHostPort, startDeadline } from "../../base/index.ts";
 import { isLoopback, isWildcard, type JoinAddress } from "../../config/index.ts";
 import type { ListenerAddress } from "../../network/index.ts";
-import type { MemberInfo, MemberView } from "../../routing/index.ts";
+import { isGone, type MemberInfo, type MemberView } from "../../routing/index.ts";
 import type { Membership } from "../membership/membership.ts";
 import { loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { OwnEndpoints } from "../reachability/inbound-test.ts";
@@ -71,5 +71,5 @@ export function isOwnAddress({ scheme }: JoinAddress, { host, port }: SeedAddres
 }
 
 function liveMembers({ members }: MemberView): readonly MemberInfo[] {
-  return members.filter(({ status }) => status !== "failed" && status !== "left");
+  return members.filter(({ status }) => !isGone(status));
 }

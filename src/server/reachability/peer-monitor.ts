@@ -32,8 +32,8 @@ const rumorIntervalMs = 15_000;
 const joinTimeoutMs = 10_000;
 
 /**
- * Tests the network paths between this node and its peers, and takes unreachable peers out of this node's routing. The cost does not grow
- * with the cluster: a node checks its two neighbours, one random peer at a time, and the peers that it or another node suspects.
+ * Tests the network paths between this node and its peers, and takes unreachable peers out of this node's routing. Its traffic does not
+ * grow with the cluster: a node checks its two neighbours, one random peer at a time, and the peers that it or another node suspects.
  */
 export class PeerMonitor implements Disposable {
   readonly #deps: PeerMonitorDeps;

@@ -1,5 +1,5 @@
 import { type Clock, type Random, shuffle } from "../../base/index.ts";
-import type { MemberInfo, MemberView } from "../../routing/index.ts";
+import { isGone, type MemberInfo, type MemberView } from "../../routing/index.ts";
 import type { Endpoints } from "./paths.ts";
 import { Peer } from "./peer.ts";
 
@@ -49,7 +49,7 @@ export class PeerTable {
   /** Follows a new view. */
   update({ self, members }: MemberView): void {
     const nowMs = this.#clock.monotonic();
-    const live = members.filter(({ status }) => status !== "failed" && status !== "left");
+    const live = members.filter(({ status }) => !isGone(status));
     const failed = new Set(members.filter(({ status }) => status === "failed").map(({ name }) => name));
     // A draining node closes its listeners.
     const watched = live.filter(({ name, grpcAddress, status }) => name === self || (grpcAddress !== "" && status !== "draining"));
