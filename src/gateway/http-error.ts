@@ -19,6 +19,8 @@ const statusOf: Partial<Record<Code, number>> = {
   repository_not_found: 404,
   not_found: 404,
   conflict: 409,
+  corrupt: 500,
+  artifact_missing: 500,
   deadline_exceeded: 504,
   store_unavailable: 503,
   database_unavailable: 503,

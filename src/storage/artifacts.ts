@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import { open, readFile, stat, unlink } from "node:fs/promises";
 import { type Clock, CodedError, errnoOf, type Random } from "../base/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../refs/index.ts";
+import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { Artifact, Pack } from "./generation.ts";
 import { type ArtifactExt, artifactKey, artifactName, parseArtifactName } from "./keys.ts";
@@ -179,7 +180,7 @@ async function downloadRest(
   received: Received,
 ): Promise<CodedError | undefined> {
   await using stream = await deps.store.open(artifactKey(poolId, artifact.name), signal, { from: received.bytes });
-  if (!stream) throw new CodedError("artifact_missing", "an artifact is not in the store", { artifact: artifact.name, poolId });
+  if (!stream) throw damageError("an artifact is not in the store", { artifact: artifact.name, poolId }, "artifact_missing");
   try {
     await receive(stream, artifact, sink, received);
     return undefined;
@@ -192,7 +193,7 @@ async function downloadRest(
 }
 
 async function receive(stream: ObjectStream, artifact: Artifact, sink: Sink, received: Received): Promise<void> {
-  const wrong = (problem: string) => new CodedError("corrupt", "an artifact does not match its name", { artifact: artifact.name, problem });
+  const wrong = (problem: string) => damageError("an artifact does not match its name", { artifact: artifact.name, problem });
   if (stream.sizeBytes !== artifact.sizeBytes) throw wrong("length");
   try {
     for await (const chunk of stream.body) {

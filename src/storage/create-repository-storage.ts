@@ -9,6 +9,7 @@ import {
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
+import { addChecksums } from "./add-checksums.ts";
 import { fetchArtifactFile } from "./artifacts.ts";
 import type { ChangeDeps } from "./change-repository.ts";
 import { changeSymbolicRef } from "./change-symbolic-ref.ts";
@@ -17,7 +18,7 @@ import type { Collected } from "./collect/collected.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import { type ForkRequest, forkRepository } from "./fork.ts";
 import type { Artifact, Generation } from "./generation.ts";
-import { encodeGeneration, newestRecordFormat } from "./generation-codec.ts";
+import { checksumFormat, encodeGeneration, newestRecordFormat } from "./generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./generation-reader.ts";
 import { type HistoryEntry, type HistoryRequest, readHistory } from "./history.ts";
 import { poolsPrefix } from "./keys.ts";
@@ -95,6 +96,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
   readonly #publisher: Publisher;
+  readonly #writesChecksums: () => boolean;
   readonly #closing = sharedAbortController();
   #health: StoreHealth = { state: "unproven", message: "the object store has not been tried yet", code: "store_unavailable" };
 
@@ -104,6 +106,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     const { recordFormat = newestRecordFormat } = options;
     const shared = deps.sharedRecordFormat ?? (() => recordFormat);
     const encode: RecordEncoder = (draft) => encodeGeneration(draft, Math.min(recordFormat, shared()), options.maxRecordFormat);
+    this.#writesChecksums = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat) >= checksumFormat;
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });
@@ -188,6 +191,13 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
 
   mergeRefTables(path: string, signal: AbortSignal): Promise<boolean> {
     return this.#write(path, signal, (linked) => mergeStoredRefTables(path, this.#options, this.#deps, linked));
+  }
+
+  async addChecksums(poolId: string, signal: AbortSignal): Promise<number> {
+    if (!this.#writesChecksums()) return 0;
+    this.#checkWritable();
+    using linked = linkSignals(signal, this.#closing.signal);
+    return await addChecksums(poolId, this.#options, this.#deps, linked.signal);
   }
 
   async *pools(signal: AbortSignal): AsyncGenerator<readonly string[]> {

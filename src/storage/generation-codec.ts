@@ -8,19 +8,23 @@ import type {
 import type { Pack__Output } from "../proto/gen/gitaly_gossip/v1/Pack.ts";
 import { messageCodec } from "../proto/index.ts";
 import { defaultHead, isRefName, maxSymbolicRefs, mayLeadTo, noSymbolicRefs, type SymbolicRefs } from "../refs/index.ts";
+import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { Artifact, Generation, LaterFields, Pack } from "./generation.ts";
 import { type ArtifactExt, idByteCount, isId, parseArtifactName } from "./keys.ts";
 import { findLaterFields } from "./later-fields.ts";
+import { verifyChecksum, withChecksum } from "./record-checksum.ts";
 
 const codec = messageCodec<Message, Generation__Output>("gitaly_gossip.v1.Generation");
 
 /**
  * The newest format of records that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may
  * hold further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
- * demands that of its readers. A record of format 4 may have symbolic refs.
+ * demands that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
  */
-export const newestRecordFormat = 4;
+export const newestRecordFormat = 5;
+/** The first format with a checksum. */
+export const checksumFormat = 5;
 const symbolicRefsFormat = 4;
 
 /** Limits of a record, which writers and readers check. */
@@ -75,9 +79,11 @@ export function encodeGeneration(
   const neededFormat = symbolicRefs.size > 0 ? symbolicRefsFormat : expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
   if (neededFormat > readableFormat) throw formatRefused(draft.path, neededFormat, pinnedFormat);
   const extended = extensible && Object.keys(extension).length > 0;
+  const hasChecksum = readableFormat >= checksumFormat;
   const encoded = codec.encode({
     ...known,
     ...(extended ? { ...extension, format: Math.max(draft.format, neededFormat, 2) } : {}),
+    ...(hasChecksum ? { format: Math.max(draft.format, checksumFormat) } : {}),
     parentDigest: Buffer.from(draft.parentDigest, "hex"),
     state: draft.state === "live" ? "STATE_LIVE" : "STATE_DELETED",
     objectFormat: draft.objectFormat === "sha1" ? "OBJECT_FORMAT_SHA1" : "OBJECT_FORMAT_SHA256",
@@ -86,7 +92,8 @@ export function encodeGeneration(
     packs: [...draft.packs],
     trash: { ...draft.trash },
   });
-  const bytes = later ? Buffer.concat([encoded, later.bytes]) : encoded;
+  const fields = later ? Buffer.concat([encoded, later.bytes]) : encoded;
+  const bytes = hasChecksum ? withChecksum(fields) : fields;
   if (bytes.length > limits.recordBytes || draft.packs.length > limits.packs || draft.refTables.length > limits.refTables) {
     throw new CodedError("limit_exceeded", "the repository has too many packs; it must be compacted first", {
       packs: draft.packs.length,
@@ -121,6 +128,8 @@ export function decodeGeneration(
   newestFormat: number = newestRecordFormat,
 ): Generation {
   ensure(bytes.length <= generationLimits.recordBytes, "record is too large");
+  const checksum = verifyChecksum(bytes);
+  ensure(checksum !== "invalid", "checksum does not match");
   let message: Generation__Output;
   let later: LaterFields | undefined;
   try {
@@ -130,6 +139,8 @@ export function decodeGeneration(
     throw corrupt("record is not a protobuf message");
   }
   const { format } = message;
+  // Before the format is believed: damage must look like neither an older nor a newer version's record.
+  ensure(format < checksumFormat || checksum === "valid", "checksum is missing");
   if (format > newestFormat) {
     throw new CodedError("failed_precondition", "a newer version wrote this repository's newest record; upgrade this node", {
       format,
@@ -188,6 +199,7 @@ export function decodeGeneration(
 
 /** The lowest format that allows all fields of a record. */
 function lowestFormat(message: Generation__Output, later: LaterFields | undefined): number {
+  if (message.checksum.length > 0) return checksumFormat;
   if (message.symbolicRefs.length > 0) return symbolicRefsFormat;
   const extended = later || message.headChosen !== undefined || message.change || message.commitGraph || message.ancestors.length > 0;
   return extended ? 2 : 1;
@@ -278,5 +290,5 @@ function ensure(condition: boolean, problem: string, fields?: Record<string, unk
 }
 
 function corrupt(problem: string, fields: Record<string, unknown> = {}): CodedError {
-  return new CodedError("corrupt", "a generation record is damaged", { problem, ...fields });
+  return damageError("a generation record is damaged", { problem, ...fields });
 }

@@ -3,6 +3,7 @@ import type { Logger } from "../observability/index.ts";
 import { firstHead, type RefStack, type RefUpdate } from "../refs/index.ts";
 import { uploadBytes } from "./artifacts.ts";
 import { inCommitTime, timeIsUp } from "./commit-time.ts";
+import { damageError } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { idByteCount } from "./keys.ts";
@@ -124,7 +125,7 @@ export class GroupCommit {
     const { path, base } = first.request;
     const newest = await this.#deps.reader.newest(path, signal);
     if (newest && newest.n >= base.n) return newest;
-    throw new CodedError("corrupt", "the store lost generations of a repository", {
+    throw damageError("the store lost generations of a repository", {
       relativePath: path,
       known: base.n,
       found: newest?.n ?? 0,

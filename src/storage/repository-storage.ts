@@ -157,6 +157,12 @@ export interface StorageUpkeep {
   /** Merges ref tables if the repository has too many. Returns whether it did. Errors: those of `replacePacks`. */
   mergeRefTables(path: string, signal: AbortSignal): Promise<boolean>;
 
+  /**
+   * Gives a checksum to the live repositories of a pool whose newest record has none, once every node reads that format. Returns their
+   * number. Errors: `store_refuses_writes`, `store_unavailable`, `outcome_unknown`.
+   */
+  addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
+
   /** The ids of all pools, in pages of up to 1,000. */
   pools(signal: AbortSignal): AsyncIterable<readonly string[]>;
 

@@ -149,12 +149,11 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
       .toMatchObject(listed);
   });
 
-  if (recordFormat === 1) {
-    test("fails without the key", async () => {
-      await using cluster = new ScratchCluster();
-      const { node } = await upgradeAndReturn(cluster, {});
-      // That release takes a newer record for a damaged one.
-      await expect(advertisedRefs(cluster.url(node, "old.git"))).rejects.toThrow("returned error: 500");
-    });
-  }
+  test("fails without the key", async () => {
+    await using cluster = new ScratchCluster();
+    const { node } = await upgradeAndReturn(cluster, {});
+    // The first release takes a newer record for a damaged one.
+    const refusal = recordFormat === 1 ? "returned error: 500" : "upgrade this node";
+    await expect(advertisedRefs(cluster.url(node, "old.git"))).rejects.toThrow(refusal);
+  });
 });

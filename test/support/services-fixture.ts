@@ -251,7 +251,7 @@ export class ServicesFixture {
     return {
       changeSettings: notFaked,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked, verify: notFaked },
-      ...{ replacePacks: notFaked, mergeRefTables: notFaked, collect: notFaked, pools: async function* () {} },
+      ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
       health: this.storeHealth,
       newest: async (path) => this.repositories.get(path)?.generation,
       lastKnown: (path) => {

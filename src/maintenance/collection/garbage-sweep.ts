@@ -10,6 +10,7 @@ export interface GarbageSweepDeps {
   readonly storage: {
     /** The ids of all pools, in pages. */
     pools(signal: AbortSignal): AsyncIterable<readonly string[]>;
+    addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
     collect(
       poolId: string,
       options: { readonly atOnce: boolean },
@@ -78,6 +79,7 @@ export class GarbageSweep {
     for await (const page of storage.pools(signal)) {
       for (const poolId of page.filter(isMine)) {
         try {
+          await storage.addChecksums(poolId, signal);
           const { deleted, deletedBytes } = await storage.collect(poolId, { atOnce: false }, signal);
           this.#deletedFiles.add(deleted);
           this.#deletedBytes.add(deletedBytes);

@@ -13,6 +13,7 @@ function garbageSweep(clock: SimClock, broken: readonly string[] = []) {
       yield ["a1", "b1", "a2"];
       yield ["a3"];
     },
+    addChecksums: async () => 0,
     collect: async (poolId: string) => {
       collected.push(poolId);
       if (broken.includes(poolId)) throw new CodedError("corrupt", "a record is damaged");

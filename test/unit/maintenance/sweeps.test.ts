@@ -9,6 +9,8 @@ function expiry(remove: (path: string) => Promise<void>) {
   return new ExpirySweep({ clock: systemClock, logger: silentLogger, isMine: () => true, expired: async () => paths, remove });
 }
 
+const addChecksums = async () => 0;
+
 test("an expired repository that cannot be removed does not keep the others", async () => {
   const removed: string[] = [];
   const sweep = expiry(async (path) => {
@@ -45,7 +47,9 @@ test("a search for garbage pauses while the store does not answer, then goes on 
     yield ["a", "b", "c"];
   };
   const parts = { clock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
-  await new GarbageSweep({ intervalMs: 1 }, { ...parts, isMine: () => true, storage: { pools, collect } }).sweep(neverAborted);
+  await new GarbageSweep({ intervalMs: 1 }, { ...parts, isMine: () => true, storage: { pools, collect, addChecksums } }).sweep(
+    neverAborted,
+  );
   expect(events).toEqual(["a", 60_000, "b", "c"]);
 });
 
@@ -57,7 +61,7 @@ test("the age of the last search begins again after a whole search, and not afte
     if (down) throw new CodedError("store_unavailable", "the object store does not answer");
     yield ["a"];
   };
-  const storage = { pools, collect: async () => ({ deleted: 0, deletedBytes: 0 }) };
+  const storage = { pools, addChecksums, collect: async () => ({ deleted: 0, deletedBytes: 0 }) };
   const sweep = new GarbageSweep(
     { intervalMs: 1 },
     { clock, random: systemRandom, logger: silentLogger, metrics, isMine: () => true, storage },

@@ -1,9 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/generation-codec.ts";
+import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/generation-codec.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/keys.ts";
+import { withChecksum } from "../../../src/storage/record-checksum.ts";
 import { successor } from "../../../src/storage/successor.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
@@ -21,10 +22,11 @@ const laterSetting = [0x8a, 0x01, 2, 9 << 3, 1];
 /** Puts the record after `base` into its slot, as a later version writes it. */
 function writeLater(store: MemoryObjectStore, base: Generation, added: readonly number[], format = 2): Uint8Array {
   const { bytes } = encodeGeneration(
-    { ...successor(base, { txid: "e".repeat(32), writer: "later", writtenAtMs: 0, change: { kind: "push", actor: "" } }), format },
+    { ...successor(base, { txid: "e".repeat(32), writer: "later", writtenAtMs: 0, change: { kind: "push", actor: "" } }), format: 2 },
     2,
   );
-  const record = Buffer.concat([bytes, Buffer.from(added)]);
+  const fields = Buffer.concat([bytes, Buffer.from(added)]);
+  const record = format < checksumFormat ? fields : withChecksum(fields);
   store.objects.set(slotKey("p.a", base.n + 1), { bytes: record, lastModifiedMs: 0 });
   return record;
 }
@@ -96,7 +98,7 @@ test("a format that this version does not know is refused, and left out of listi
   const store = new MemoryObjectStore();
   await using storage = provenStorage(store);
   // A repeated scalar field replaces the one before it.
-  writeLater(store, await create(storage), [1 << 3, newestRecordFormat + 1]);
+  writeLater(store, await create(storage), [1 << 3, newestRecordFormat + 1], newestRecordFormat + 1);
   await expect(newest(storage)).rejects.toEqual(upgrade);
   const paths: string[] = [];
   for await (const path of storage.paths(neverAborted)) paths.push(path);

@@ -80,6 +80,7 @@ export interface Generation {
   'commitGraph'?: (_gitaly_gossip_v1_Artifact | null);
   'ancestors'?: (Buffer | Uint8Array | string)[];
   'symbolicRefs'?: (_gitaly_gossip_v1_Generation_SymbolicRef)[];
+  'checksum'?: (Buffer | Uint8Array | string);
   '_headChosen'?: "headChosen";
 }
 
@@ -111,5 +112,6 @@ export interface Generation__Output {
   'commitGraph': (_gitaly_gossip_v1_Artifact__Output | null);
   'ancestors': (Buffer)[];
   'symbolicRefs': (_gitaly_gossip_v1_Generation_SymbolicRef__Output)[];
+  'checksum': (Buffer);
   '_headChosen'?: "headChosen";
 }

@@ -1,0 +1,6 @@
+import { CodedError, type Fields } from "../base/index.ts";
+
+/** The error for stored data that is damaged or lost. Clients see only the message, so it names the remedy. */
+export function damageError(what: string, fields: Fields, code: "corrupt" | "artifact_missing" = "corrupt"): CodedError {
+  return new CodedError(code, `${what}; an operator must run gitaly repo fsck --repair on the repository`, fields);
+}
