@@ -64,7 +64,8 @@ test("gitaly catalog rebuild restores rows that a running cluster's database los
 
   await sql(node.dataDir, "DROP SCHEMA gitaly CASCADE");
   expect(await rebuild("--data-dir", node.dataDir)).toMatchObject({ added: 2, removals_noted: 1 });
-  expect(await listed(cluster, node)).toEqual(before);
+  // The new schema has a new database id. Until both nodes have read it and gossiped it, they refuse to list.
+  await expect.poll(() => listed(cluster, node)).toEqual(before);
 });
 
 test("without a known store, gitaly catalog rebuild fails with a clear message and creates nothing", async () => {

@@ -59,6 +59,8 @@ test("a real primary and a real replica answer by their roles, with every method
 test("a lagging replica fails the limits that it exceeds", async () => {
   await cluster.sql(cluster.primary, "CREATE TABLE lagging (text text)");
   await cluster.caughtUp();
+  // Otherwise a check from before the replay of the table could pass for the lag that follows.
+  await until("seen as caught up", () => lb.status[1]?.lagBytes === 0 && lb.status[1].lagSeconds !== null);
   await cluster.sql(replica(), "SELECT pg_wal_replay_pause()");
   try {
     await until("paused", async () => (await cluster.sql(replica(), "SELECT pg_get_wal_replay_pause_state() AS s"))[0]?.["s"] === "paused");

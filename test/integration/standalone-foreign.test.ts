@@ -12,6 +12,7 @@ import { readAll } from "../support/read-all.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../support/standalone-node.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { TempRepo } from "../support/temp-repo.ts";
+import { until } from "../support/until.ts";
 
 // What other programs do to repositories while the node serves them.
 
@@ -304,7 +305,9 @@ test("a push whose objects another program deletes is refused with a reason, and
       yield encodePkt(`${update.oldOid} ${tip} ${update.ref}\0report-status`);
       yield flushPkt;
       yield pack.subarray(0, 20);
-      await rm(await write.quarantineDir(), { recursive: true });
+      const dir = await write.quarantineDir();
+      await until("git has opened its temporary pack", () => readdirSync(dir, { recursive: true }).join().includes("tmp_pack"));
+      await rm(dir, { recursive: true });
       yield pack.subarray(20);
     };
     const report = await readAll(write.receivePack(body(), neverAborted));
