@@ -14,6 +14,10 @@ export interface Caller {
   readonly protocol?: "http" | "ssh" | "web";
   /** The network address that the request came from. */
   readonly address?: string | undefined;
+  /** The IP address of the user, if GitLab has named it. */
+  readonly forwardedFor?: string;
+  /** Opaque data that GitLab wants back in `/allowed` and `/post_receive`, in base64. It has options such as `skip_ci`. */
+  readonly clientContext?: string;
   /** The largest pack that the user may push. Default: that of the node. */
   readonly maxPackBytes?: number | undefined;
   /** What was asked for: the full name of a gRPC method, or a request of git over HTTP such as `git-receive-pack`. */

@@ -20,6 +20,7 @@ export { packageVersion } from "./package-version.ts";
 export { parseJson } from "./parse-json.ts";
 export { defaultPlacement, type Placement, parseZoneText, zoneText } from "./placement.ts";
 export { identify, isRunning, type ProcessIdentity } from "./process-identity.ts";
+export { quarantineHolder, quarantinePath } from "./quarantine-path.ts";
 export { type Random, randomHex, shuffle, systemRandom } from "./random.ts";
 export { readMessages } from "./read-messages.ts";
 export { checkRelativePath } from "./relative-path.ts";

@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import type { z } from "zod";
 import type { HttpPost, HttpRoute } from "../access/index.ts";
-import { type Clock, CodedError, parseJson, startDeadline } from "../base/index.ts";
+import { type Caller, type Clock, CodedError, parseJson, startDeadline } from "../base/index.ts";
 
 export interface GitlabOptions {
   /** `http://`, `https://`, or `http+unix://` with the escaped path of a socket. */
@@ -44,12 +44,18 @@ export class GitlabClient {
     this.#deps = deps;
   }
 
-  /** Sends `question` to a path below the internal API. Errors: `deadline_exceeded`, those of the network, the signal's reason. */
-  async ask(path: string, question: Readonly<Record<string, unknown>>, signal: AbortSignal): Promise<GitlabAnswer> {
+  /** Sends `question` to a path below the internal API on behalf of `caller`. Errors: `deadline_exceeded`, those of the network, the signal's reason. */
+  async ask(path: string, question: Readonly<Record<string, unknown>>, caller: Caller, signal: AbortSignal): Promise<GitlabAnswer> {
     const { clock, post } = this.#deps;
     const { url, headers, route } = gitlabRequest(this.#options, path, clock.now());
     using deadline = startDeadline(clock, this.#options.readTimeoutMs, signal);
-    const { status, body } = await post(url, JSON.stringify(question), { ...headers, Accept: "application/json" }, deadline.signal, route);
+    const allHeaders = {
+      ...headers,
+      Accept: "application/json",
+      ...(caller.forwardedFor && { "X-Forwarded-For": caller.forwardedFor }),
+      ...(caller.correlationId && { "X-Request-Id": caller.correlationId }),
+    };
+    const { status, body } = await post(url, JSON.stringify(question), allHeaders, deadline.signal, route);
     return { status, json: parseJson(body) };
   }
 }

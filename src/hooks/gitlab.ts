@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { displayText } from "../base/index.ts";
 import type { Say } from "../git/index.ts";
-import { type GitlabClient, readAnswer } from "./gitlab-client.ts";
+import { type GitlabAnswer, type GitlabClient, readAnswer } from "./gitlab-client.ts";
 import { gitlabMessages, messagesSchema } from "./gitlab-messages.ts";
 import {
   commandLines,
@@ -11,6 +11,7 @@ import {
   type Inspector,
   type Listener,
   onlyTextNames,
+  type Refusal,
   unanswered,
 } from "./hooked-push.ts";
 import { shownText } from "./shown-text.ts";
@@ -43,15 +44,13 @@ export function gitlabAccess(client: GitlabClient): Inspector {
         protocol,
         env: JSON.stringify(quarantineOf(directories)),
         ...(push.pushOptions.length > 0 && { push_options: push.pushOptions.map(displayText) }),
+        ...contextOf(push),
         ...who,
       };
-      const answer = await client.ask("/allowed", question, signal);
-      // GitLab also refuses by other statuses, with the reason in the same place.
-      const refusal = answer.status >= 400 && answer.status < 500 ? refusalSchema.safeParse(answer.json).data : undefined;
-      const { status, message } = refusal ? { status: false, ...refusal } : readAnswer(verdictSchema, answer);
-      if (status) return undefined;
-      tell(message ?? "", say);
-      return { reason: declined, by: answer.status === 429 ? "busy gitlab" : "gitlab", message: message ?? "" };
+      const answer = await client.ask("/allowed", question, push.caller, signal);
+      const error = errorText(answer);
+      const { status, message } = error === undefined ? readAnswer(verdictSchema, answer) : { status: false, message: error };
+      return status ? undefined : refuse(answer, message ?? "", say);
     },
   };
 }
@@ -60,9 +59,11 @@ export function gitlabAccess(client: GitlabClient): Inspector {
 export function gitlabCounter(client: GitlabClient): Inspector {
   return {
     moment: "pre-receive",
-    ask: async ({ caller }, _directories, _say, signal) => {
+    ask: async ({ caller }, _directories, say, signal) => {
       if (caller.isProgram) return undefined;
-      const answer = await client.ask("/pre_receive", { gl_repository: caller.glRepository }, signal);
+      const answer = await client.ask("/pre_receive", { gl_repository: caller.glRepository }, caller, signal);
+      const error = errorText(answer);
+      if (error !== undefined) return refuse(answer, error, say);
       return readAnswer(countedSchema, answer).reference_counter_increased ? undefined : unanswered(declined);
     },
   };
@@ -80,12 +81,29 @@ export function gitlabListener(client: GitlabClient): Listener {
         identifier: glId,
         changes: changesOf(push),
         push_options: push.pushOptions.map(displayText),
+        ...contextOf(push),
       };
-      const { messages } = readAnswer(messagesSchema, await client.ask("/post_receive", facts, signal));
+      const { messages } = readAnswer(messagesSchema, await client.ask("/post_receive", facts, push.caller, signal));
       if (messages.length > 0) say(Buffer.from(gitlabMessages(messages)));
       return true;
     },
   };
+}
+
+/** The reason in a response with an error status, such as 401 for a denied push or 503 for a timeout. Undefined if it has none. */
+function errorText({ status, json }: GitlabAnswer): string | undefined {
+  if (status < 400) return undefined;
+  // GitLab's rate limiter responds in plain text.
+  return refusalSchema.safeParse(json).data?.message ?? (status === 429 ? "rate limited" : undefined);
+}
+
+function refuse({ status }: GitlabAnswer, message: string, say: Say): Refusal {
+  tell(message, say);
+  return { reason: declined, by: status === 429 ? "busy gitlab" : "gitlab", message };
+}
+
+function contextOf({ caller: { clientContext } }: HookedPush): Readonly<Record<string, string>> {
+  return clientContext ? { gitaly_client_context_bin: clientContext } : {};
 }
 
 /** The field in which GitLab expects this kind of id; undefined for no id. */

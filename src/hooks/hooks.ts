@@ -68,6 +68,10 @@ export class Hooks {
     return customHooksDir === undefined ? undefined : join(customHooksDir, "repositories", relativePath, "custom_hooks");
   }
 
+  get asksGitlab(): boolean {
+    return this.#gitlab !== undefined;
+  }
+
   /** Whether anybody may hear of pushes to repositories that have no hooks of their own. */
   get areConfigured(): boolean {
     const { customHooksDir, webhooks, gitlab } = this.#options;

@@ -24,7 +24,7 @@ export interface HookedRepositories {
   /** Runs `work` on the directories of a repository as it is now. Errors: `repository_not_found`, and those of `work`. */
   withDirectories(repository: RepositoryName): WithDirectories;
   readonly notices: NoticeShelf;
-  /** Shows the objects of a push to those who are asked about it. Undefined if their requests may reach another node, which lacks the objects. */
+  /** Shows the objects of a push to those who are asked about it. Undefined if their requests may reach a node that cannot relay them. */
   showObjects(repository: RepositoryName, objectDir: string): ShownObjects | undefined;
 }
 

@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { CodedError, type QuarantineName, type RepositoryName } from "../base/index.ts";
+import { CodedError, type QuarantineName, quarantinePath, type RepositoryName } from "../base/index.ts";
 import type { RepositoryView } from "../git/index.ts";
 import type { ShownObjects } from "../hooks/index.ts";
 
@@ -15,9 +15,9 @@ export class ShownPushes {
   /** The directory of each push, by its repository and by the name that requests have for it. */
   readonly #directories = new Map<string, string>();
 
-  /** Shows the objects in `objectDir`, whose last part nobody can guess, until the result is disposed. */
-  show(repository: RepositoryName, objectDir: string): ShownObjects {
-    const path = `objects/${basename(objectDir)}`;
+  /** Shows the objects in `objectDir`, whose last part nobody can guess, until the result is disposed. `node` is this member's name. */
+  show(repository: RepositoryName, objectDir: string, node = ""): ShownObjects {
+    const path = quarantinePath(basename(objectDir), node);
     const key = keyOf(repository, path);
     this.#directories.set(key, objectDir);
     return { path, [Symbol.dispose]: () => void this.#directories.delete(key) };

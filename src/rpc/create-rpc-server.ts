@@ -3,7 +3,7 @@ import type { GrpcAccess } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import { abortable, type Clock, CodedError, neverAborted, type Placement, type Random } from "../base/index.ts";
 import type { CallLimits } from "../limits/index.ts";
-import { Acceptor, type ListenerAddress, type NodeTls } from "../network/index.ts";
+import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../network/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { readDescriptorSet, serviceDefinitions } from "../proto/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
@@ -18,6 +18,7 @@ import { limit } from "./interceptors/limit.ts";
 import { maxStaleness } from "./interceptors/max-staleness.ts";
 import { nodeName } from "./interceptors/node-name.ts";
 import { observe } from "./interceptors/observe.ts";
+import { pushCallback } from "./interceptors/push-callback.ts";
 import { redirect } from "./interceptors/redirect.ts";
 import { trace } from "./interceptors/trace.ts";
 import { log } from "./observers/log.ts";
@@ -49,6 +50,8 @@ export interface RpcDeps {
   readonly placementOf: (relativePath: string) => Placement;
   /** Chooses the owners that reads are sent to. Default: the first one. */
   readonly spread?: ReadSpread | undefined;
+  /** This node's certificates for relayed calls. Default: it trusts what the system trusts. */
+  readonly tls?: (() => ClientTls) | undefined;
   readonly nodeName: string;
   /** The storages that requests may name. */
   readonly storageNames: readonly string[];
@@ -67,6 +70,8 @@ export interface RpcServer extends AsyncDisposable {
   listenOnSocket(path: string): Promise<void>;
   /** Running calls that must end before a drain does. Those that only tell how the node is do not count. */
   readonly runningCalls: number;
+  /** Running calls that change a repository. */
+  readonly runningWrites: number;
   /** Stops listening and drains. Running calls may finish until `signal` aborts; then the server ends them. */
   close(signal?: AbortSignal): Promise<void>;
   /** Ends every call and connection now. */
@@ -152,6 +157,10 @@ class GrpcServer implements RpcServer {
 
   get runningCalls(): number {
     return [...this.#running].filter(({ method }) => method.route.target !== undefined).length;
+  }
+
+  get runningWrites(): number {
+    return [...this.#running].filter(({ method: { route } }) => route.target !== undefined && route.kind === "write").length;
   }
 
   close(signal: AbortSignal = neverAborted): Promise<void> {
@@ -260,6 +269,7 @@ function interceptorsOf(options: RpcOptions, deps: RpcDeps): Interceptor[] {
     access(deps.audit),
     availability(deps.state),
     maxStaleness(),
+    pushCallback(options, deps),
     redirect(options, deps),
     limit(options, deps.limits),
   ];

@@ -73,6 +73,16 @@ export class RedirectStatus extends Error {
   }
 }
 
+/** The status with which another member failed a relayed call. Its details travel in the call's trailers. */
+export class RelayedStatus extends Error {
+  readonly code: status;
+
+  constructor(code: status, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
 /** An error that carries one of Gitaly's messages about what is wrong, for programs to read. */
 export class DetailedError extends CodedError {
   readonly detail: { readonly type: string; readonly message: object };
@@ -90,6 +100,7 @@ export function callStatusOf(error: unknown, correlationId: string): CallStatus 
     const details = [{ type: "gitaly_gossip.v1.RedirectError", bytes: encodeRedirect(error.redirect) }];
     return { code: status.FAILED_PRECONDITION, message: clipped(error.message), details };
   }
+  if (error instanceof RelayedStatus) return { code: error.code, message: clipped(error.message, true), details: [] };
   const coded = decisiveError(error);
   if (!coded) return { code: status.INTERNAL, message: `internal error, correlation id ${correlationId}`, details: [] };
   const code = statusOf[coded.code];

@@ -23,7 +23,7 @@ export interface CallContext {
    * none.
    */
   readonly consistency: readonly string[] | undefined;
-  /** The first value of a request metadata key; undefined for binary keys. */
+  /** The value of a request metadata key, in base64 if the key is binary. */
   metadata(key: string): string | undefined;
   /**
    * Opens the stream that the client expects beside this call. Errors: `internal` if it expects none, `node_unavailable` if it does

@@ -4,6 +4,7 @@ import type { Logger } from "../observability/index.ts";
 import { callStatusOf, decisiveError, statusTrailers } from "./errors.ts";
 import type { CallContext, Handler } from "./handler.ts";
 import { HandlerContext } from "./handler-context.ts";
+import type { RelayedCall } from "./relay/relayed-call.ts";
 import { OneRequest, RequestStream } from "./requests.ts";
 import { Response } from "./response.ts";
 import type { CallStep, RpcMethod, ServerCall } from "./server-call.ts";
@@ -28,6 +29,7 @@ export interface ServedMethod {
   readonly steps: CallStep;
   readonly decode: (bytes: Uint8Array) => object;
   readonly encode: (message: object) => Uint8Array;
+  readonly encodeRequest: (message: object) => Uint8Array;
   /** The largest request message, in bytes. */
   readonly maxReceiveBytes: number;
 }
@@ -55,6 +57,7 @@ export class RunningCall implements ServerCall {
   readonly header: OutgoingHttpHeaders = {};
   readonly trailer: OutgoingHttpHeaders = {};
   repository: RepositoryName | undefined;
+  isCallback = false;
   correlationId = "";
   maxStalenessMs: number | undefined;
   received = 0;
@@ -135,6 +138,26 @@ export class RunningCall implements ServerCall {
       throw this.signal.aborted ? interrupted(this.method, this.signal.reason, error) : error;
     }
     this.signal.throwIfAborted();
+  }
+
+  /** Lets another member serve the call. `send` yields that member's encoded response messages. */
+  async relay(send: (call: Omit<RelayedCall, "metadata">) => AsyncIterable<Uint8Array>): Promise<void> {
+    const { signal, trailer } = this;
+    const timeoutMs = this.#deadlineAtMs - this.#runtime.clock.monotonic();
+    this.#isHandled = true;
+    this.#response.begin(this.header);
+    for await (const message of send({ path: `/${this.method.name}`, requests: this.#encodedRequests(), timeoutMs, signal, trailer })) {
+      this.sent++;
+      await this.#response.send(message, signal);
+    }
+  }
+
+  async *#encodedRequests(): AsyncGenerator<Uint8Array> {
+    const requests = this.#requests instanceof RequestStream ? this.#requests.all() : [(await this.first()) as object];
+    for await (const message of requests) {
+      this.received++;
+      yield this.#served.encodeRequest(message);
+    }
   }
 
   async #run(): Promise<void> {

@@ -33,6 +33,8 @@ export interface ServerCall {
   readonly trailer: OutgoingHttpHeaders;
   /** The call's target repository, once an interceptor has checked it. */
   repository: RepositoryName | undefined;
+  /** Whether the call reads the quarantine of a push that waits for it. */
+  isCallback?: boolean;
   correlationId: string;
   /** The greatest age of the answer that the caller accepts, if it sets one. */
   maxStalenessMs: number | undefined;

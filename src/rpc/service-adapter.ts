@@ -27,7 +27,7 @@ export function* servedMethods(
     const handle: CallStep = (call) => (call as RunningCall).handle(handler);
     const steps = interceptors.reduceRight((next, interceptor) => interceptor(method, next), handle);
     const decode = codec.requestDeserialize as ServedMethod["decode"];
-    yield [path, { method, steps, decode, encode: codec.responseSerialize, maxReceiveBytes }];
+    yield [path, { method, steps, decode, encode: codec.responseSerialize, encodeRequest: codec.requestSerialize, maxReceiveBytes }];
   }
 }
 

@@ -11,6 +11,8 @@ const stopped = () => new CodedError("node_unavailable", "the node is stopping")
 
 /** How long a node that leaves waits until the other members know. */
 const leaveTimeoutMs = 5000;
+/** How often a drain looks whether writes still run. */
+const writesPollMs = 20;
 /** A drain waits for its peers' confirmation for a quarter of `graceful_restart_timeout`, within these bounds. */
 const confirmTimeoutMs = { min: 2000, max: 10_000 };
 
@@ -166,6 +168,7 @@ export class RunningNode implements GitalyServer {
     status.drainStep = "finish_calls";
     {
       using deadline = startDeadline(clock, restMs, this.#atOnce.signal);
+      if (this.#config.gitlab) await this.#writesEnded(restMs / 2, deadline.signal);
       await Promise.allSettled([listeners.rpc.close(deadline.signal), listeners.gateway.close(deadline.signal)]);
     }
     if (presence) {
@@ -176,6 +179,13 @@ export class RunningNode implements GitalyServer {
       await presence.destroy();
     }
     await this.#finish();
+  }
+
+  /** Keeps the listeners open until no write runs, because GitLab calls back before it accepts one. Gives up after `timeoutMs`. */
+  async #writesEnded(timeoutMs: number, signal: AbortSignal): Promise<void> {
+    const { clock, listeners } = this.#parts;
+    using deadline = startDeadline(clock, timeoutMs, signal);
+    while (listeners.rpc.runningWrites > 0 && !deadline.signal.aborted) await clock.sleep(writesPollMs, deadline.signal).catch(() => {});
   }
 
   async #leaveRing(presence: NodePresence): Promise<void> {

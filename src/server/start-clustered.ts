@@ -34,6 +34,7 @@ import { openStorage } from "./joining/open-storage.ts";
 import { peerCalls } from "./joining/peer-calls.ts";
 import { watchLoad } from "./load/watch-load.ts";
 import { liveNodes, livenessOf } from "./membership/live-nodes.ts";
+import { nodesWithoutRelay } from "./membership/relay-support.ts";
 import { databaseConflict } from "./membership/setting-conflicts.ts";
 import { settleRing } from "./membership/settle-ring.ts";
 import { writableRecordFormat } from "./membership/shared-record-format.ts";
@@ -212,6 +213,7 @@ function noticeCluster(node: NodeParts, catalog: Catalog): NoticeCluster {
     self: node.name,
     nodes: () => livenessOf(node.views.current),
     isMine: (path) => rankOf(node, path, catalog) === 0,
+    withoutRelay: () => nodesWithoutRelay(node.views.current),
   };
 }
 

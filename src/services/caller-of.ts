@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import { type Caller, splitHostPort } from "../base/index.ts";
 import type { Repository__Output } from "../proto/gen/gitaly/Repository.ts";
 import type { User__Output } from "../proto/gen/gitaly/User.ts";
@@ -11,11 +12,17 @@ export function callerOf(call: Pick<CallContext, "method" | "peer" | "correlatio
   const userId = told("user_id");
   // GitLab gives the bare number here.
   const glId = userId?.replace(/^\d+$/, "user-$&");
-  const address = told("remote_ip") ?? call.peer;
+  const remoteIp = told("remote_ip");
+  const from = remoteIp ?? call.peer;
+  const address = splitHostPort(from)?.host ?? from;
+  // gRPC sends binary metadata in base64, with or without padding, and joins repeated values with commas.
+  const context = call.metadata("gitaly-client-context-bin")?.split(",")[0];
   return {
     user: told("username") ?? glId ?? "",
     ...(glId === undefined ? {} : { glId }),
-    address: splitHostPort(address)?.host ?? address,
+    address,
+    ...(remoteIp !== undefined && isIP(address) !== 0 && { forwardedFor: address }),
+    ...(context && { clientContext: Buffer.from(context, "base64").toString("base64") }),
     action: call.method,
     correlationId: call.correlationId,
   };

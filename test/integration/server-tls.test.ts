@@ -1,6 +1,7 @@
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../src/base/index.ts";
+import { neverAborted, quarantinePath } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { startCommand } from "../support/gitaly-process.ts";
@@ -68,7 +69,17 @@ test("nodes with TLS join over it, send clients to each other's listeners with T
 test("where nodes ask for certificates, they show each other their own", async () => {
   const more = { GITALY_TLS_CLIENT_CA_PATH: files.options.caPath ?? "" };
   const first = await ready("n1", undefined, more);
-  await ready("n2", overTls(first), more);
+  const second = await ready("n2", overTls(first), more);
+  const certificates = {
+    ...tls(),
+    cert: await readFile(files.options.certificatePath ?? "", "utf8"),
+    key: await readFile(files.options.keyPath ?? "", "utf8"),
+  };
+  await using member = new GitalyClient({ addresses: overTls(second), tls: certificates });
+  await until(async () => (await member.cluster.listMembers({})).members.length === 2);
+  const repository = { storageName: "default", relativePath: "a.git", gitObjectDirectory: quarantinePath("0123", first.server.info.node) };
+  // This is the first node's own error, so the callback was relayed.
+  expect((await failureOf(member.repository.hasLocalBranches({ repository }))).message).toMatch(/^no push is checked here/);
   await using stranger = new GitalyClient({ addresses: overTls(first), tls });
   expect(await failureOf(stranger.cluster.listMembers({}))).toMatchObject({ code: "node_unavailable" });
 });

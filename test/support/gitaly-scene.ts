@@ -34,7 +34,11 @@ let made = 0;
 export class GitalyCaller {
   readonly #nodes: { readonly grpc: string; readonly http: string };
 
-  constructor(nodes: { readonly grpc: string; readonly http: string }) {
+  readonly #metadata: () => Readonly<Record<string, string | Buffer>>;
+
+  /** `metadata` is sent with each call of `call`, `failure` and `messages`. */
+  constructor(nodes: { readonly grpc: string; readonly http: string }, metadata = (): Readonly<Record<string, string | Buffer>> => ({})) {
+    this.#metadata = metadata;
     this.#nodes = nodes;
   }
 
@@ -125,7 +129,9 @@ export class GitalyCaller {
           resolve();
         };
         const last = responseStream ? [] : [answered];
-        const call = requestStream ? client[name](new Metadata(), ...last) : client[name](request, new Metadata(), ...last);
+        const metadata = new Metadata();
+        for (const [key, value] of Object.entries(this.#metadata())) metadata.set(key, value);
+        const call = requestStream ? client[name](metadata, ...last) : client[name](request, metadata, ...last);
         options.signal?.addEventListener("abort", () => call.cancel(), { once: true });
         if (responseStream) {
           call.on("data", (message: Message) => received.push(message));

@@ -14,6 +14,8 @@ export async function startGitlab(secret: string) {
   const calls: GitlabCall[] = [];
   const gitlab = {
     calls,
+    /** The request headers of the last call, by path. */
+    headers: {} as Record<string, IncomingMessage["headers"]>,
     /** What it answers, by path. */
     answers: {} as Record<string, { readonly status?: number; readonly body: object }>,
     /** How it sends large files, by project and SHA-256 with a space between them. */
@@ -39,6 +41,7 @@ export async function startGitlab(secret: string) {
     }
     const body = JSON.parse(text);
     calls.push({ path, body });
+    gitlab.headers[path] = request.headers;
     await gitlab.beforeAnswer({ path, body });
     const answer = gitlab.answers[path];
     send(answer?.status ?? (answer ? 200 : 404), answer?.body ?? { message: "404 Not found" });

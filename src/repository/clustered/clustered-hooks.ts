@@ -1,6 +1,6 @@
 import type { Clock, Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
-import { type Hooks, PushHooks } from "../../hooks/index.ts";
+import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { ShownPushes } from "../shown-pushes.ts";
 import { StoredNotices, type StoredNoticesDeps } from "./stored-notices.ts";
@@ -16,13 +16,19 @@ export interface ClusteredHooksDeps extends StoredNoticesDeps {
 
 /** The hooks of repositories in an object store. They see copies of the repositories, in which they cannot move refs. */
 export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
-  const { hooks, cache, cluster, shown } = deps;
-  const isAlone = () => [...cluster.nodes()].every(([name, lives]) => name === cluster.self || !lives);
+  const { hooks, cache, cluster, shown, logger } = deps;
+  const showObjects: HookedRepositories["showObjects"] = (repository, objectDir) => {
+    const nodes = cluster.withoutRelay?.() ?? [];
+    if (nodes.length === 0) return shown.show(repository, objectDir, cluster.self);
+    // Those nodes would fail every callback that names a quarantine, including callbacks that need no new objects.
+    if (hooks.asksGitlab) logger.warn("GitLab cannot read the objects of a push until all nodes are upgraded", { ...repository, nodes });
+    return undefined;
+  };
   return new PushHooks({
     ...deps,
     repositories: {
       node: cluster.self,
-      showObjects: (repository, objectDir) => (isAlone() ? shown.show(repository, objectDir) : undefined),
+      showObjects,
       notices: new StoredNotices(deps),
       hooksDir: async ({ relativePath }) => hooks.dirOf(relativePath),
       withDirectories:

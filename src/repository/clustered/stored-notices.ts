@@ -19,6 +19,8 @@ export interface NoticeCluster {
   nodes(): ReadonlyMap<string, boolean>;
   /** Whether this node is the one that looks after a repository whose node has died. */
   isMine(relativePath: string): boolean;
+  /** The live nodes that cannot relay GitLab's callbacks to this one. Default: none. */
+  withoutRelay?(): readonly string[];
 }
 
 const maxNoticeBytes = 64 * 1024 ** 2;

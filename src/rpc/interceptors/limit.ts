@@ -14,7 +14,9 @@ export interface LimitOptions {
  * all. Calls about the node itself have no limit.
  */
 export function limit(options: LimitOptions, limits: CallLimits): Interceptor {
-  const places = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
+  const forCalls = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
+  // A push holds its permit while it waits for GitLab's callbacks, so they must not queue behind it.
+  const forCallbacks = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
   return ({ route, name }, next) => {
     if (route.target === undefined) return next;
     const takeTurn = limits.of(name);
@@ -22,6 +24,7 @@ export function limit(options: LimitOptions, limits: CallLimits): Interceptor {
     return async (call) => {
       // Whoever waits for a busy repository must not take a place from the callers of others.
       using _turn = takeTurn && call.repository && (await takeTurn(call.repository.relativePath, call.signal));
+      const places = call.isCallback ? forCallbacks : forCalls;
       using _place =
         places.tryAcquire() ??
         (await places.acquire(call.signal).catch((error: unknown) => {

@@ -40,6 +40,8 @@ export function redirect(options: RoutingOptions, deps: RedirectDeps): Intercept
       // Gitaly's proxy says the same of every stream without a request.
       if (!first) throw new CodedError("internal", "EOF");
       call.repository = targetRepository(valueAt(first, target) as Repository__Output | null, deps.storageNames);
+      // Only this node has the quarantine, whoever owns the repository.
+      if (call.isCallback) return await next(call);
       const aware = metadataText(call.metadata, "gitaly-redirect") === "follow";
       const hops = numberIn(call, "gitaly-redirect-hops", 0) ?? 0;
       const replicas = numberIn(call, "gitaly-replicas", 1);

@@ -110,7 +110,7 @@ export async function openListeners(
 
 function createGrpc(
   config: Config,
-  { services, spread, limits, audit, status, clock, random, logger, metrics, tracer }: ListenersDeps,
+  { services, spread, limits, audit, status, clock, random, logger, metrics, tracer, tls }: ListenersDeps,
 ): Promise<RpcServer> {
   const { token, transitioning } = config.auth;
   const served = createServices(services);
@@ -127,6 +127,7 @@ function createGrpc(
       tracer,
       access: token === undefined ? undefined : createGrpcAccess({ token, transitioning }, { clock, metrics }),
       services: served,
+      tls: tls.forCalls,
       view: () => services.routingView("grpc"),
       placementOf: (path) => services.placementOf(path),
       spread,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { HttpPost } from "../../../src/access/index.ts";
-import { neverAborted, systemClock } from "../../../src/base/index.ts";
+import { neverAborted, systemClock, unknownCaller } from "../../../src/base/index.ts";
 import { GitlabClient, type GitlabOptions } from "../../../src/hooks/gitlab-client.ts";
 
 const options: GitlabOptions = {
@@ -14,7 +14,7 @@ async function sent(change: Partial<GitlabOptions>): Promise<{ url: string; head
     requests.push(request);
     return { status: 200, body: "{}" };
   };
-  await new GitlabClient({ ...options, ...change }, { post, clock: systemClock }).ask("/allowed", {}, neverAborted);
+  await new GitlabClient({ ...options, ...change }, { post, clock: systemClock }).ask("/allowed", {}, unknownCaller, neverAborted);
   const [url, , headers, , route] = requests[0] as Parameters<HttpPost>;
   return { url: url.href, headers, route };
 }

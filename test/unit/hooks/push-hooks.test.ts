@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
-import { Hooks, type Notice, type NoticeShelf, PushHooks } from "../../../src/hooks/index.ts";
+import { Hooks, type Notice, type NoticeShelf, PushHooks, parseNotice } from "../../../src/hooks/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
@@ -41,4 +41,57 @@ test("a round does not read all notices while nobody hears, however many there a
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
   await pushHooks.tellLeft(neverAborted);
   expect(reads).toBe(10);
+});
+
+test("a repeated delivery goes only to the listener that failed, with the caller's context", async () => {
+  const caller = { user: "ann", glId: "user-7", clientContext: "e30=", forwardedFor: "192.0.2.7", correlationId: "request-1" };
+  let stored: string | undefined = JSON.stringify({
+    ...{ id: "1", node: "n1", base: 1, writtenAtMs: 0, listeners: ["gitlab", "webhook"], moved: true },
+    ...{ repository, caller, pushOptions: [], commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }] },
+  });
+  const notices: NoticeShelf = {
+    put: async (notice) => {
+      stored = JSON.stringify(notice);
+    },
+    remove: async () => {
+      stored = undefined;
+    },
+    moved: async () => undefined,
+    async *left() {
+      yield async () => parseNotice(stored ?? "");
+    },
+  };
+  const requests: { host: string; body: unknown; headers: object }[] = [];
+  let gitlabStatus = 503;
+  const clock = Object.assign(Object.create(systemClock), { now: () => 0 });
+  const shared = { clock, random: systemRandom, logger: silentLogger };
+  const gitlab = { url: "http://gitlab.test", relativeUrlRoot: "", secret: "s", readTimeoutMs: 60_000 };
+  const hooks = new Hooks(
+    {
+      webhooks: { urls: { "post-receive": "http://webhook.test" }, secret: undefined },
+      gitlab: { ...gitlab, user: undefined, password: undefined, ca: undefined },
+    },
+    {
+      ...shared,
+      git: { runHook: () => Promise.reject(new Error("not needed")) },
+      post: async ({ host }, body, headers) => {
+        requests.push({ host, body: JSON.parse(body), headers });
+        return { status: host === "gitlab.test" ? gitlabStatus : 200, body: "{}" };
+      },
+    },
+  );
+  const repositories = {
+    ...{ node: "n1", notices, hooksDir: async () => undefined, showObjects: () => undefined },
+    withDirectories: () => () => Promise.reject(new Error()),
+  };
+  await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
+  await pushHooks.tellLeft(neverAborted);
+  gitlabStatus = 200;
+  await pushHooks.tellLeft(neverAborted);
+  expect(requests.map(({ host }) => host)).toEqual(["gitlab.test", "webhook.test", "gitlab.test"]);
+  expect(requests[2]).toMatchObject({
+    body: { gitaly_client_context_bin: "e30=" },
+    headers: { "X-Forwarded-For": "192.0.2.7", "X-Request-Id": "request-1" },
+  });
+  expect(stored).toBeUndefined();
 });

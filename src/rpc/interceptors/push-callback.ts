@@ -1,0 +1,46 @@
+import { CodedError, quarantineHolder, Semaphore } from "../../base/index.ts";
+import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
+import { valueAt } from "../../proto/index.ts";
+import { isGone, type MemberView } from "../../routing/index.ts";
+import { type RelayDeps, relayCall } from "../relay/relayed-call.ts";
+import type { RunningCall } from "../running-call.ts";
+import type { Interceptor } from "../server-call.ts";
+import { targetRepository } from "../target-repository.ts";
+import type { LimitOptions } from "./limit.ts";
+
+export interface PushCallbackDeps extends RelayDeps {
+  readonly view: () => MemberView;
+  readonly storageNames: readonly string[];
+}
+
+/** Marks a relayed call, which is never relayed again. */
+const relayedKey = "gitaly-relayed";
+
+/**
+ * Recognizes callbacks: the reads with which GitLab inspects the quarantine of a push. Relays a callback to the member that holds the
+ * quarantine, unless that is this node.
+ */
+export function pushCallback(options: LimitOptions, deps: PushCallbackDeps): Interceptor {
+  // Separate from the permits of local callbacks, or two nodes that relay to each other could deadlock.
+  const permits = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
+  return ({ route: { target, intercepted, kind } }, next) => {
+    if (target === undefined || intercepted || kind !== "read") return next;
+    return async (call) => {
+      const first = await call.first();
+      const repository = first && (valueAt(first, target) as Repository__Output | null);
+      if (!repository?.gitObjectDirectory) return await next(call);
+      call.isCallback = true;
+      const holder = quarantineHolder(repository.gitObjectDirectory);
+      const view = deps.view();
+      // A sidechannel cannot follow the call, and no call that has one reads a quarantine.
+      const staysHere = call.metadata[relayedKey] !== undefined || call.metadata["gitaly-sidechannel-id"] !== undefined;
+      if (holder === undefined || holder === view.self || staysHere) return await next(call);
+      call.repository = targetRepository(repository, deps.storageNames);
+      const member = view.members.find(({ name, status, grpcAddress }) => name === holder && !isGone(status) && grpcAddress !== "");
+      if (!member) throw new CodedError("failed_precondition", "the node that holds this git_object_directory is not a live member");
+      using _permit = await permits.acquire(call.signal);
+      const metadata = { ...call.metadata, [relayedKey]: "1", "x-gitlab-correlation-id": call.correlationId };
+      await (call as RunningCall).relay((relayed) => relayCall(member, { ...relayed, metadata }, deps));
+    };
+  };
+}

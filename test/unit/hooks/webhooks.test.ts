@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { neverAborted, systemClock, unknownCaller } from "../../../src/base/index.ts";
+import { webhookListener } from "../../../src/hooks/webhooks.ts";
+
+test.each([
+  [200, true],
+  [299, true],
+  [302, false],
+  [404, false],
+  [429, false],
+  [503, false],
+])("status %d counts as a delivery of post-receive: %s", async (status, isDelivered) => {
+  const options = { urls: { "post-receive": "http://webhook.test" }, secret: undefined };
+  const listener = webhookListener(options, { clock: systemClock, post: async () => ({ status, body: "" }) });
+  const push = { repository: { storageName: "default", relativePath: "a.git" }, caller: unknownCaller, commands: [], pushOptions: [] };
+  const withDirectories = () => Promise.reject(new Error("not needed"));
+  expect(await listener?.tell(push, withDirectories, () => {}, neverAborted)).toBe(isDelivered);
+});

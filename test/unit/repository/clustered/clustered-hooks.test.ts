@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { neverAborted, quarantinePath, systemClock, systemRandom } from "../../../../src/base/index.ts";
+import { Hooks } from "../../../../src/hooks/index.ts";
+import { silentLogger } from "../../../../src/observability/index.ts";
+import { type ClusteredHooksDeps, clusteredHooks } from "../../../../src/repository/clustered/clustered-hooks.ts";
+import { ShownPushes } from "../../../../src/repository/shown-pushes.ts";
+import { nodesWithoutRelay } from "../../../../src/server/membership/relay-support.ts";
+import { pusher } from "../../../support/hook-scenes.ts";
+import { memberInfo, memberView } from "../../../support/member-view.ts";
+
+test.each([
+  [{ version: "0.2.0" }, quarantinePath("0123", "n1")],
+  [{ version: "0.1.0" }, undefined],
+  [{ version: "0.1.0", status: "draining" }, undefined],
+  [{ version: "0.1.0", status: "left" }, quarantinePath("0123", "n1")],
+] as const)("with a member %j, GitLab gets the quarantine's name %s", async (peer, expected) => {
+  const shared = { clock: systemClock, random: systemRandom, logger: silentLogger };
+  const bodies: { env: string }[] = [];
+  const gitlab = { url: "http://gitlab.test", relativeUrlRoot: "", secret: "s", readTimeoutMs: 60_000 };
+  const hooks = new Hooks(
+    { gitlab: { ...gitlab, user: undefined, password: undefined, ca: undefined } },
+    {
+      ...shared,
+      git: { runHook: () => Promise.reject(new Error("not needed")) },
+      post: async (_url, body) => {
+        bodies.push(JSON.parse(body));
+        return { status: 200, body: '{"status":false}' };
+      },
+    },
+  );
+  const view = memberView("n1", [memberInfo("n1"), memberInfo("n2", peer)], ["n1"]);
+  const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true, withoutRelay: () => nodesWithoutRelay(view) };
+  // The check uses neither the store nor the cache.
+  const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "cache">;
+  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, shown: new ShownPushes() });
+  const push = await pushHooks.begin({ repository: { storageName: "default", relativePath: "a.git" }, caller: pusher, base: 1 });
+  const open = async () => ({ gitDir: "/view", objectDir: "/quarantine/0123" });
+  await push?.inspect({ commands: [], pushOptions: [], atomic: false, pack: undefined, open }, neverAborted);
+  expect(bodies.map(({ env }) => JSON.parse(env).GIT_OBJECT_DIRECTORY_RELATIVE)).toEqual([expected]);
+});
