@@ -42,6 +42,8 @@ export interface GarbageResult {
   readonly deletedBytes: number;
   /** Files that may still become part of a push, or that belong to a recent generation. */
   readonly heldBackFiles: number;
+  /** Files that stay because nothing shows whether their repository exists or has ended. */
+  readonly unaccountedFiles: number;
 }
 
 /** What the object store adds to a repository: its earlier generations. */

@@ -5,7 +5,8 @@ import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from 
 import { inCommitTime } from "./commit-time.ts";
 import { firstGeneration } from "./first-generation.ts";
 import type { Generation } from "./generation.ts";
-import { encodeRepositoryPath, idByteCount, markerKey } from "./keys.ts";
+import { encodeRepositoryPath, idByteCount } from "./keys.ts";
+import { type MarkedLife, markEnded, markerKeys, writeMarkers } from "./markers.ts";
 import { fillSlot } from "./slot.ts";
 import { type Content, needsUpgrade } from "./successor.ts";
 
@@ -14,7 +15,7 @@ import { type Content, needsUpgrade } from "./successor.ts";
  * never does so while the repository is still being written.
  */
 const markerRefreshMs = 20_000;
-const deleteTimeoutMs = 5000;
+const endTimeoutMs = 5000;
 
 /** How a repository begins. */
 export interface Beginning {
@@ -44,7 +45,7 @@ export async function beginLife(beginning: Beginning, options: ChangeOptions, de
     if (before?.later) throw needsUpgrade(before);
     const n = (before?.n ?? 0) + 1;
     const scope = newScope(beginning.poolId, deps.random);
-    await using marker = await keepMarker(markerKey(scope.poolId, scope.repoId, n, encodeRepositoryPath(path)), path, deps, signal);
+    await using marker = await keepMarker({ ...scope, n, encodedPath: encodeRepositoryPath(path) }, beginning, deps, signal);
     const content = await beginning.content(scope, signal);
     const transaction = newTransaction({ kind, actor }, options, deps);
     const life = { path, n, parentDigest: before?.digest ?? "", ...scope, objectFormat: beginning.objectFormat };
@@ -65,15 +66,19 @@ function newScope(poolId: string | undefined, random: Random): UploadScope {
 }
 
 interface Marker extends AsyncDisposable {
-  /** Whether the repository exists or may still come to exist. If not, disposing deletes the marker, for which a collector would wait. */
+  /** Whether the repository exists or may still come to exist. If not, disposing ends the life, for which a collector would wait. */
   isNeeded: boolean;
 }
 
-/**
- * Writes a marker, and writes it again from time to time until it is disposed. Its body is the path, which the key may have only as a digest.
- */
-async function keepMarker(key: string, path: string, { store, clock }: ChangeDeps, signal: AbortSignal): Promise<Marker> {
-  const write = () => store.put(key, Buffer.from(path, "utf8"), signal);
+/** Writes the markers of a life, and writes them again from time to time until the result is disposed. */
+async function keepMarker(
+  life: MarkedLife,
+  { path, poolId }: Beginning,
+  { store, clock }: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Marker> {
+  const keys = markerKeys(life, poolId !== undefined);
+  const write = () => writeMarkers(store, keys, path, signal);
   await write();
   let writing = Promise.resolve();
   let timer: Disposable;
@@ -91,8 +96,8 @@ async function keepMarker(key: string, path: string, { store, clock }: ChangeDep
       timer[Symbol.dispose]();
       await writing;
       if (marker.isNeeded) return;
-      using deadline = startDeadline(clock, deleteTimeoutMs);
-      await store.delete(key, deadline.signal).catch(() => {});
+      using deadline = startDeadline(clock, endTimeoutMs);
+      await markEnded(store, life, keys, deadline.signal).catch(() => {});
     },
   };
   return marker;

@@ -15,6 +15,7 @@ import type { ChangeDeps } from "./change-repository.ts";
 import { changeSymbolicRef } from "./change-symbolic-ref.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
 import type { Collected } from "./collect/collected.ts";
+import { checkMarkersOnce } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import { type ForkRequest, forkRepository } from "./fork.ts";
 import type { Artifact, Generation } from "./generation.ts";
@@ -30,14 +31,26 @@ import { type ProbeOptions, probeStore } from "./probe.ts";
 import { Publisher, type PublisherOptions } from "./publisher.ts";
 import { RefTables } from "./ref-tables.ts";
 import { type PackReplacement, replacePacks } from "./replace-packs.ts";
-import type { CreateOptions, PublishRequest, PublishResult, RepositoryStorage, StorageUpkeep, StoreHealth } from "./repository-storage.ts";
+import type {
+  CollectRequest,
+  CreateOptions,
+  PublishRequest,
+  PublishResult,
+  RepositoryStorage,
+  StorageUpkeep,
+  StoreHealth,
+} from "./repository-storage.ts";
 import { type RestoreRequest, restoreRepository } from "./restore.ts";
 import type { RecordEncoder } from "./slot.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { type Verified, type VerifyRequest, verifyRepository } from "./verify.ts";
 
 /** Limits and times of a repository storage. */
-export interface RepositoryStorageOptions extends PublisherOptions, ProbeOptions, GenerationReaderOptions, CollectOptions {
+export interface RepositoryStorageOptions
+  extends PublisherOptions,
+    ProbeOptions,
+    GenerationReaderOptions,
+    Omit<CollectOptions, "purgedPath"> {
   /** Memory for ref tables, in bytes. Default 268,435,456. */
   readonly refTableCacheBytes: number;
   /** The newest record format to write, even if every node reads a newer one. It does not limit reads. */
@@ -98,6 +111,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly #publisher: Publisher;
   readonly #writesChecksums: () => boolean;
   readonly #closing = sharedAbortController();
+  #markersChecked = false;
   #health: StoreHealth = { state: "unproven", message: "the object store has not been tried yet", code: "store_unavailable" };
 
   constructor(options: RepositoryStorageOptions, deps: RepositoryStorageDeps) {
@@ -210,11 +224,13 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     } while (startAfter !== undefined);
   }
 
-  async collect(poolId: string, { atOnce }: { readonly atOnce: boolean }, signal: AbortSignal): Promise<Collected> {
+  async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<Collected> {
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
+    if (!this.#markersChecked) await checkMarkersOnce(this.#deps, linked.signal);
+    this.#markersChecked = true;
     const deps = { ...this.#deps, storeTime: await readStoreTime(this.#deps, linked.signal) };
-    const options = { ...this.#options, ...(atOnce ? { epochMs: 0 } : {}) };
+    const options = { ...this.#options, purgedPath, ...(atOnce ? { epochMs: 0 } : {}) };
     const run = () => new PoolCollector(poolId, options, deps).run(linked.signal);
     let collected = await run();
     // Two rises of the epoch shut out every push that could still use what it uploaded.

@@ -38,6 +38,7 @@ export { readClusterId, readOrCreateClusterId } from "./recorded-id.ts";
 export type { PackReplacement } from "./replace-packs.ts";
 export { RepositoryScan, type ScannedRepository } from "./repository-scan.ts";
 export type {
+  CollectRequest,
   CreateOptions,
   PublishRequest,
   PublishResult,

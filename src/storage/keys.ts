@@ -30,6 +30,9 @@ export const clusterIdKey = "cluster-id";
 /** The key of the secret with which nodes sign URLs. */
 export const urlSecretKey = "url-secret";
 
+/** The key that exists once every repository that an earlier version created has been checked for its markers. */
+export const markersCheckedKey = "markers-checked";
+
 /** The prefix of the notices about pushes of which hooks are still to hear. */
 export const noticesPrefix = "notices/";
 
@@ -115,7 +118,22 @@ export function markersPrefix(poolId: string): string {
 
 /** The key of the marker which says that the life `repoId` of a repository, begun in slot `n`, uses a pool. */
 export function markerKey(poolId: string, repoId: string, n: number, encodedPath: string): string {
-  return `${markersPrefix(poolId)}${repoId}.${n}.${encodedPath}`;
+  return markersPrefix(poolId) + markerName({ repoId, n, encodedPath });
+}
+
+/** The prefix of the second markers that the forks in a pool have. Earlier versions accept only one marker per life in `markersPrefix`. */
+export function forkMarkersPrefix(poolId: string): string {
+  return `${poolsPrefix}${poolId}/f/`;
+}
+
+/** The prefix of the end marks of a pool. It is outside `poolsPrefix`, so that a sweep does not visit pools that hold nothing else. */
+export function endMarksPrefix(poolId: string): string {
+  return `ended/${poolId}/`;
+}
+
+/** The last segment of the key of a marker, a fork marker or an end mark. */
+export function markerName({ repoId, n, encodedPath }: MarkerParts): string {
+  return `${repoId}.${n}.${encodedPath}`;
 }
 
 /** What a marker's key says. */

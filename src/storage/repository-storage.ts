@@ -168,7 +168,14 @@ export interface StorageUpkeep {
 
   /**
    * Deletes what no repository of a pool needs. `atOnce` does not wait between the steps after which a running push can no longer use what it
-   * uploaded, so such a push may have to be repeated. Errors: `store_refuses_writes`, `store_unavailable`, `failed_precondition`.
+   * uploaded, so such a push may have to be repeated. Errors: `store_refuses_writes`, `store_unavailable`, `failed_precondition`, `corrupt`.
    */
-  collect(poolId: string, options: { readonly atOnce: boolean }, signal: AbortSignal): Promise<Collected>;
+  collect(poolId: string, request: CollectRequest, signal: AbortSignal): Promise<Collected>;
+}
+
+export interface CollectRequest {
+  /** Does not wait for running pushes. */
+  readonly atOnce: boolean;
+  /** The lives of this path have no retention: only a live newest generation is kept. */
+  readonly purgedPath?: string | undefined;
 }

@@ -12,6 +12,7 @@ import { artifactNames } from "./generation-artifacts.ts";
 import { generationLimits } from "./generation-codec.ts";
 import { idByteCount } from "./keys.ts";
 import { LargeFiles } from "./large-files/large-files.ts";
+import { lastOfLife } from "./life-span.ts";
 import type { RefTables } from "./ref-tables.ts";
 import { storeRefs } from "./store-refs.ts";
 import { needsUpgrade } from "./successor.ts";
@@ -87,9 +88,6 @@ async function canHold(newest: Generation, earlier: Generation, deps: ChangeDeps
   return inherits || !(await new LargeFiles(deps).any(earlier, signal));
 }
 
-/** Two readings of the store's time differ by less. */
-const marginMs = 60_000;
-
 /** Lets a restored repository read the large files of the removed one, which a collector keeps as long as its generations. */
 async function inheritRemoved(
   earlier: Generation,
@@ -99,9 +97,10 @@ async function inheritRemoved(
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  // The marker is written. A collector that has not seen it began earlier, so it kept what is still kept now.
+  // The marker is written. A collector that has not seen it began earlier, and keeps more by `restoreMarginMs`, so it kept what is kept now.
   const storeTime = await readStoreTime(deps, signal);
-  const { held } = await readRetained(newest, earlier.repoId, storeTime() - keepMs + marginMs, deps, signal);
+  const last = (await lastOfLife(earlier, newest, deps, signal)) ?? earlier;
+  const { held } = await readRetained(last, newest, storeTime() - keepMs, deps, signal);
   if (!held) throw new CodedError("artifact_missing", "the generation is too old to be restored", { relativePath: earlier.path });
   await new LargeFiles(deps).inherit(earlier, repoId, signal);
   return [earlier.repoId, ...earlier.ancestors].slice(0, generationLimits.ancestors);

@@ -18,15 +18,18 @@ export async function runRepoGc(path: string, options: GcOptions, context: CliCo
     const request = { repository: { storageName, relativePath }, atOnce: options.now ?? false };
     return await client.cluster.collectGarbage(request, { signal });
   };
-  const { deletedFiles, deletedBytes, heldBackFiles } = await withClient(options, context, collect, longCommandTimeoutMs);
+  const { deletedFiles, deletedBytes, heldBackFiles, unaccountedFiles } = await withClient(options, context, collect, longCommandTimeoutMs);
   if (options.json) {
     const counts = { deleted_files: deletedFiles, deleted_bytes: Number(deletedBytes), held_back_files: heldBackFiles };
-    context.io.stdout(formatJson({ relative_path: path, ...counts }));
+    context.io.stdout(formatJson({ relative_path: path, ...counts, unaccounted_files: unaccountedFiles }));
   } else {
     const held =
       heldBackFiles === 0 ? "" : `; ${heldBackFiles} more may be needed by in-flight pushes and are deleted later (--now does not wait)`;
     const kept = deletedFiles + heldBackFiles === 0 ? "; what was replaced or removed stays for storage.retention" : "";
     context.io.stdout(`${plain(path)}: deleted ${deletedFiles} files, ${formatBytes(Number(deletedBytes))}${held}${kept}\n`);
+    if (unaccountedFiles > 0) {
+      context.io.stdout(`${unaccountedFiles} files belong to no known repository and were kept; run \`gitaly repo fsck --all --repair\`\n`);
+    }
   }
   return 0;
 }

@@ -15,7 +15,7 @@ export interface GarbageSweepDeps {
       poolId: string,
       options: { readonly atOnce: boolean },
       signal: AbortSignal,
-    ): Promise<{ readonly deleted: number; readonly deletedBytes: number }>;
+    ): Promise<{ readonly deleted: number; readonly deletedBytes: number; readonly unaccounted: number }>;
   };
   /** Whether this node is the one that looks after a pool. While nodes disagree, two may do it, or none until the next sweep. */
   readonly isMine: (poolId: string) => boolean;
@@ -40,6 +40,8 @@ export class GarbageSweep {
   readonly #failures: Counter;
   /** When the last search of the whole store ended; before the first one, when the node started. */
   #searchedAtMs: number;
+  /** What the last complete sweep could not account for. */
+  #unaccounted = 0;
 
   constructor(options: GarbageSweepOptions, deps: GarbageSweepDeps) {
     this.#options = options;
@@ -49,6 +51,12 @@ export class GarbageSweep {
     this.#deletedFiles = metrics.counter("gitaly_storage_collected_files_total", "Files that garbage collection deleted from the store.");
     this.#deletedBytes = metrics.counter("gitaly_storage_collected_bytes_total", "Bytes that garbage collection deleted from the store.");
     this.#failures = metrics.counter("gitaly_storage_collection_failures_total", "Pools whose garbage collection failed.");
+    metrics.gauge(
+      "gitaly_storage_unaccounted_files",
+      "Files that this node's last complete sweep kept because they belong to no known repository.",
+      [],
+      (gauge) => gauge.set(this.#unaccounted),
+    );
     metrics.gauge(
       "gitaly_storage_collection_age_seconds",
       "Time since this node's last complete garbage collection sweep, or since its start.",
@@ -76,13 +84,17 @@ export class GarbageSweep {
   /** Looks at each of this node's pools once. Errors: those of `pools`. */
   async sweep(signal: AbortSignal): Promise<void> {
     const { storage, isMine, clock, logger } = this.#deps;
+    let allUnaccounted = 0;
     for await (const page of storage.pools(signal)) {
       for (const poolId of page.filter(isMine)) {
         try {
           await storage.addChecksums(poolId, signal);
-          const { deleted, deletedBytes } = await storage.collect(poolId, { atOnce: false }, signal);
+          const { deleted, deletedBytes, unaccounted } = await storage.collect(poolId, { atOnce: false }, signal);
           this.#deletedFiles.add(deleted);
           this.#deletedBytes.add(deletedBytes);
+          allUnaccounted += unaccounted;
+          if (unaccounted > 0)
+            logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
         } catch (error) {
           signal.throwIfAborted();
           this.#failures.add();
@@ -94,5 +106,6 @@ export class GarbageSweep {
       }
     }
     this.#searchedAtMs = clock.monotonic();
+    this.#unaccounted = allUnaccounted;
   }
 }

@@ -90,8 +90,8 @@ export class ClusteredGenerations implements Generations {
     const [newest] = await storage.history(relativePath, { limit: 1 }, signal);
     if (!newest) throw notFound(relativePath);
     if (options.atOnce && newest.generation.state === "live") await this.#deps.prune(relativePath, signal);
-    const { deleted, deletedBytes, heldBack } = await storage.collect(newest.generation.poolId, options, signal);
-    return { deletedFiles: deleted, deletedBytes, heldBackFiles: heldBack };
+    const { deleted, deletedBytes, heldBack, unaccounted } = await storage.collect(newest.generation.poolId, options, signal);
+    return { deletedFiles: deleted, deletedBytes, heldBackFiles: heldBack, unaccountedFiles: unaccounted };
   }
 
   async setExpiry({ relativePath }: RepositoryName, expiresAtMs: number, signal: AbortSignal): Promise<void> {

@@ -1,7 +1,8 @@
+import { CodedError } from "../../base/index.ts";
 import type { Generation } from "../generation.ts";
 import { artifactsOf } from "../generation-artifacts.ts";
 import type { GenerationReader } from "../generation-reader.ts";
-import { encodeRepositoryPath, markersPrefix, parseMarkerName, slotKey } from "../keys.ts";
+import { encodeRepositoryPath, slotKey } from "../keys.ts";
 import type { ObjectStore } from "../object-store.ts";
 import { needsUpgrade } from "../successor.ts";
 
@@ -13,64 +14,71 @@ export interface RetainedDeps {
 /** What one life of a repository still needs. */
 export interface Retained {
   readonly names: ReadonlySet<string>;
-  /** Whether a live generation of it may still be read. If not, nobody needs to know that the life ever was. */
+  /** Whether a live generation of it may still be read. */
   readonly held: boolean;
+  /** The lives whose LFS objects it may read. */
+  readonly ancestors: readonly string[];
 }
 
 /**
- * Collects the artifacts that the life `repoId` names in its newest generation, and in those that another one replaced after `sinceMs` (on the
- * store's clock), since a slow reader may still use them. Reads one record for each generation that dropped something.
+ * How much longer than the retention a collector keeps a removed repository that has LFS objects. A restore takes them over without a copy,
+ * so it must not succeed once a collector has given them up, and two readings of the store's time differ by less than this.
+ */
+export const restoreMarginMs = 60_000;
+
+/**
+ * Collects the artifacts that a life names in its `last` generation, and in those that another one replaced after `sinceMs` (on the store's
+ * clock), since a slow reader may still use them. Reads one record for each generation that dropped something. Errors: `corrupt` if one of
+ * those is lost or damaged.
  */
 export async function readRetained(
-  newest: Generation,
-  repoId: string,
+  last: Generation,
+  newest: Pick<Generation, "n">,
   sinceMs: number,
   deps: RetainedDeps,
   signal: AbortSignal,
 ): Promise<Retained> {
-  const names = new Set<string>();
-  let held = false;
-  let generation = newest.repoId === repoId ? newest : await lastOf(repoId, newest, sinceMs, deps, signal);
-  while (generation?.repoId === repoId) {
+  const { path, repoId } = last;
+  const isRecent = async (n: number) => (await writtenAtMs(path, n, newest, deps, signal)) >= sinceMs;
+  const retained = { names: new Set<string>(), held: false, ancestors: [] as readonly string[] };
+  if (last.n < newest.n && !(await isRecent(last.n + 1))) return retained;
+  for (let generation = last; generation.repoId === repoId; ) {
     // A field that this version does not know may name artifacts.
     if (generation.later) throw needsUpgrade(generation);
-    for (const { name } of artifactsOf(generation)) names.add(name);
-    if (generation.state === "live") held = true;
+    for (const { name } of artifactsOf(generation)) retained.names.add(name);
+    if (generation.state === "live") {
+      retained.held = true;
+      retained.ancestors = generation.ancestors;
+    }
     // Between two drops the lists only grow, so the record before a drop names all that those before it name.
     const dropped = generation.lastDrop ?? generation.n;
-    if (dropped <= 1 || (await writtenAtMs(generation.path, dropped, deps, signal)) < sinceMs) break;
-    generation = await deps.reader.slot(generation.path, dropped - 1, signal);
+    if (dropped <= 1 || !(await isRecent(dropped))) break;
+    const before = await deps.reader.slot(path, dropped - 1, signal);
+    if (!before) throw lostRecord(path, dropped - 1);
+    generation = before;
   }
-  return { names, held };
+  return retained;
 }
 
-/** The last generation of an earlier life of the path; undefined if it ended before `sinceMs`. */
-async function lastOf(
-  repoId: string,
-  newest: Generation,
-  sinceMs: number,
-  deps: RetainedDeps,
+/** When the store took the record of slot `n`. If it is lost, the time of the next one, which is an upper bound. */
+export async function writtenAtMs(
+  path: string,
+  n: number,
+  newest: Pick<Generation, "n">,
+  { store }: RetainedDeps,
   signal: AbortSignal,
-): Promise<Generation | undefined> {
-  let later: Generation | undefined = newest;
-  while (later && later.repoId !== repoId) {
-    // The first generation of a later life took the place of the last one of the life before.
-    const first = await firstSlot(later, deps, signal);
-    if (first === undefined || first <= 1 || (await writtenAtMs(later.path, first, deps, signal)) < sinceMs) return undefined;
-    later = await deps.reader.slot(later.path, first - 1, signal);
+): Promise<number> {
+  for (let slot = n; slot <= newest.n; slot++) {
+    const { objects } = await store.list({ prefix: slotKey(encodeRepositoryPath(path), slot), maxKeys: 1 }, signal);
+    if (objects[0]) return objects[0].lastModifiedMs;
   }
-  return later;
+  return Number.POSITIVE_INFINITY;
 }
 
-/** The slot in which a life began. Undefined if its marker is gone, which means that it ended long ago. */
-async function firstSlot({ poolId, repoId }: Generation, { store }: RetainedDeps, signal: AbortSignal): Promise<number | undefined> {
-  const prefix = markersPrefix(poolId);
-  const { objects } = await store.list({ prefix: `${prefix}${repoId}.`, maxKeys: 1 }, signal);
-  return objects[0] && parseMarkerName(objects[0].key.slice(prefix.length))?.n;
-}
-
-/** When the store took the record of a slot. */
-export async function writtenAtMs(path: string, n: number, { store }: RetainedDeps, signal: AbortSignal): Promise<number> {
-  const { objects } = await store.list({ prefix: slotKey(encodeRepositoryPath(path), n), maxKeys: 1 }, signal);
-  return objects[0]?.lastModifiedMs ?? Number.POSITIVE_INFINITY;
+function lostRecord(path: string, n: number): CodedError {
+  return new CodedError(
+    "corrupt",
+    "the store lost the record of a retained generation; nothing in its pool is deleted until it is copied back or its retention ends",
+    { relativePath: path, generation: n },
+  );
 }

@@ -1,11 +1,9 @@
 import type { ListedObject } from "../object-store.ts";
 import { parseLargeFileKey } from "./large-file-keys.ts";
 
-/** A life of a repository that has a marker in the pool. */
+/** A life of a repository in the pool that exists or can still be restored. */
 export interface PoolMember {
   readonly repoId: string;
-  /** True if the life has ended and nobody can restore it any more, or if it never began. */
-  readonly gone: boolean;
   /** The lives that this one was forked from, directly or through other forks. */
   readonly ancestors: readonly string[];
 }
@@ -14,7 +12,7 @@ export interface PoolMember {
 const maxUploadAgeMs = 7 * 24 * 3_600_000;
 
 /**
- * Returns the objects that nothing needs any more, out of those below `largeFilesPrefix`. List the objects first, and the members
+ * Returns the objects that none of `members` needs, out of those below `largeFilesPrefix`. List the objects first, and the members
  * after that, completely.
  *
  * A large file is needed until its life and all that descend from it are gone. What is unneeded once stays so: a fork starts only from a
@@ -22,9 +20,8 @@ const maxUploadAgeMs = 7 * 24 * 3_600_000;
  * costs no more than a repetition.
  */
 export function unneededLargeFiles(objects: readonly ListedObject[], members: readonly PoolMember[], nowMs: number): ListedObject[] {
-  const present = members.filter(({ gone }) => !gone);
-  const own = new Set(present.map(({ repoId }) => repoId));
-  const inherited = new Set(present.flatMap(({ ancestors }) => ancestors));
+  const own = new Set(members.map(({ repoId }) => repoId));
+  const inherited = new Set(members.flatMap(({ ancestors }) => ancestors));
   const isNeeded = ({ key, lastModifiedMs }: ListedObject) => {
     const parts = parseLargeFileKey(key);
     switch (parts?.kind) {

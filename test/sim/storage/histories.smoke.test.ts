@@ -11,7 +11,7 @@ test("in many histories with faults of every kind, no promise of the storage is 
   expect(failure).toBeUndefined();
   expect(ran).toBe(150);
   const seen = new Map(counts);
-  const events = ["crash", "clean stop", "pause", "a day passes"].map((name) => `event: ${name}`);
+  const events = ["crash", "clean stop", "pause", "a day passes", "a marker is lost"].map((name) => `event: ${name}`);
   const generations = ["push", "compact", "prune", "collect", "fork", "remove", "restore", "expire", "give up", "of several pushes"].map(
     (kind) => `generation: ${kind}`,
   );

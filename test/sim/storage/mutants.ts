@@ -24,19 +24,20 @@ const missing = /which is not in the store|which was deleted|which a ref reaches
 
 const edit = (file: string, find: string, replace: string): Edit => ({ file: `src/storage/${file}`, find, replace });
 const collector = "collect/collect-pool.ts";
+const members = "collect/pool-members.ts";
 
 /** Overwrites or deletes the record before the newest one at the end of each collection. */
 const spoilOldRecords = (spoil: string): Edit[] => [
   edit(
     collector,
-    "const waiting = unnamed",
-    `for (const { marker } of this.#lives.values()) {
+    "const waiting =",
+    `for (const { marker } of members.lives.values()) {
       const newest = await this.#deps.reader.newestOfEncoded(marker.encodedPath, signal);
       const old = newest && newest.n > 1 ? await this.#deps.reader.slot(newest.path, newest.n - 1, signal) : undefined;
       const key = "repos/" + marker.encodedPath + "/g/" + (Number.MAX_SAFE_INTEGER - newest.n + 1).toString(16).padStart(14, "0");
       if (old) await ${spoil};
     }
-    const waiting = unnamed`,
+    const waiting =`,
   ),
 ];
 
@@ -127,7 +128,7 @@ export const mutants: readonly Mutant[] = [
     theme: "packs",
     seed: 1,
     shows: missing,
-    edits: [edit(collector, 'return gcEpoch === "dead" || gcEpoch > parts.gcEpoch + gcEpochSlack;', "return true;")],
+    edits: [edit(collector, "owner.gcEpoch > gcEpoch + gcEpochSlack", "true")],
   },
   {
     title: "generations do not say when they dropped something",
@@ -162,7 +163,7 @@ export const mutants: readonly Mutant[] = [
     theme: "lives",
     seed: 65,
     shows: missing,
-    edits: [edit(collector, 'filter(({ gcEpoch, held }) => gcEpoch === "dead" && !held)', 'filter(({ gcEpoch }) => gcEpoch === "dead")')],
+    edits: [edit(collector, 'member.state === "ended" &&', 'member.state !== "live" &&')],
   },
   {
     title: "a fork reads its source before it writes its marker",
@@ -197,14 +198,14 @@ export const mutants: readonly Mutant[] = [
     theme: "forks",
     seed: 1,
     shows: missing,
-    edits: [edit(collector, "if (mayBePending) return undefined;", 'return { marker, key, gcEpoch: "dead", held: false, ancestors: [] };')],
+    edits: [edit(members, "if (mayBePending) return undefined;", 'return { state: "ended" };')],
   },
   {
     title: "the collector lists repositories only once",
     theme: "forks",
     seed: 2324,
     shows: missing,
-    edits: [edit(collector, "if (fresh === 0) return false;", "return false;")],
+    edits: [edit(members, "if (fresh.length === 0) return true;", "return true;")],
   },
   {
     title: "the collector lists artifacts after repositories",
@@ -214,10 +215,14 @@ export const mutants: readonly Mutant[] = [
     edits: [
       edit(
         collector,
-        "const artifacts = await listAll(this.#deps.store, artifactsPrefix(this.#poolId), signal);",
-        "const pending = await this.#readMembers(signal);\n    const artifacts = await listAll(this.#deps.store, artifactsPrefix(this.#poolId), signal);",
+        "const files = await listPoolFiles(store, this.#poolId, signal);",
+        "let files = await listPoolFiles(store, this.#poolId, signal);",
       ),
-      edit(collector, "const isPending = await this.#readMembers(signal);", "const isPending = pending;"),
+      edit(
+        collector,
+        "unneeded = this.#unneeded(files, members);",
+        "files = await listPoolFiles(store, this.#poolId, signal);\nunneeded = this.#unneeded(files, members);",
+      ),
     ],
   },
   {
@@ -227,11 +232,32 @@ export const mutants: readonly Mutant[] = [
     shows: /which is not in the store|which was deleted|stays for ever/,
     edits: [
       edit(
-        collector,
-        "if (this.#lives.has(marker.repoId)) continue;",
-        "if ([...this.#lives.values()].some((one) => one.marker.encodedPath === marker.encodedPath)) continue;",
+        members,
+        "!this.lives.has(marker.repoId)",
+        "![...this.lives.values()].some((one) => one.marker.encodedPath === marker.encodedPath)",
       ),
     ],
+  },
+  {
+    title: "a repository without a marker counts as ended",
+    theme: "packs",
+    seed: 1,
+    shows: missing,
+    edits: [edit(collector, 'owner.state === "unknown") return "report";', 'owner.state === "unknown") return "delete";')],
+  },
+  {
+    title: "a fork has only one marker",
+    theme: "forks",
+    seed: 1,
+    shows: missing,
+    edits: [edit("markers.ts", "return isFork ?", "return false ?")],
+  },
+  {
+    title: "markers are deleted without an end mark",
+    theme: "networks",
+    seed: 1,
+    shows: /stays for ever/,
+    edits: [edit("markers.ts", "await store.put(endMarksPrefix(life.poolId) + markerName(life), new Uint8Array(), signal);", "")],
   },
   {
     title: "a prune drops objects that a new ref needs",

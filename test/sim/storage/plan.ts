@@ -41,6 +41,8 @@ export interface Plan {
   readonly managed: boolean;
   /** Whether some records are written in the format of an older version. */
   readonly hasOldNodes: boolean;
+  /** Whether the store loses one marker or end mark. */
+  readonly losesMarker: boolean;
 }
 
 /** So long that keys hold only its digest. */
@@ -95,5 +97,6 @@ export function choosePlan(random: Random, theme?: string): Plan {
     timeless: random.int(2) === 0,
     aged: random.int(2) === 0,
     managed: random.int(4) === 0,
+    losesMarker: random.int(3) === 0,
   };
 }

@@ -1,4 +1,5 @@
-import { encodeRepositoryPath, markerKey } from "../../../src/storage/keys.ts";
+import { encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/keys.ts";
+import { markerKeys } from "../../../src/storage/markers.ts";
 import { Client } from "./client.ts";
 import { hourMs, type World } from "./world.ts";
 
@@ -6,7 +7,7 @@ const maxRounds = 8;
 
 /**
  * Stops all nodes, then lets a fresh one work alone: it must be able to write to every repository, and after its collections the store holds
- * exactly what live repositories need.
+ * exactly what live repositories need. Files of a life whose marker or end mark was lost may stay, if the collector reports them.
  */
 export async function recover(world: World): Promise<void> {
   const { random, schedule, ledger, objects } = world;
@@ -16,6 +17,7 @@ export async function recover(world: World): Promise<void> {
   await schedule.run(() => ledger.violation === undefined);
   world.trace(() => "recovery begins");
   const client = new Client(world, world.startNode(), 0, true);
+  let unaccounted = 0;
   const work = async () => {
     for (const path of [...ledger.chains.keys()]) await writeTo(client, path);
     schedule.pass(50 * hourMs);
@@ -23,7 +25,9 @@ export async function recover(world: World): Promise<void> {
     await collectAll(client, true);
     for (let round = 1; ; round++) {
       schedule.pass(25 * hourMs);
-      if (!(await collectAll(client, round % 2 === 0))) return;
+      const result = await collectAll(client, round % 2 === 0);
+      unaccounted = result.unaccounted;
+      if (!result.busy) return;
       if (round > maxRounds) return ledger.break(`the store is not clean after ${maxRounds} collections`);
     }
   };
@@ -35,19 +39,24 @@ export async function recover(world: World): Promise<void> {
   await working;
   // Where no pool is left, no collection looks after the rest.
   const pools = [...objects.keys()].some((key) => key.startsWith("pools/"));
-  for (const key of objects.keys()) if (pools && !isNeeded(world, key)) ledger.break(`${key} stays for ever`);
+  const left = [...objects.keys()].filter((key) => pools && !isNeeded(world, key));
+  const lostLife = world.lostMarker?.split("/").at(-1)?.slice(0, 32);
+  for (const key of left) if (!key.includes(`/p/${lostLife}.`)) ledger.break(`${key} stays for ever`);
+  if (unaccounted < left.length) ledger.break(`${left[0]} stays and is not reported`);
+  if (unaccounted > 0 && lostLife === undefined) ledger.break("the collector cannot account for files, although nothing was lost");
 }
 
-/** Returns whether a collection deleted something or has to wait. */
-async function collectAll({ world, node }: Client, atOnce: boolean): Promise<boolean> {
-  let busy = false;
+/** `busy` says whether a collection deleted something or has to wait. */
+async function collectAll({ world, node }: Client, atOnce: boolean): Promise<{ busy: boolean; unaccounted: number }> {
+  const result = { busy: false, unaccounted: 0 };
   for await (const pools of node.storage.pools(world.signal)) {
     for (const poolId of pools) {
-      const { deleted, heldBack } = await node.storage.collect(poolId, { atOnce }, world.signal);
-      if (deleted + heldBack > 0) busy = true;
+      const { deleted, heldBack, unaccounted } = await node.storage.collect(poolId, { atOnce }, world.signal);
+      if (deleted + heldBack > 0) result.busy = true;
+      result.unaccounted += unaccounted;
     }
   }
-  return busy;
+  return result;
 }
 
 async function writeTo(client: Client, path: string): Promise<void> {
@@ -62,14 +71,15 @@ async function writeTo(client: Client, path: string): Promise<void> {
 }
 
 function isNeeded({ ledger }: World, key: string): boolean {
-  if (!key.startsWith("pools/")) return key.startsWith("repos/");
+  if (!key.startsWith("pools/")) return key.startsWith("repos/") || key.startsWith("ended/") || key === markersCheckedKey;
   for (const chain of ledger.chains.values()) {
     const newest = chain.at(-1);
     if (newest?.generation.state !== "live") continue;
     if (newest.needs.has(key)) return true;
-    const { repoId, poolId, path } = newest.generation;
+    const { repoId, poolId, path, ancestors } = newest.generation;
     const first = chain.find(({ generation }) => generation.repoId === repoId);
-    if (first && key === markerKey(poolId, repoId, first.generation.n, encodeRepositoryPath(path))) return true;
+    const life = { poolId, repoId, n: first?.generation.n ?? 0, encodedPath: encodeRepositoryPath(path) };
+    if (markerKeys(life, ancestors.length > 0).includes(key)) return true;
   }
   return false;
 }

@@ -36,6 +36,7 @@ async function play({ seed, theme }: HistoryRun, traced: boolean): Promise<World
     Object.assign(world.faults, { failure: plan.failure, delay: plan.delay, silence: plan.managed });
     await schedule.run(() => {
       if (random.float() < plan.events) disturb(world, clients);
+      if (plan.losesMarker && world.lostMarker === undefined && random.int(100) === 0) loseMarker(world);
       if (random.int(60) === 0) schedule.releaseLate();
       return ledger.violation === undefined;
     });
@@ -112,6 +113,16 @@ function disturb(world: World, clients: Client[]): void {
   coverage.add(`event: ${name}`);
   world.trace(() => `${victim.process.name}: ${name}`);
   events[name]();
+}
+
+function loseMarker(world: World): void {
+  const keys = [...world.objects.keys()].filter((key) => /^ended\/|^pools\/\w+\/[mf]\//.test(key));
+  const key = keys[world.random.int(Math.max(1, keys.length))];
+  if (key === undefined) return;
+  world.lostMarker = key;
+  world.objects.delete(key);
+  world.coverage.add("event: a marker is lost");
+  world.trace(() => `the store loses ${key}`);
 }
 
 /** Clients of a node that has ended go on through a new one, without what they knew. */

@@ -1,7 +1,12 @@
 import { CodedError, type Random, sharedAbortController } from "../../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
-import { defaultManagedStoreOptions, type Generation, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
+import {
+  defaultManagedStoreOptions,
+  type Generation,
+  newestRecordFormat,
+  type ProbedRepositoryStorage,
+} from "../../../src/storage/index.ts";
 import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage } from "../../support/scratch-storage.ts";
@@ -38,6 +43,8 @@ export class World {
   readonly faults: StoreFaults = { failure: 0, delay: 0, silence: false };
   readonly objects: MemoryObjectStore["objects"] = new MemoryObjectStore().objects;
   readonly keepMs: number;
+  /** The key of the marker or end mark that the store has lost. */
+  lostMarker: string | undefined;
   /** Lines of the trace, if somebody wants to read it. */
   readonly lines: string[] | undefined;
   /** What the codes of the nodes draw from. */
@@ -91,7 +98,7 @@ export class World {
     const storage = provenStorage(store, options, {
       ...{ clock, random, logger: silentLogger, metrics: noMetrics },
       // Nodes of an older version come and go.
-      sharedRecordFormat: () => (plan.hasOldNodes ? 2 + random.int(2) : 3),
+      sharedRecordFormat: () => (plan.hasOldNodes ? 2 + random.int(2) : newestRecordFormat),
     });
     return { process, storage };
   }

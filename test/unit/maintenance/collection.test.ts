@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted, systemRandom } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
-import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 
 const minute = 60_000;
@@ -17,18 +17,26 @@ function garbageSweep(clock: SimClock, broken: readonly string[] = []) {
     collect: async (poolId: string) => {
       collected.push(poolId);
       if (broken.includes(poolId)) throw new CodedError("corrupt", "a record is damaged");
-      return { deleted: 1, deletedBytes: 10 };
+      return { deleted: 1, deletedBytes: 10, unaccounted: 2 };
     },
   };
   const isMine = (poolId: string) => poolId.startsWith("a");
-  const deps = { storage, isMine, clock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
-  return { collected, sweep: new GarbageSweep({ intervalMs: 60 * minute }, deps) };
+  const metrics = createMetrics();
+  const deps = { storage, isMine, clock, random: systemRandom, logger: silentLogger, metrics };
+  return { collected, metrics, sweep: new GarbageSweep({ intervalMs: 60 * minute }, deps) };
 }
 
 test("a node collects its own pools, and a broken one does not keep it from the others", async () => {
   const { collected, sweep } = garbageSweep(new SimClock(), ["a1"]);
   await sweep.sweep(neverAborted);
   expect(collected).toEqual(["a1", "a2", "a3"]);
+});
+
+test("the gauge shows what the last sweep could not account for", async () => {
+  const { metrics, sweep } = garbageSweep(new SimClock());
+  await sweep.sweep(neverAborted);
+  await sweep.sweep(neverAborted);
+  expect(await metrics.expose()).toContain("gitaly_storage_unaccounted_files 6\n");
 });
 
 test("sweeps begin a while after the start and then follow each other at the interval, until the node stops", async () => {

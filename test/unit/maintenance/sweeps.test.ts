@@ -41,7 +41,7 @@ test("a search for garbage pauses while the store does not answer, then goes on 
   const collect = async (poolId: string) => {
     events.push(poolId);
     if (failures[poolId]) throw failures[poolId];
-    return { deleted: 0, deletedBytes: 0 };
+    return { deleted: 0, deletedBytes: 0, unaccounted: 0 };
   };
   const pools = async function* () {
     yield ["a", "b", "c"];
@@ -61,7 +61,7 @@ test("the age of the last search begins again after a whole search, and not afte
     if (down) throw new CodedError("store_unavailable", "the object store does not answer");
     yield ["a"];
   };
-  const storage = { pools, addChecksums, collect: async () => ({ deleted: 0, deletedBytes: 0 }) };
+  const storage = { pools, addChecksums, collect: async () => ({ deleted: 0, deletedBytes: 0, unaccounted: 0 }) };
   const sweep = new GarbageSweep(
     { intervalMs: 1 },
     { clock, random: systemRandom, logger: silentLogger, metrics, isMine: () => true, storage },

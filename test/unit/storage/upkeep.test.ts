@@ -86,13 +86,13 @@ test("a replacement gives way to another one, and a prune to any change of a ref
   expect(await storage.replacePacks(pruned, neverAborted)).toMatchObject({ pruneEpoch: 1, change: { kind: "prune" } });
 });
 
-test("a fork costs a marker and a record, whatever the size of its source, and outlives it", async () => {
+test("a fork costs two markers and a record, whatever the size of its source, and outlives it", async () => {
   const source = await compacted();
   store.requests.splice(0);
   const fork = await storage.fork({ path: "b", source }, neverAborted);
   const written = store.requests.filter(({ op }) => op === "put" || op === "create");
-  expect(written.map(({ op }) => op)).toEqual(["put", "create"]);
-  expect(store.requests.length).toBeLessThanOrEqual(5);
+  expect(written.map(({ op }) => op)).toEqual(["put", "put", "create"]);
+  expect(store.requests.length).toBeLessThanOrEqual(6);
   expect(fork).toMatchObject({ poolId: source.poolId, packs: source.packs, ancestors: [source.repoId] });
   await pushPack(fork, "only-in-fork 0 5");
   expect(await refsOf(storage, await newest())).toEqual(["main 3"]);

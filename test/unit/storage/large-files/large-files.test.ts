@@ -88,7 +88,9 @@ test("in any order of uploads, forks, removals and collections, each repository 
       for (const { do: action, at, content } of steps) {
         const one = lives[at % lives.length] as (typeof lives)[0];
         if (action === "collect") {
-          const members: PoolMember[] = lives.map(({ life, gone, ancestors }) => ({ repoId: life.repoId, gone, ancestors }));
+          const members: PoolMember[] = lives
+            .filter(({ gone }) => !gone)
+            .map(({ life, ancestors }) => ({ repoId: life.repoId, ancestors }));
           deletions.push(...unneededLargeFiles(await scene.listed(), members, 0).map(({ key }) => key));
         } else if (one.gone) {
         } else if (action === "upload") {

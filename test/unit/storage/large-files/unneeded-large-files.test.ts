@@ -36,20 +36,15 @@ test("keys of large files never change", () => {
 });
 
 test("all that a repository has is needed while it exists, except for uploads that were abandoned a week ago", () => {
-  const member = { repoId: life.repoId, gone: false, ancestors: [] };
+  const member = { repoId: life.repoId, ancestors: [] };
   expect(unneeded([member])).toEqual([]);
   expect(unneeded([member], 7 * day)).toEqual([upload]);
 });
 
 test("files outlast their repository while a fork of it exists; locks and uploads do not", () => {
-  const members = (gone: boolean) => [
-    { repoId: life.repoId, gone: true, ancestors: [] },
-    { repoId: "e".repeat(32), gone, ancestors: ["9".repeat(32), life.repoId] },
-  ];
-  expect(unneeded(members(false))).toEqual([lock, upload]);
-  expect(unneeded(members(true))).toEqual([...files, lock, upload]);
+  expect(unneeded([{ repoId: "e".repeat(32), ancestors: ["9".repeat(32), life.repoId] }])).toEqual([lock, upload]);
 });
 
-test("what a late writer left for a repository without a marker is unneeded", () => {
+test("no member needs the files of a repository that is none of them", () => {
   expect(unneeded([])).toEqual([...files, lock, upload]);
 });

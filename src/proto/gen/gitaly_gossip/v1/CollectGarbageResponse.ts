@@ -6,10 +6,12 @@ export interface CollectGarbageResponse {
   'deletedFiles'?: (number);
   'deletedBytes'?: (number | string | Long);
   'heldBackFiles'?: (number);
+  'unaccountedFiles'?: (number);
 }
 
 export interface CollectGarbageResponse__Output {
   'deletedFiles': (number);
   'deletedBytes': (string);
   'heldBackFiles': (number);
+  'unaccountedFiles': (number);
 }

@@ -1,0 +1,216 @@
+import { CodedError, randomHex } from "../../base/index.ts";
+import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../change-repository.ts";
+import { damageError } from "../damage-error.ts";
+import { firstGeneration } from "../first-generation.ts";
+import type { Generation } from "../generation.ts";
+import { artifactsOf } from "../generation-artifacts.ts";
+import {
+  artifactKey,
+  decodeRepositoryPath,
+  encodeRepositoryPath,
+  endMarksPrefix,
+  forkMarkersPrefix,
+  idByteCount,
+  type MarkerParts,
+  markersPrefix,
+  parseMarkerName,
+} from "../keys.ts";
+import { isExpired, removeRepository } from "../life.ts";
+import { lastOfLife } from "../life-span.ts";
+import { listAll } from "../list-all.ts";
+import { findMarker } from "../markers.ts";
+import type { CollectRequest } from "../repository-storage.ts";
+import { fillSlot } from "../slot.ts";
+import { successor } from "../successor.ts";
+import type { PoolFiles } from "./pool-files.ts";
+import { readRetained, restoreMarginMs } from "./retained-names.ts";
+
+export interface PoolMembersOptions extends ChangeOptions, Pick<CollectRequest, "purgedPath"> {
+  /** How long artifacts of a replaced generation stay for slow readers and for a restore, in milliseconds. */
+  readonly keepMs: number;
+  /** After this time, a repository that was begun and never written is given up, in milliseconds. */
+  readonly pendingMs: number;
+}
+
+export interface CollectDeps extends ChangeDeps {
+  /** The time on the store's clock; see `readStoreTime`. */
+  readonly storeTime: () => number;
+}
+
+/** A life and the keys of its markers. Without keys, it was found by its end mark. */
+interface Marked {
+  readonly marker: MarkerParts;
+  readonly keys: readonly string[];
+}
+
+/** What the records say about a life. A pool may have many members, so their generations are not kept. */
+type Standing =
+  | ({ readonly state: "live" } & Pick<Generation, "path" | "repoId" | "n" | "gcEpoch" | "bumpGen" | "ancestors">)
+  /** Removed, and still restorable. */
+  | ({ readonly state: "retained" } & Pick<Generation, "path" | "ancestors">)
+  /** Removed and no longer restorable, or never begun and unable to begin. */
+  | { readonly state: "ended" }
+  /** There is no evidence for any other state. */
+  | { readonly state: "unknown" };
+
+export type Member = Marked & Standing;
+
+/** Finds out which lives use a pool, and what they need. Markers and end marks only lead to the records, which decide. */
+export class PoolMembers {
+  /** By repository id. */
+  readonly lives = new Map<string, Member>();
+  /** The artifacts that retained generations name. */
+  readonly needed = new Set<string>();
+  readonly #poolId: string;
+  readonly #files: PoolFiles;
+  readonly #options: PoolMembersOptions;
+  readonly #deps: CollectDeps;
+
+  constructor(poolId: string, files: PoolFiles, options: PoolMembersOptions, deps: CollectDeps) {
+    this.#poolId = poolId;
+    this.#files = files;
+    this.#options = options;
+    this.#deps = deps;
+  }
+
+  /**
+   * Reads the lives that have a marker, until no new one appears. Returns false, and stops, if one was begun so recently that its first
+   * generation may still be written.
+   */
+  async readMarked(signal: AbortSignal): Promise<boolean> {
+    for (;;) {
+      const fresh = (await this.#listMarkers(signal)).filter(({ marker }) => !this.lives.has(marker.repoId));
+      for (const { marker, keys, writtenAtMs } of fresh) {
+        const mayBePending = writtenAtMs + this.#options.pendingMs > this.#deps.storeTime();
+        const standing = await this.#read({ marker, keys }, mayBePending, signal);
+        if (!standing) return false;
+        this.lives.set(marker.repoId, { marker, keys, ...standing });
+      }
+      if (fresh.length === 0) return true;
+    }
+  }
+
+  /**
+   * Reads those of the lives that have an end mark. Returns whether one of them needs files after all: the store may have lost the record of
+   * its removal, or the retention may have been extended.
+   */
+  async readEnded(repoIds: ReadonlySet<string>, signal: AbortSignal): Promise<boolean> {
+    let isAnyPresent = false;
+    for (const repoId of repoIds) {
+      if (this.lives.has(repoId)) continue;
+      const marker = await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal);
+      const standing = marker && (await this.#read({ marker, keys: [] }, false, signal));
+      if (!marker || !standing) continue;
+      this.lives.set(repoId, { marker, keys: [], ...standing });
+      isAnyPresent ||= "path" in standing;
+    }
+    return isAnyPresent;
+  }
+
+  async #listMarkers(signal: AbortSignal): Promise<readonly (Marked & { readonly writtenAtMs: number })[]> {
+    const lives = new Map<string, Marked & { readonly writtenAtMs: number }>();
+    for (const prefix of [markersPrefix(this.#poolId), forkMarkersPrefix(this.#poolId)]) {
+      for (const { key, lastModifiedMs } of await listAll(this.#deps.store, prefix, signal)) {
+        const marker = parseMarkerName(key.slice(prefix.length));
+        if (!marker) throw new CodedError("corrupt", "a pool has an object that is no marker", { key });
+        const { keys = [], writtenAtMs = 0 } = lives.get(marker.repoId) ?? {};
+        lives.set(marker.repoId, { marker, keys: [...keys, key], writtenAtMs: Math.max(writtenAtMs, lastModifiedMs) });
+      }
+    }
+    return [...lives.values()];
+  }
+
+  /** Undefined if the life is pending. */
+  async #read({ marker, keys }: Marked, mayBePending: boolean, signal: AbortSignal): Promise<Standing | undefined> {
+    const { reader, storeTime } = this.#deps;
+    // The files of a life that has lost all its records are the only way to recover it.
+    const hadRecords = this.#files.written.has(marker.repoId);
+    for (;;) {
+      const newest = await reader.newestOfEncoded(marker.encodedPath, signal);
+      if (!newest || newest.n < marker.n) {
+        if (mayBePending) return undefined;
+        if (hadRecords || (newest?.n ?? 0) < marker.n - 1) return { state: "unknown" };
+        // Its writer gave up, and wrote the end mark.
+        if (keys.length === 0) return { state: "ended" };
+        const path = newest?.path ?? (await this.#pathOf({ marker, keys }, signal));
+        if (path === undefined) return await this.#withoutPath(marker, signal);
+        await this.#fence(path, marker, newest, signal);
+      } else if (newest.repoId === marker.repoId && isExpired(newest, storeTime())) {
+        await removeRepository(newest.path, { expiredAtMs: storeTime() }, this.#options, this.#deps, signal).catch(ignoreRaces);
+      } else {
+        const last = await lastOfLife(marker, newest, this.#deps, signal);
+        if (last) return await this.#readBegun(last, newest, signal);
+        // Another writer got the slot, so this life never began and never will.
+        return { state: hadRecords ? "unknown" : "ended" };
+      }
+    }
+  }
+
+  async #readBegun(last: Generation, newest: Generation, signal: AbortSignal): Promise<Standing> {
+    const { path, repoId, n, gcEpoch, bumpGen } = last;
+    const isLive = last === newest && newest.state === "live";
+    const marginMs = !isLive && this.#files.withLargeFiles.has(repoId) ? restoreMarginMs : 0;
+    const sinceMs = path === this.#options.purgedPath ? Number.POSITIVE_INFINITY : this.#deps.storeTime() - this.#options.keepMs - marginMs;
+    const { names, held, ancestors } = await readRetained(last, newest, sinceMs, this.#deps, signal);
+    for (const name of names) this.needed.add(name);
+    if (!isLive) return held ? { state: "retained", path, ancestors } : { state: "ended" };
+    await this.#checkComplete(newest, signal);
+    return { state: "live", path, repoId, n, gcEpoch, bumpGen, ancestors };
+  }
+
+  /**
+   * Throws if the store lacks a file of a newest generation. Its objects may survive only in files that look like garbage, and a record
+   * without a checksum may have a damaged name in place of the right one.
+   */
+  async #checkComplete(newest: Generation, signal: AbortSignal): Promise<void> {
+    const { store, reader } = this.#deps;
+    for (const { name, sizeBytes } of artifactsOf(newest)) {
+      const key = artifactKey(this.#poolId, name);
+      const [found] = this.#files.artifacts.has(name)
+        ? [this.#files.artifacts.get(name)]
+        : (await store.list({ prefix: key, maxKeys: 1 }, signal)).objects;
+      if (found?.sizeBytes === sizeBytes) continue;
+      // A later generation may have dropped the file, and another collector deleted it.
+      const current = await reader.newest(newest.path, signal);
+      if (current && !artifactsOf(current).some((artifact) => artifact.name === name)) continue;
+      throw damageError(`nothing was collected, because the store lost or truncated a file of ${newest.path}`, {
+        relativePath: newest.path,
+        key,
+      });
+    }
+  }
+
+  /** Fills the slot of a repository that was begun and never written, so that it can no longer be written. */
+  async #fence(path: string, { n }: MarkerParts, before: Generation | undefined, signal: AbortSignal): Promise<void> {
+    const transaction = newTransaction({ kind: "give up", actor: "" }, this.#options, this.#deps);
+    const id = () => randomHex(this.#deps.random, idByteCount);
+    const life = { path, n, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
+    const draft = before ? successor(before, transaction) : { ...firstGeneration(life, transaction), state: "deleted" as const };
+    const record = this.#deps.encode(draft);
+    const outcome = await fillSlot(this.#deps, record, signal);
+    if (outcome.outcome === "unresolved") throw outcome.error;
+    settleSlot(outcome, record.generation, this.#deps);
+  }
+
+  /** The path of a life, which the keys of its markers may have only as a digest. Undefined if no marker has it in its body. */
+  async #pathOf({ marker: { encodedPath }, keys }: Marked, signal: AbortSignal): Promise<string | undefined> {
+    const known = decodeRepositoryPath(encodedPath);
+    if (known !== undefined) return known;
+    const bodies = await Promise.all(keys.map((key) => this.#deps.store.get(key, 4096, signal)));
+    return bodies.map((body) => Buffer.from(body ?? []).toString("utf8")).find((path) => encodeRepositoryPath(path) === encodedPath);
+  }
+
+  /**
+   * A pending life whose slot cannot be filled. Either it was ended meanwhile, or a version that made no forks wrote its marker without a
+   * body, so that it names nothing of others.
+   */
+  async #withoutPath({ repoId }: MarkerParts, signal: AbortSignal): Promise<Standing> {
+    return { state: (await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal)) ? "ended" : "unknown" };
+  }
+}
+
+/** If the repository was removed, or others raised its epoch, or the outcome is unknown, then a further look finds out what is left to do. */
+export function ignoreRaces(error: unknown): void {
+  const isRace = (["repository_not_found", "conflict", "outcome_unknown"] as const).some((code) => CodedError.is(error, code));
+  if (!isRace) throw error;
+}
