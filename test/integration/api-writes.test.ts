@@ -54,6 +54,18 @@ describe.each(["cluster", "standalone"] as const)("on a node of kind %s", (kind)
     expect(stale).toMatchObject({ status: 409, json: { error: { code: "conflict", parent: answer.json.id } } });
   });
 
+  test("a commit that only deletes a nested file changes every tree above it", async () => {
+    const commit = (parent: string | undefined, changes: object[]) =>
+      api.ask("POST", "/commits", { branch: "nested", parent, message: "Nested", author, changes });
+    await commit(
+      "main",
+      ["x/y/a", "x/y/b"].map((path) => ({ action: "write", path, content: path })),
+    );
+    expect(await commit(undefined, [{ action: "delete", path: "x/y/a" }])).toMatchObject({ status: 201 });
+    await work.git("fetch", "-q", "node", "nested");
+    expect(await work.git("ls-tree", "-r", "--name-only", "FETCH_HEAD", "x")).toBe("x/y/b");
+  });
+
   test("of two commits on the same parent, one is made", async () => {
     await api.ask("POST", "/branches", { name: "race", target: "main" });
     const { target: parent } = (await api.ask("GET", "/branches/race")).json;
@@ -71,7 +83,10 @@ describe.each(["cluster", "standalone"] as const)("on a node of kind %s", (kind)
     await commit("left", "main", "both", "1\n");
     await commit("right", "left", "r", "r\n");
     await commit("left", undefined, "l", "l\n");
-    const merged = await api.ask("POST", "/merges", { branch: "left", source: "right", author });
+    const { target: tip } = (await api.ask("GET", "/branches/left")).json;
+    const stale = await api.ask("POST", "/merges", { branch: "left", parent: "left~1", source: "right", author });
+    expect(stale).toMatchObject({ status: 409, json: { error: { code: "conflict", parent: tip } } });
+    const merged = await api.ask("POST", "/merges", { branch: "left", parent: tip, source: "right", author });
     expect(merged).toMatchObject({ status: 201 });
     expect(await api.ask("POST", "/merges", { branch: "left", source: "right", author })).toMatchObject({ status: 200, json: merged.json });
     await work.git("fetch", "-q", "node", "left", "right");

@@ -105,6 +105,17 @@ test("if a node accepts a call and reports a failure, a write ends with that fai
   expect(cluster.nodes[0]?.handled).toEqual(["RepositoryExists"]);
 });
 
+test.each([{ "Upper Case": "a" }, { "key-bin": "a" }, { key: "é" }])(
+  "the client refuses the metadata %o before it sends anything",
+  async (metadata) => {
+    await using cluster = await startRpcNodes(1, toyServices);
+    await using client = new GitalyClient({ addresses: cluster.nodes[0]?.address ?? "" });
+    const error = await failureOf(client.repository.repositoryExists({ repository }, { metadata }));
+    expect(error).toMatchObject({ code: "invalid_argument", message: "request metadata is not printable ASCII" });
+    expect(cluster.nodes[0]?.handled).toEqual([]);
+  },
+);
+
 test("64-bit numbers keep all their digits", async () => {
   const size = "9007199254740993";
   await using cluster = await startRpcNodes(1, () => ({ "gitaly.RepositoryService": { RepositorySize: async () => ({ size }) } }));

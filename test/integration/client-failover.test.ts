@@ -1,6 +1,6 @@
 import { createServer, type Socket } from "node:net";
-import { Metadata, type ServerUnaryCall, type sendUnaryData, status } from "@grpc/grpc-js";
-import { afterEach, expect, test } from "vitest";
+import { Metadata, type ServerUnaryCall, type ServerWritableStream, type sendUnaryData, status } from "@grpc/grpc-js";
+import { afterEach, expect, test, vi } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { type RawBidi, redirectUnary, startRawServer } from "../support/raw-grpc-server.ts";
@@ -137,4 +137,29 @@ test("a unary write whose connection breaks is not sent again, but a read is", a
   expect(error.code).toBe("outcome_unknown");
   expect(error.fields["grpcCode"]).toBe(status.CANCELLED);
   expect(cluster.nodes[0]?.handled).toEqual(["RepositoryExists"]);
+});
+
+test("a response stream that breaks after its first message fails, and is not repeated on another node", async () => {
+  await using peer = await startRawServer({
+    "gitaly.RefService": { ListRefs: (call: ServerWritableStream<object, object>) => call.write({ references: [] }) },
+  });
+  await using cluster = await startRpcNodes(1, toyServices);
+  await using client = new GitalyClient({ addresses: [peer.address, cluster.nodes[0]?.address ?? ""] });
+  const read = async () => {
+    for await (const _message of client.ref.listRefs({ repository: repositoryAt("a.git") })) peer.kill();
+  };
+  expect((await failureOf(read())).code).toBe("node_unavailable");
+  expect(cluster.nodes[0]?.handled).toEqual([]);
+});
+
+test("the owner that a redirect names gets the next call, although no node describes the ring", async () => {
+  await using owner = await startRawServer({
+    "gitaly.RepositoryService": { RepositoryExists: (_: unknown, done: sendUnaryData<object>) => done(null, { exists: true }) },
+  });
+  const owners = vi.fn(() => [{ node: "owner", address: `grpc://${owner.address}` }]);
+  await using first = await startRawServer({ "gitaly.RepositoryService": { RepositoryExists: redirectUnary(owners, "first") } });
+  await using client = new GitalyClient({ addresses: first.address });
+  for (let i = 0; i < 3; i++)
+    expect(await client.repository.repositoryExists({ repository: repositoryAt("a.git") })).toEqual({ exists: true });
+  expect(owners).toHaveBeenCalledTimes(1);
 });

@@ -129,6 +129,19 @@ test("a read-only transaction on a replica takes several statements in one text"
   client.release();
 });
 
+test("the next client does not inherit the settings of one that was released", async () => {
+  const pool = await openPool();
+  const first = await pool.connect();
+  await first.query("SET application_name = 'first'");
+  first.release();
+  const next = await pool.connect();
+  await next.query("BEGIN");
+  const { rows } = await next.query("SHOW application_name");
+  await next.query("ROLLBACK");
+  next.release();
+  expect(rows).toEqual([{ application_name: expect.not.stringMatching("first") }]);
+});
+
 test("a client that was ended may be released", async () => {
   const client = await (await openPool()).connect();
   await (client as unknown as pg.Client).end();

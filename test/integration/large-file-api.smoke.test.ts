@@ -67,6 +67,13 @@ test("content that does not match its id is refused, and leaves nothing behind",
   expect((await batch("download", [{ oid: wrong, size: 5 }])).body.objects).toMatchObject([{ oid: wrong, error: { code: 404 } }]);
 });
 
+test("an upload above the size limit is refused without a batch request too", async () => {
+  const large = randomBytes(1_000_001);
+  const response = await fetch(`${node.url}/a.git/info/lfs/uploads/${sha(large)}/${large.length}`, { method: "PUT", body: large });
+  expect(await response.json()).toMatchObject({ message: "the LFS object is larger than this server allows (lfs.max_file_bytes)" });
+  expect((await batch("download", [{ oid: sha(large), size: large.length }])).body.objects?.[0]?.error).toMatchObject({ code: 404 });
+});
+
 test("each bad entry of a batch gets its own error", async () => {
   const big = { oid: "a".repeat(64), size: 2_000_000 };
   const { status, body } = await batch("upload", [big, { oid: "../../x", size: 1 }, { oid, size: 1 }, { oid: "b".repeat(64), size: 1 }]);

@@ -125,3 +125,18 @@ test("WarmRepositories fetches what the node lacks, and says which repositories 
   ]);
   expect((await warm())[0]).toEqual({ relativePath: paths[0], fetchedBytes: "0", problem: "" });
 });
+
+test("a node that is handing over its repositories refuses to fetch any", async () => {
+  const { node: n1 } = await startWithRepositories();
+  // After the first repository, this rate holds up the hand-over until n2 stops.
+  const slow = { GITALY_CLUSTER_WARM_UP_RATE: "1", GITALY_CLUSTER_WARM_UP_PARALLEL: "1", GITALY_CLUSTER_WARM_UP_TIMEOUT: "0s" };
+  const n2 = await start("n2", n1, slow);
+  await n2.server.whenReady(neverAborted);
+  await until("both nodes know the new ring", async () => new Set([...(await owners(n1)).values()]).size === 2);
+  const draining = n1.server.drain();
+  await until("the hand-over has begun", async () => (await misses(n2)) > 0);
+  await using client = clientOf(n1);
+  const warming = readAll(client.cluster.warmRepositories({ repositories: [repositoryAt(paths[0] as string)] }));
+  await expect(warming).rejects.toMatchObject({ code: "node_unavailable" });
+  await Promise.all([n2.server.drain(), draining]);
+});

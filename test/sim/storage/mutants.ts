@@ -45,21 +45,21 @@ export const mutants: readonly Mutant[] = [
   {
     title: "an occupied slot counts as lost, whoever has it",
     theme: "pushes",
-    seed: 2,
+    seed: 21,
     shows: wrongAnswer,
     edits: [edit("slot.ts", 'if (owner.txid === own.txid) return { outcome: "won" };', "")],
   },
   {
     title: "a push of unknown outcome is called refused",
     theme: "pushes",
-    seed: 54,
+    seed: 400,
     shows: wrongAnswer,
     edits: [edit("group-commit.ts", "    return outcome;\n  }", '    return { outcome: "refused", error: timeIsUp(base.path) };\n  }')],
   },
   {
     title: "a record is refused while its slot is unresolved",
     theme: "pushes",
-    seed: 15,
+    seed: 119,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -72,7 +72,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "another body is sent to an unresolved slot",
     theme: "pushes",
-    seed: 5,
+    seed: 21,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -92,28 +92,28 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a read joins a request that was sent before it",
     theme: "pushes",
-    seed: 9,
+    seed: 114,
     shows: /a read returned generation|the store lost generations/,
     edits: [edit("coalescer.ts", "return this.#wait(lane.next, signal);", "return this.#wait(lane.running, signal);")],
   },
   {
     title: "uploads never grow too old",
     theme: "packs",
-    seed: 3,
+    seed: 25,
     shows: missing,
     edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "false")],
   },
   {
     title: "uploads may be one epoch older than the collector assumes",
     theme: "packs",
-    seed: 16,
+    seed: 25,
     shows: missing,
     edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "gcEpoch - own.gcEpoch > gcEpochSlack + 1")],
   },
   {
     title: "the age of uploads is counted from the last attempt",
     theme: "packs",
-    seed: 16,
+    seed: 101,
     shows: missing,
     edits: [
       edit(
@@ -126,28 +126,28 @@ export const mutants: readonly Mutant[] = [
   {
     title: "what no generation names is deleted at once",
     theme: "packs",
-    seed: 1,
+    seed: 7,
     shows: missing,
     edits: [edit(collector, "owner.gcEpoch > gcEpoch + gcEpochSlack", "true")],
   },
   {
     title: "generations do not say when they dropped something",
     theme: "packs",
-    seed: 2,
+    seed: 5,
     shows: missing,
     edits: [edit("successor.ts", "lastDrop: drops ? draft.n : base.lastDrop", "lastDrop: base.lastDrop")],
   },
   {
     title: "a push goes on in a repository that was created anew",
     theme: "lives",
-    seed: 65,
+    seed: 71,
     shows: new RegExp(`${missing.source}|a push to an earlier repository`),
     edits: [edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', 'state !== "live"')],
   },
   {
     title: "a push brings a removed repository back",
     theme: "networks",
-    seed: 8,
+    seed: 56,
     shows: /brings a removed repository back/,
     edits: [
       edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', "repoId !== own.repoId"),
@@ -163,7 +163,7 @@ export const mutants: readonly Mutant[] = [
     theme: "lives",
     seed: 65,
     shows: missing,
-    edits: [edit(collector, 'member.state === "ended" &&', 'member.state !== "live" &&')],
+    edits: [edit(members, "for (const name of names) this.needed", "for (const name of isLive ? names : []) this.needed")],
   },
   {
     title: "a fork reads its source before it writes its marker",

@@ -54,6 +54,13 @@ test("while a change spreads, redirects of the next ring and of the described on
   expect([urls(memory.nodesFor("x"))[0], urls(memory.nodesFor("y"))[0]]).toEqual(["grpc://a:1", "grpc://b:1"]);
 });
 
+test("calls with different zones or replica counts do not share an entry", () => {
+  const memory = new OwnerMemory(10);
+  memory.remember("x", a, "ring", { zone: "eu", replicas: 0 });
+  expect(memory.nodesFor("x", { zone: "us", replicas: 0 })).toEqual(noNodes);
+  expect(memory.nodesFor("x", { zone: "eu", replicas: 3 })).toEqual(noNodes);
+});
+
 test("calls with wishes have entries of their own, since they may have other owners", () => {
   for (const wish of [
     { zone: "eu", replicas: 0 },

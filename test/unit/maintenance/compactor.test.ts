@@ -1,8 +1,9 @@
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import { Compactor } from "../../../src/maintenance/index.ts";
-import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { RepackOptions, RepositoryUpkeep, StoredVersion } from "../../../src/repository/index.ts";
+import { deferred } from "../../support/deferred.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 import { simRandom } from "../../support/sim-random.ts";
 
@@ -85,9 +86,11 @@ beforeEach(() => {
   upkeep = new FakeUpkeep();
 });
 
-function compactor(more: { rank?: number | undefined; isBusy?: () => boolean; maxRunning?: number; maxWaiting?: number } = {}): Compactor {
-  const { rank = 0, isBusy = () => false, maxRunning = 1, ...options } = more;
-  const parts = { clock, random: simRandom(1), logger: silentLogger, metrics: noMetrics };
+function compactor(
+  more: { rank?: number | undefined; isBusy?: () => boolean; maxRunning?: number; maxWaiting?: number; logger?: Logger } = {},
+): Compactor {
+  const { rank = 0, isBusy = () => false, maxRunning = 1, logger = silentLogger, ...options } = more;
+  const parts = { clock, random: simRandom(1), logger, metrics: noMetrics };
   return new Compactor({ maxRunning, ...options }, { ...parts, upkeep, isBusy, rankOf: () => ("rank" in more ? more.rank : rank) });
 }
 
@@ -185,6 +188,29 @@ test("a repository that packing anew does not help is not packed again and again
   upkeep.push("a", 400);
   await clock.advance(5 * minute);
   expect(repacked).toBeLessThan(7);
+});
+
+test("a repack that leaves a pack with a bitmap counts as a success", async () => {
+  const warn = vi.fn();
+  await using _compactor = compactor({ logger: { ...silentLogger, warn, child: () => ({ ...silentLogger, warn }) } });
+  upkeep.push("a", 400);
+  await clock.advance(minute);
+  expect(upkeep.done).toContain("repack a");
+  expect(warn).not.toHaveBeenCalled();
+});
+
+test("disposing waits until a running compaction has stopped", async () => {
+  const step = deferred();
+  upkeep.inStep = () => step.promise;
+  const disposed = vi.fn();
+  const running = compactor();
+  upkeep.push("a", 10);
+  await clock.advance(0);
+  const disposing = running[Symbol.asyncDispose]().then(disposed);
+  await clock.advance(minute);
+  expect(disposed).not.toHaveBeenCalled();
+  step.resolve();
+  await disposing;
 });
 
 test("one repository is compacted at a time, the others wait, and what was pushed meanwhile is seen", async () => {

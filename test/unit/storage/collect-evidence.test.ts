@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { GarbageSweep } from "../../../src/maintenance/index.ts";
+import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { artifactsOf } from "../../../src/storage/generation-artifacts.ts";
 import { type Generation, LargeFiles, largeFileKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/keys.ts";
@@ -238,6 +240,18 @@ test("a damaged marker does not make the collector write a record at another pat
   });
   await collect(base);
   expect(keysWith("repos/")).toEqual([recordOf(base, 1)]);
+});
+
+test("a background sweep leaves the uploads of a running push alone", async () => {
+  const base = await create();
+  const sweep = new GarbageSweep(
+    { intervalMs: hour },
+    { storage, isMine: () => true, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics },
+  );
+  const key = lateUpload(base);
+  for (let i = 0; i < 3; i++) await sweep.sweep(neverAborted);
+  expect(store.objects.has(key)).toBe(true);
+  expect(await storage.newest("a", neverAborted)).toMatchObject({ gcEpoch: 0 });
 });
 
 test("a purge ends the retention of every life of its path, and of no other", async () => {

@@ -165,6 +165,10 @@ test("once a store has answered nobody for a while, requests fail at once until 
   down = false;
   await clock.advance(7000);
   expect(await clock.until(store.get("a", 1, neverAborted))).toBeUndefined();
+  // The next outage is noticed too.
+  down = true;
+  await expect(clock.until(store.get("a", 1, neverAborted))).rejects.toMatchObject({ code: "store_unavailable" });
+  await expect(clock.until(store.get("a", 1, neverAborted))).rejects.toMatchObject({ retryAfterMs: 2000 });
   await store[Symbol.asyncDispose]();
   expect(clock.pending).toBe(0);
 });

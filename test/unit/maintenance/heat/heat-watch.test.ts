@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { CodedError, sharedAbortController } from "../../../../src/base/index.ts";
 import { HeatWatch, type HeatWatchDeps } from "../../../../src/maintenance/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
@@ -78,4 +78,10 @@ test("what could not be told is told later, and a node that does not own a repos
   await foreign.clock.advance(60_000);
   expect(foreign.told).toEqual([]);
   await foreign.end();
+});
+
+test("a node that stops takes no further sample", async () => {
+  const sample = vi.fn(() => new Map());
+  await scene({ meter: { sample } }).end();
+  expect(sample).not.toHaveBeenCalled();
 });

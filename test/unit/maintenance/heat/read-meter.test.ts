@@ -29,3 +29,11 @@ test("long reads count by their number, short ones by the time that they take to
   expect((await pass(clock, meter, 10)).get("clones.git")).toBeCloseTo(5 / Math.E, 1);
   expect((await pass(clock, meter, 60)).size).toBe(0);
 });
+
+test("the first sample covers the time since the meter was made", async () => {
+  const clock = new SimClock();
+  const meter = new ReadMeter({ clock });
+  using _read = meter.begin("a.git");
+  await clock.advance(10_000);
+  expect(meter.sample().get("a.git")).toBeCloseTo(1 - 1 / Math.E, 2);
+});
