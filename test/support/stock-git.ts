@@ -25,9 +25,11 @@ export interface GitResult {
 /** Runs the stock git client to its end and returns its exit status. */
 export async function runGit(
   args: readonly string[],
-  options: { cwd?: string; env?: Record<string, string>; signal?: AbortSignal } = {},
+  options: { cwd?: string; env?: Record<string, string>; signal?: AbortSignal; input?: Uint8Array } = {},
 ): Promise<GitResult> {
-  const child = spawn("git", args, { cwd: options.cwd, env: { ...cleanEnv, ...options.env }, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn("git", args, { cwd: options.cwd, env: { ...cleanEnv, ...options.env }, stdio: "pipe" });
+  // Git may exit before it reads; its status says why.
+  child.stdin.on("error", () => {}).end(options.input);
   const stop = () => child.kill("SIGKILL");
   options.signal?.addEventListener("abort", stop, { once: true });
   let stdout = "";
