@@ -91,6 +91,18 @@ test("a clone has what was pushed before it, also after a force push, a new tag 
   expect(await clone()).toEqual(["other", "second", "first"]);
 });
 
+test("a single-branch clone gets an annotated tag that was moved since the last one", async () => {
+  const clonedTag = async () => {
+    await clone("--single-branch");
+    return await git("-C", join(dir.path, `clone-${clones - 1}`), "rev-parse", "v1");
+  };
+  for (const target of ["HEAD~1", "HEAD"]) {
+    await git("-C", work, "tag", "-f", "-m", "release", "v1", target);
+    await git("-C", work, "push", "-q", "--force", `${node.url}/a.git`, "v1");
+    expect(await clonedTag()).toBe(await git("-C", work, "rev-parse", "v1"));
+  }
+});
+
 /** The answer to a clone of everything, as a client reads it piece by piece. */
 async function ask(signal = neverAborted): Promise<AsyncIterator<Uint8Array>> {
   const oid = (await git("-C", work, "rev-parse", "HEAD")).trim();
