@@ -14,7 +14,7 @@ import { CatfilePool } from "./objects/catfile-pool.ts";
 import { ObjectDraft } from "./objects/object-draft.ts";
 import { ObjectReader } from "./objects/object-reader.ts";
 import { peelTags } from "./objects/peel-tags.ts";
-import { findComplaints, historyBytes, packHistory, reachesEverything } from "./objects/reachable.ts";
+import { findComplaints, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
 import { Packer } from "./packing/packer.ts";
 import { tidy, unsetConfig } from "./packing/tidy.ts";
 import { commandOutput } from "./processes/command-output.ts";
@@ -118,13 +118,14 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       describeObject: (view, revision, wish, signal) => objects.describe(view, revision, wish, signal),
       createDraft: (format) => ObjectDraft.create(dir, format),
       output: (view, command, signal) => commandOutput({ gate, dir }, view, command, signal),
-      reachesEverything: (view, tips, signal) => reachesEverything(gate, view, tips, signal),
+      holdsExactly: (view, tips, signal) => holdsExactly(gate, view, tips, signal),
       historyBytes: (view, tips, signal) => historyBytes(gate, view, tips, signal),
       packHistory: (view, tips, into, signal) => packHistory(gate, view, tips, into, signal),
       findComplaints: (view, signal) => findComplaints(gate, view, signal),
       peel: (view, oids, signal) => pool.with(view, signal, (catfile) => peelTags(catfile, oids, signal)),
       mergePacks: (snapshot, into, signal, priority) => packer.merge(snapshot, into, signal, priority),
       repack: (snapshot, dir, signal) => packer.repack(snapshot, dir, signal),
+      packRecent: (snapshot, recent, dir, signal) => packer.packRecent(snapshot, recent, dir, signal),
       tidy: (directories, options, signal) => tidy(gate, directories, options, signal),
       unsetConfig: (directories, name, signal) => unsetConfig(gate, directories, name, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),

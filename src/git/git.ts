@@ -1,7 +1,7 @@
 import type { ByteString, CodedError } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, RefResult, RefUpdate } from "../refs/index.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
-import type { PacksToReplace, Priority, Repacked } from "./packing/packer.ts";
+import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
 import type { TidyOptions } from "./packing/tidy.ts";
 import type { GitCommand } from "./processes/command-table.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
@@ -280,10 +280,10 @@ export interface Git extends AsyncDisposable {
   output(view: RepositoryView, command: ReadingCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
 
   /**
-   * Whether the history of `tips` has every object of the repository's packs, so that whoever may read the tips may read all. Costs little if
-   * the packs have a bitmap.
+   * Whether the repository's packs hold the history of `tips` and nothing else. Costs little if they have a bitmap. Errors: `git_failed`,
+   * also if an object of that history is missing.
    */
-  reachesEverything(view: RepositoryView, tips: ReadonlySet<string>, signal: AbortSignal): Promise<boolean>;
+  holdsExactly(view: RepositoryView, tips: ReadonlySet<string>, signal: AbortSignal): Promise<boolean>;
 
   /** How many bytes the history of `tips` takes in the repository's packs. Costs little if they have a bitmap. Errors: `git_failed`. */
   historyBytes(view: RepositoryView, tips: ReadonlySet<string>, signal: AbortSignal): Promise<number>;
@@ -308,6 +308,12 @@ export interface Git extends AsyncDisposable {
    * private directory on the same disk. Errors: `git_failed`.
    */
   repack(snapshot: PacksToReplace, dir: string, signal: AbortSignal): Promise<Repacked>;
+
+  /**
+   * After `repack` into `dir`, packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined if
+   * there are none. Errors: `git_failed`, also if one of them names a missing object.
+   */
+  packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
 
   /** Packs a plain repository of git. No object is deleted. Errors: `git_failed`. */
   tidy(directories: RepositorySnapshot, options: TidyOptions, signal: AbortSignal): Promise<void>;

@@ -26,11 +26,12 @@ export type {
   SmallPush,
   UploadPackOptions,
 } from "./git.ts";
+export { allIds } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";
 export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
-export type { Repacked } from "./packing/packer.ts";
+export type { PacksToReplace, Repacked } from "./packing/packer.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
 export type { ProgramOutput } from "./processes/talk.ts";

@@ -14,6 +14,8 @@ export interface StoredVersion {
   readonly packs: readonly PackFacts[];
   /** Whether the refs are spread over so many tables that reading them costs more than it must. */
   readonly manyRefTables: boolean;
+  /** Set by a repack that did nothing, because the repository has no refs and its objects are within their grace period. */
+  readonly isRepackPostponed?: boolean;
 }
 
 export interface RepackOptions {
@@ -37,14 +39,17 @@ export interface RepositoryUpkeep {
 
   /**
    * Packs everything anew: one pack with a bitmap for what the refs reach. `prune` says when all other objects are dropped: `large` if they
-   * take a considerable part of the repository. Otherwise they stay in a pack of their own, also if a ref changes meanwhile. Returns and
-   * errors as `mergePacks`.
+   * take a considerable part of the repository and are past their grace period. Otherwise they stay in packs of their own, also if a ref
+   * changes meanwhile. Returns and errors as `mergePacks`.
    *
    * `onStart` gets the version that is packed. Packs that are added to it later may be merged meanwhile.
    */
   repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined>;
 
-  /** Drops all objects that no ref reaches. Costs little if there are none. Errors: those of `mergePacks`. */
+  /**
+   * Drops all objects that no ref reaches, without a grace period. Costs little if there are none. Errors: `conflict` if other changes kept
+   * getting in the way; those of `mergePacks`.
+   */
   prune(relativePath: string, signal: AbortSignal): Promise<void>;
 
   /** Merges tables of refs. Returns whether there were too many. */

@@ -10,6 +10,7 @@ import {
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
 import { addChecksums } from "./add-checksums.ts";
+import { areOlderThan } from "./are-older-than.ts";
 import { fetchArtifactFile } from "./artifacts.ts";
 import type { ChangeDeps } from "./change-repository.ts";
 import { changeSymbolicRef } from "./change-symbolic-ref.ts";
@@ -212,6 +213,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
     return await addChecksums(poolId, this.#options, this.#deps, linked.signal);
+  }
+
+  areOlderThan(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<boolean> {
+    return areOlderThan(poolId, artifacts, ageMs, this.#deps, signal);
   }
 
   async *pools(signal: AbortSignal): AsyncGenerator<readonly string[]> {

@@ -20,7 +20,7 @@ export interface PackReplacement {
   /** The objects to drop. */
   readonly unreachable?: {
     readonly pack: LocalPack;
-    /** Whether a ref of a newer generation needs one of them. Then the pack stays, in front of the others. */
+    /** Whether a newer generation needs one of them. Then the pack stays, in front of the others. */
     readonly isNeeded: (newest: Generation, signal: AbortSignal) => Promise<boolean>;
   };
   /** Git's commit-graph file for the new packs. Without it, the generation keeps the one that it has. */
@@ -53,7 +53,9 @@ export async function replacePacks(
   let kept: readonly Pack[] | undefined;
   const change = async (newest: Generation, limited: AbortSignal) => {
     if (!isPossible(newest, replacement)) return undefined;
-    if (!prunes || hasSameRefs(newest, base)) return replaceIn(newest, replaced, { packs, commitGraph, prunes });
+    // A new pack may hold a commit that reuses an object to drop, although no ref has changed.
+    const hasNewPacks = unreachable !== undefined && newest.packs.length > base.packs.length;
+    if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks)) return replaceIn(newest, replaced, { packs, commitGraph, prunes });
     if (!unreachable) return undefined;
     if (!(await unreachable.isNeeded(newest, limited))) return replaceIn(newest, replaced, { packs, commitGraph, prunes });
     if (!kept) {

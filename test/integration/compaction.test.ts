@@ -1,5 +1,6 @@
-import { existsSync } from "node:fs";
-import { appendFile, readdir, rm } from "node:fs/promises";
+import { randomBytes } from "node:crypto";
+import { createReadStream, existsSync } from "node:fs";
+import { appendFile, readdir, rm, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
@@ -183,10 +184,70 @@ test("a repository whose last branch was deleted ends up without packs, and take
   const base = (await node.storage.newest("a.git", neverAborted)) as Generation;
   const updates = [{ ref: "refs/heads/main", oldOid: (await git("-C", work, "rev-parse", "HEAD")).trim(), newOid: "0".repeat(40) }];
   await node.storage.publish({ path: "a.git", base, updates, atomic: false, packs: [], disconnected: async () => [] }, neverAborted);
-  expect((await repack("large"))?.packs).toEqual([]);
+  expect(await repack("large")).toMatchObject({ isRepackPostponed: true, packs: [{ hasBitmap: false }] });
+  expect((await repack("always"))?.packs).toEqual([]);
   expect(await repack("large")).toBeUndefined();
   await push();
   expect(await clone()).toContain("refs/heads/main");
+});
+
+/** Begins to store a child of `parent` that no ref reaches, as a squash does. The result finishes the write. */
+async function beginToKeep(parent: string): Promise<() => Promise<string>> {
+  const oid = (await git("-C", work, "commit-tree", "-p", parent, "-m", "squash", `${parent}^{tree}`)).trim();
+  const name = await runGit(["-C", work, "pack-objects", "-q", join(dir.path, "kept")], { input: Buffer.from(`${oid}\n`) });
+  const write = await node.deps.repositories.value.write({ storageName: "default", relativePath: "a.git" }, neverAborted);
+  await write.base.describeObject(parent, {}, neverAborted);
+  return async () => {
+    await using _write = write;
+    await write.keep(createReadStream(join(dir.path, `kept-${name.stdout.trim()}.pack`)), neverAborted);
+    return oid;
+  };
+}
+
+test("an automatic prune keeps the old objects that a commit reuses which is stored while it runs", async () => {
+  await create();
+  await push();
+  await writeFile(join(work, "large"), randomBytes(11 << 20));
+  const lost = await push();
+  await git("-C", work, "reset", "-q", "--hard", "HEAD~1");
+  await push();
+  const [garbage] = (await repack("large"))?.packs ?? [];
+  const { poolId } = (await node.storage.newest("a.git", neverAborted)) as Generation;
+  await utimes(join(dir.path, "objects", "pools", poolId, "p", garbage?.id as string), 1, 1);
+  let kept: string | undefined;
+  const upkeep = node.upkeepWith(async () => {
+    kept ??= await (await beginToKeep(lost))();
+  });
+  await upkeep.repack("a.git", { prune: "large" }, neverAborted);
+  expect(await isServed(kept as string)).toBe(true);
+});
+
+test("a commit that no ref reaches is refused if a prune has meanwhile dropped what it reuses", async () => {
+  await create();
+  await push();
+  const lost = await push();
+  const tip = await push("main", "--amend");
+  const [keepDangling, keepWhole] = [await beginToKeep(lost), await beginToKeep(tip)];
+  await repack("always");
+  await expect(keepDangling()).rejects.toMatchObject({ code: "conflict" });
+  expect(await isServed(await keepWhole())).toBe(true);
+});
+
+test("a prune that pushes keep from dropping anything says so", async () => {
+  await create();
+  await push();
+  const lost: string[] = [];
+  for (let i = 0; i < 4; i++) {
+    lost.push(await push());
+    await push("main", "--amend");
+  }
+  // Each attempt uploads twice: the reachable objects, then the unreachable ones that the new ref needs.
+  let uploads = 0;
+  const upkeep = node.upkeepWith(async () => {
+    if (uploads++ % 2 === 0) await publish(`side-${uploads}`, lost.shift() as string, []);
+  });
+  await expect(upkeep.prune("a.git", neverAborted)).rejects.toMatchObject({ code: "conflict", fields: { attempts: 3 } });
+  expect(await isServed(lost[0] as string)).toBe(true);
 });
 
 test("packs that are pushed while everything is packed anew can be merged meanwhile", async () => {

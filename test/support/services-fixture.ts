@@ -252,6 +252,7 @@ export class ServicesFixture {
       changeSettings: notFaked,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked, verify: notFaked },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
+      areOlderThan: notFaked,
       health: this.storeHealth,
       newest: async (path) => this.repositories.get(path)?.generation,
       lastKnown: (path) => {
@@ -317,7 +318,8 @@ export class ServicesFixture {
       peel: none,
       mergePacks: none,
       repack: none,
-      ...{ reachesEverything: none, historyBytes: none, packHistory: none, findComplaints: none },
+      packRecent: none,
+      ...{ holdsExactly: none, historyBytes: none, packHistory: none, findComplaints: none },
       parseConfig: none,
       runHook: none,
       listRefs: none,

@@ -80,7 +80,7 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
   addRepoOptions(repo.command("gc"))
     .description("Garbage-collect files that neither a repository nor its forks need; nodes also do this automatically")
     .argument("<repo>", repoHelp)
-    .option("--now", "do not wait for in-flight pushes, which may have to be retried")
+    .option("--now", "prune all unreachable objects, and do not wait for in-flight pushes, which may have to be retried")
     .action((path: string, options: GcOptions) => submit((context) => runRepoGc(path, options, context)));
   addAddrOptions(repo.command("warm"))
     .description("Prefetch repositories into their owners' caches")

@@ -6,8 +6,11 @@ import { readOutput } from "../processes/read-output.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { countPackedObjects } from "./count-packed.ts";
 
-/** Whether the history of `tips` has every object of the repository's packs. Costs little if the packs have a bitmap. Errors: `git_failed`. */
-export async function reachesEverything(
+/**
+ * Whether the repository's packs hold the history of `tips` and nothing else. Costs little if they have a bitmap. Errors: `git_failed`, also
+ * if an object of that history is missing.
+ */
+export async function holdsExactly(
   gate: ProcessGate,
   view: RepositoryView,
   tips: ReadonlySet<string>,
@@ -15,8 +18,12 @@ export async function reachesEverything(
 ): Promise<boolean> {
   const directories = await view.snapshot(signal);
   const packed = await countPackedObjects(join(directories.objectDir, "pack"), view.objectFormat);
-  if (packed === 0 || tips.size === 0) return packed === 0;
-  return (await measureHistory(gate, "--count", directories, tips, signal)) === packed;
+  if (packed === 0 || tips.size === 0) return packed === 0 && tips.size === 0;
+  if ((await measureHistory(gate, "--count", directories, tips, signal)) !== packed) return false;
+  // Git counts objects that it never looks up: blobs outside the bitmap, and commits in the commit-graph. To measure them it must find
+  // each one in a pack. A subset of the packed objects that is as large as the whole set is that set.
+  await measureHistory(gate, "--disk-usage", directories, tips, signal);
+  return true;
 }
 
 /** How many bytes the history of `tips` takes in the repository's packs. Costs little if they have a bitmap. Errors: `git_failed`. */

@@ -1,8 +1,9 @@
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { CodedError, makeDir } from "../../base/index.ts";
 import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
 import { countPackedObjects } from "../objects/count-packed.ts";
+import { commonIds } from "../objects/index-ids.ts";
 import type { GitCommand } from "../processes/command-table.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
@@ -25,6 +26,13 @@ export interface Repacked {
   readonly unreachable: LocalPack | undefined;
   /** Undefined where so few commits would not gain from one. */
   readonly commitGraphFile: string | undefined;
+}
+
+/** The result of a repack, and the old packs whose unreachable objects must stay. */
+export interface RecentObjects {
+  readonly reachable: LocalPack | undefined;
+  readonly unreachable: LocalPack;
+  readonly recentIndexes: readonly string[];
 }
 
 /** Git parses the commits of a smaller repository faster than it opens a commit-graph. */
@@ -71,6 +79,23 @@ export class Packer {
     }
     await this.#run("commit-graph", ["write", "--reachable", "--no-progress"], { directories }, signal);
     return { reachable, unreachable, commitGraphFile: join(directories.objectDir, "info", "commit-graph") };
+  }
+
+  /**
+   * Packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined if there are none. `dir` is
+   * where `repack` wrote. Errors: `git_failed`, also if one of them names a missing object.
+   */
+  async packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined> {
+    const { reachable, unreachable, recentIndexes } = recent;
+    const tips = [...(await commonIds(unreachable.indexFile, recentIndexes, snapshot.objectFormat))];
+    if (tips.length === 0) return undefined;
+    const packDir = await preparePackDir(dir);
+    const directories = { ...snapshot, objectDir: join(dir, "objects"), alternates: [snapshot.objectDir] };
+    const flags = ["--revs", ...(reachable ? [`--keep-pack=${basename(reachable.packFile)}`] : [])];
+    const pack = await packedFiles(join(packDir, `pack-${await this.#pack(flags, tips, packDir, directories, signal)}`));
+    const packed = await commonIds(pack.indexFile, recentIndexes, snapshot.objectFormat);
+    if (!tips.every((oid) => packed.has(oid))) throw new CodedError("git_failed", "git did not pack every object");
+    return pack;
   }
 
   /** The checksum in the new pack's name; "" if there was nothing to pack. */

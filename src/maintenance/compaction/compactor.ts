@@ -31,6 +31,9 @@ const maxPauseMs = 10_000;
 const maxPausedPacks = 20;
 const pauseMs = 100;
 
+/** How long a postponed repack waits. A push may end the reason for it at any time. */
+const postponedMs = 10 * 60_000;
+
 /** After this many steps other repositories get their turn. */
 const maxSteps = 10;
 
@@ -221,7 +224,8 @@ export class Compactor implements AsyncDisposable {
       try {
         const left = await this.#step(version, plan, signal);
         if (plan?.kind !== "repack" || !left) continue;
-        if (left.packs.length > 0 && !left.packs.some(({ hasBitmap }) => hasBitmap))
+        if (left.isRepackPostponed) task.repackAtMs = clock.monotonic() + postponedMs;
+        else if (left.packs.length > 0 && !left.packs.some(({ hasBitmap }) => hasBitmap))
           throw new CodedError("git_failed", "git made no pack with a bitmap");
         task.failures = 0;
       } catch (error) {
@@ -261,8 +265,10 @@ export class Compactor implements AsyncDisposable {
           : await upkeep.repack(relativePath, { prune: "large", onStart }, signal);
       outcome = done ? "done" : "overtaken";
       const left = typeof done === "object" ? done : undefined;
-      if (left) this.#stepIn(relativePath);
-      if (left) this.#last = `${relativePath} from ${packs.length} to ${left.packs.length} packs`;
+      if (left && !left.isRepackPostponed) {
+        this.#stepIn(relativePath);
+        this.#last = `${relativePath} from ${packs.length} to ${left.packs.length} packs`;
+      }
       logger.debug("compaction step", { relativePath, kind, outcome, packs: packs.length, left: left?.packs.length });
       return left;
     } finally {

@@ -1,13 +1,12 @@
 import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError, SingleFlight } from "../../base/index.ts";
+import { type Clock, SingleFlight } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
 import { answerWithPacks, type CloneRequest, type Git, openRequest, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Generation, PublicObjects } from "../../storage/index.ts";
 import { noOpenPacks, type OpenPacks, openPacks } from "./open-packs.ts";
-import { packsToShare } from "./packs-to-share.ts";
-import { reachesAllOf } from "./reaches-all-of.ts";
+import { canShare, packsToShare } from "./packs-to-share.ts";
 
 export interface ClonesFromStoreOptions {
   /** A smaller repository comes faster from the node. Default: 1 MiB. */
@@ -55,7 +54,7 @@ const maxKnownBytes = 64 * 1024 * 1024;
 
 /**
  * Answers clones with the addresses of the repository's packs in the object store, so that no large pack passes through the node. A client gets them
- * only if the refs reach every object in them, and if the history that it asks for takes nearly all of their bytes.
+ * only if they hold exactly what the refs reach, and if the history that it asks for takes nearly all of their bytes.
  */
 export class ClonesFromStore {
   readonly #options: ClonesFromStoreOptions;
@@ -121,7 +120,7 @@ export class ClonesFromStore {
   }
 
   async #openPacks(generation: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<OpenPacks> {
-    const shared = { ...generation, packs: packsToShare(generation) };
+    const shared = packsToShare(generation);
     if (packBytes(shared) < this.#options.minBytes) return noOpenPacks;
     const key = createHash("sha256")
       .update([generation.digest, ...wants].join("\n"))
@@ -139,17 +138,11 @@ export class ClonesFromStore {
     await using lease = await this.#deps.cache.acquireGeneration(generation, signal);
     const tips = new Set([...lease.refs.withPrefix("")].map(({ oid }) => oid));
     if ([...wants].some((want) => !tips.has(want))) return noOpenPacks;
-    try {
-      if (wants.size < tips.size) {
-        const wantedBytes = await this.#deps.git.historyBytes(lease, wants, signal);
-        if (wantedBytes < packBytes(shared) * minWantedShare) return noOpenPacks;
-      }
-      if (!(await reachesAllOf(shared, lease, tips, this.#deps, signal))) return noOpenPacks;
-    } catch (error) {
-      // A ref leads to an object that is in none of these packs.
-      if (CodedError.is(error, "git_failed")) return noOpenPacks;
-      throw error;
+    if (wants.size < tips.size) {
+      const wantedBytes = await this.#deps.git.historyBytes(lease, wants, signal);
+      if (wantedBytes < packBytes(shared) * minWantedShare) return noOpenPacks;
     }
+    if (!(await canShare(shared, lease, tips, this.#deps, signal))) return noOpenPacks;
     return await openPacks(lease, shared.packs, this.#options.maxOwnBytes, this.#deps, signal);
   }
 }

@@ -1,10 +1,10 @@
-import { link, stat } from "node:fs/promises";
+import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { CodedError } from "../../base/index.ts";
-import { linkPacks, type RepositoryCache, type RepositoryLease } from "../../cache/index.ts";
+import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryLease } from "../../cache/index.ts";
 import type { Git, RepositorySnapshot } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { type LocalPack, zeroOid } from "../../refs/index.ts";
+import { type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
 import {
   type Generation,
   hasManyRefTables,
@@ -16,8 +16,10 @@ import {
 import type { RepackOptions, RepositoryUpkeep, StoredVersion } from "../upkeep.ts";
 import { DamageControl } from "./damage-control.ts";
 import { generationSizeBytes } from "./generation-size.ts";
+import { isPastGrace, type KeptObjects, keptObjects } from "./grace-period.ts";
+import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
-import { reachesAllOf } from "./reaches-all-of.ts";
+import { objectsAsUpdates } from "./objects-as-updates.ts";
 
 export interface ClusteredUpkeepDeps {
   readonly storage: Pick<RepositoryStorage, "newest"> & StorageUpkeep;
@@ -30,18 +32,23 @@ export interface ClusteredUpkeepDeps {
 /** Git merges this many packs at a time: the time to find an object grows with the number of packs. */
 const maxMergedAtOnce = 256;
 
-/** Unreachable objects stay until they take this many bytes, and this part of the repository: clients may still ask for them by id. */
-const minPrunedBytes = 10 * 1024 ** 2;
-const minPrunedShare = 0.2;
-
-/** Another compaction may get in the way of a prune, and each push may leave new objects to drop. */
+/** Another compaction may get in the way of a prune, and so may a push that needs an unreachable object again. */
 const maxPrunes = 3;
 
 type Choose = (packs: readonly Pack[]) => readonly Pack[];
 
+const allPacks: Choose = (packs) => packs;
+
+interface Replaced {
+  readonly version: StoredVersion;
+  readonly hasPruned: boolean;
+}
+
 interface WrittenPacks extends Omit<PackReplacement, "base" | "replaced" | "onUploaded"> {
   /** The one of `packs` that has all objects that refs reach, and no others. */
   readonly reachable?: LocalPack | undefined;
+  /** One of the chosen packs that stays after all. */
+  readonly aging?: Pack | undefined;
 }
 
 /** Writes new packs for the replaced ones into `dir`. Undefined if they cannot be replaced any more. */
@@ -93,7 +100,7 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
   async mergePacks(relativePath: string, packIds: readonly string[], signal: AbortSignal): Promise<StoredVersion | undefined> {
     const ids = new Set(packIds);
     const choose = (packs: readonly Pack[]) => packs.filter(({ pack }) => ids.has(pack.name));
-    return await this.#replace(relativePath, choose, signal, async (lease, replaced, dir) => {
+    const merged = await this.#replace(relativePath, choose, signal, async (lease, replaced, dir) => {
       if (replaced.length < ids.size) return undefined;
       const packs: LocalPack[] = [];
       for (let at = 0; at < replaced.length; at += maxMergedAtOnce) {
@@ -103,35 +110,31 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
       }
       return { packs, prunes: false };
     });
+    return merged?.version;
   }
 
-  async repack(relativePath: string, { prune, onStart }: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
-    const all = (packs: readonly Pack[]) => packs;
-    return await this.#replace(relativePath, all, signal, async (lease, _, dir) => {
-      onStart?.(storedVersion(lease.generation));
-      const source = await packsToReplace(lease, lease.generation.packs, await lease.snapshot(signal, { withRefs: true }), dir);
-      const { reachable, unreachable, commitGraphFile } = await this.#deps.git.repack(source, dir, signal);
-      const packs = reachable ? [reachable] : [];
-      const graph = commitGraphFile === undefined ? {} : { commitGraphFile };
-      if (!unreachable) return { packs, reachable, prunes: false, ...graph };
-      const droppedBytes = (await stat(unreachable.packFile)).size;
-      const isLarge = droppedBytes >= minPrunedBytes && droppedBytes >= minPrunedShare * generationSizeBytes(lease.generation);
-      // Without refs there is nothing to make a bitmap for, and the repository would seem to need one for ever.
-      const prunes = prune === "always" || (prune === "large" && (isLarge || !reachable));
-      if (!prunes) return { packs: [unreachable, ...packs], reachable, prunes, ...graph };
-      const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(lease, packs, newest, limited);
-      return { packs, reachable, prunes, unreachable: { pack: unreachable, isNeeded }, ...graph };
+  async repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    let postponed: StoredVersion | undefined;
+    const replaced = await this.#replace(relativePath, allPacks, signal, async (lease, packs, dir) => {
+      const { generation } = lease;
+      options.onStart?.(storedVersion(generation));
+      // Without refs there is nothing to make a bitmap for, so a repack helps only if it drops everything.
+      const waits = options.prune === "large" && lease.refs.size === 0 && !(await isPastGrace(generation, packs, this.#deps, signal));
+      if (!waits) return await this.#packAll(lease, options.prune, dir, signal);
+      postponed = { ...storedVersion(generation), isRepackPostponed: true };
+      return undefined;
     });
+    return replaced?.version ?? postponed;
   }
 
   async prune(relativePath: string, signal: AbortSignal): Promise<void> {
-    for (let attempt = 0; attempt < maxPrunes; attempt++) {
-      {
-        await using lease = await this.#deps.cache.acquire(relativePath, signal);
-        const tips = new Set([...lease.refs.withPrefix("")].map(({ oid }) => oid));
-        if (await this.#repairing(lease, signal, () => reachesAllOf(lease.generation, lease, tips, this.#deps, signal))) return;
+    for (let attempt = 0; !(await this.#isPruned(relativePath, signal)); attempt++) {
+      if (attempt === maxPrunes) {
+        const message = "unreachable objects were not pruned, because other changes kept getting in the way; try again";
+        throw new CodedError("conflict", message, { relativePath, attempts: maxPrunes });
       }
-      await this.repack(relativePath, { prune: "always" }, signal);
+      const replaced = await this.#replace(relativePath, allPacks, signal, (lease, _, dir) => this.#packAll(lease, "always", dir, signal));
+      if (replaced?.hasPruned) return;
     }
   }
 
@@ -139,19 +142,44 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
     return this.#deps.storage.mergeRefTables(relativePath, signal);
   }
 
+  async #isPruned(relativePath: string, signal: AbortSignal): Promise<boolean> {
+    await using lease = await this.#deps.cache.acquire(relativePath, signal);
+    const tips = new Set([...lease.refs.withPrefix("")].map(({ oid }) => oid));
+    return await this.#repairing(lease, signal, () => holdExactly(lease.generation, lease, tips, this.#deps, signal));
+  }
+
+  async #packAll(lease: RepositoryLease, prune: RepackOptions["prune"], dir: string, signal: AbortSignal): Promise<WrittenPacks> {
+    const { generation } = lease;
+    const source = await packsToReplace(lease, generation.packs, await lease.snapshot(signal, { withRefs: true }), dir);
+    const repacked = await this.#deps.git.repack(source, dir, signal);
+    const { reachable, unreachable, commitGraphFile } = repacked;
+    const kept: KeptObjects =
+      prune === "large" && reachable
+        ? await keptObjects(generation, { source, repacked, dir }, this.#deps, signal)
+        : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
+    const packs = [kept.pack, reachable].filter((pack) => pack !== undefined);
+    const written = { packs, reachable, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
+    if (!unreachable || !kept.prunes) return { ...written, prunes: false };
+    const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(lease, packs, newest, prune === "large", limited);
+    return { ...written, prunes: true, unreachable: { pack: unreachable, isNeeded } };
+  }
+
   /** Has `pack` write new packs into a private directory, and puts them in the place of the chosen ones. */
-  async #replace(relativePath: string, choose: Choose, signal: AbortSignal, pack: WritePacks): Promise<StoredVersion | undefined> {
+  async #replace(relativePath: string, choose: Choose, signal: AbortSignal, pack: WritePacks): Promise<Replaced | undefined> {
     const { cache, linkedPacks, storage } = this.#deps;
     let written: Generation | undefined;
     let replaced: readonly Pack[];
+    let pruneEpoch: number;
     {
       await using lease = await cache.acquire(relativePath, signal);
       const base = lease.generation;
+      pruneEpoch = base.pruneEpoch;
       replaced = choose(base.packs);
       if (replaced.length === 0) return undefined;
       await using quarantine = await cache.quarantine(generationSizeBytes({ ...base, packs: replaced }));
       const made = await this.#repairing(lease, signal, (attempt) => pack(lease, replaced, join(quarantine.dir, attempt)));
       if (!made) return undefined;
+      replaced = replaced.filter((old) => old !== made.aging);
       const local = made.unreachable ? [made.unreachable.pack, ...made.packs] : made.packs;
       // Before the generation exists, so that no reader on this node downloads what the node has made.
       let uploaded: readonly Pack[] | undefined;
@@ -160,7 +188,7 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
         await cache.adopt({ ...base, ...content }, local, made.commitGraphFile);
       };
       written = await storage.replacePacks({ ...made, base, replaced, onUploaded }, signal);
-      const areLinked = written?.pruneEpoch === base.pruneEpoch && linkedPacks.hasAll(base, replaced);
+      const areLinked = written?.pruneEpoch === base.pruneEpoch && linkedPacks.hasAll(base, made.aging ? base.packs : replaced);
       for (const [i, pack] of (uploaded ?? []).entries()) {
         // The objects that refs reach name no others.
         if (written && (areLinked || made.packs[i] === made.reachable)) linkedPacks.add(written, pack);
@@ -168,7 +196,7 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
     }
     if (!written) return undefined;
     await this.#settle(written, replaced, signal);
-    return storedVersion(written);
+    return { version: storedVersion(written), hasPruned: written.pruneEpoch > pruneEpoch };
   }
 
   /** Puts everything in place for the next reader, and removes from the cache what it no longer needs. */
@@ -194,8 +222,17 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
     }
   }
 
-  /** Whether a ref that changed after `base` needs an object that is neither in `packs` nor in a pack that was added since. */
-  async #needsMore(base: RepositoryLease, packs: readonly LocalPack[], newest: Generation, signal: AbortSignal): Promise<boolean> {
+  /**
+   * Whether a ref that changed after `base` needs an object that is neither in `packs` nor in a pack that was added since. `hasGrace` asks the
+   * same about every added object.
+   */
+  async #needsMore(
+    base: RepositoryLease,
+    packs: readonly LocalPack[],
+    newest: Generation,
+    hasGrace: boolean,
+    signal: AbortSignal,
+  ): Promise<boolean> {
     const { cache, git } = this.#deps;
     await using lease = await cache.acquireGeneration(newest, signal);
     await using scratch = await cache.quarantine();
@@ -213,7 +250,10 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
       .map(({ name, oid }) => ({ ref: name, oldOid: refs.get(name)?.oid ?? none, newOid: oid }))
       .filter(({ oldOid, newOid }) => oldOid !== newOid);
     const view = { refs, symbolicRefs, head, objectFormat, snapshot: async () => ({ gitDir, objectDir }) };
-    return (await git.disconnected(view, scratch.dir, changed, signal)).length > 0;
+    const wanted: (readonly RefUpdate[])[] = [changed];
+    for (const pack of hasGrace ? added : [])
+      wanted.push(await objectsAsUpdates(`${packBaseIn(objectDir, newest, pack)}.idx`, objectFormat));
+    return (await git.disconnected(view, scratch.dir, wanted.flat(), signal)).length > 0;
   }
 }
 

@@ -1,4 +1,4 @@
-import { type ByteString, type Caller, type Running, unknownCaller } from "../../base/index.ts";
+import { type ByteString, type Caller, CodedError, type Running, unknownCaller } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
 import type { CheckedPush, ReceivePackOptions, SmallPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
@@ -9,6 +9,7 @@ import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version
 import { DamageControl } from "./damage-control.ts";
 import type { JointPushes } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import { objectsAsUpdates } from "./objects-as-updates.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
@@ -90,6 +91,17 @@ export class ClusteredWrite implements RepositoryWrite {
   async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
     const pack = await this.#deps.git.takePack(this.#lease, await this.quarantineDir(), objects, signal);
     await this.commit({ commands: [], atomic: true, pack, isPush: false }, signal);
+    const { path, pruneEpoch, objectFormat } = this.#lease.generation;
+    const newest = this.#deps.storage.lastKnown(path)?.generation;
+    if (!pack || !newest || newest.pruneEpoch === pruneEpoch) return;
+    // The new objects may reuse unreachable ones that a prune has dropped meanwhile. With no ref to update, the commit did not check that.
+    if ((await this.#disconnected(newest, await objectsAsUpdates(pack.indexFile, objectFormat), signal)).length === 0) return;
+    throw new CodedError(
+      "conflict",
+      "the repository was pruned during the request; try again",
+      { relativePath: path },
+      { retryAfterMs: 100 },
+    );
   }
 
   async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {

@@ -6,15 +6,14 @@ import { forkedRefs } from "../forked-refs.ts";
 import type { ForkOptions } from "../repositories.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
 import { generationSizeBytes } from "./generation-size.ts";
-import { packsToShare } from "./packs-to-share.ts";
-import { reachesAllOf } from "./reaches-all-of.ts";
+import { canShare, packsToShare } from "./packs-to-share.ts";
 
 /** Compaction may replace the packs that a fork was to share. */
 const maxAttempts = 4;
 
 /**
- * Forks a repository. The fork shares the packs of its source if its refs reach every object in them, which costs the same whatever their size.
- * Otherwise it gets a pack of its own, because git serves any object that it finds to whoever knows the id.
+ * Forks a repository. The fork shares the packs of its source if they hold exactly what its refs reach, which copies nothing. Otherwise it
+ * gets a pack of its own: it must lack no object, and git serves any object that it finds to whoever knows the id.
  */
 export async function forkClustered(
   sourcePath: string,
@@ -27,14 +26,12 @@ export async function forkClustered(
     await using lease = await deps.cache.acquire(sourcePath, signal);
     const version = new ClusteredVersion(lease, deps);
     const { entries, symbolicRefs, oids, isAll } = forkedRefs(lease, branch);
-    // The other packs would make a fork copy its history.
-    const source = { ...lease.generation, packs: packsToShare(lease.generation) };
+    const source = packsToShare(lease.generation);
     const request = { path, source, expiresAtMs, symbolicRefs, ...(branch === undefined ? {} : { head: branch }) };
-    const isOpen = await version.read((view) => reachesAllOf(source, view, oids, deps, signal), signal);
-    if (!isOpen) {
+    if (!(await version.read((view) => canShare(source, view, oids, deps, signal), signal))) {
       if (await deps.storage.newest(path, signal))
         throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
-      await using quarantine = await deps.cache.quarantine(generationSizeBytes(source));
+      await using quarantine = await deps.cache.quarantine(generationSizeBytes(lease.generation));
       const pack = await version.read((view) => deps.git.packHistory(view, oids, quarantine.dir, signal), signal);
       return await deps.storage.fork({ ...request, refs: table(entries, source), packs: pack ? [pack] : [] }, signal);
     }

@@ -24,7 +24,9 @@ export async function openPacks(
 ): Promise<OpenPacks> {
   const { generation, objectFormat } = lease;
   const { objectDir } = await lease.snapshot(signal);
-  const sorted = [...packs].sort((a, b) => a.pack.sizeBytes - b.pack.sizeBytes);
+  // A restore may bring back a pack that is there under another name, and git fails if it downloads one twice.
+  const distinct = new Map(packs.map((pack) => [packBaseIn(objectDir, generation, pack), pack]));
+  const sorted = [...distinct.values()].sort((a, b) => a.pack.sizeBytes - b.pack.sizeBytes);
   const own: Pack[] = [];
   let ownBytes = 0;
   for (const pack of sorted) {

@@ -213,6 +213,18 @@ test("disposing waits until a running compaction has stopped", async () => {
   await disposing;
 });
 
+test("a repack that waits for the grace period is no failure, and is tried again every ten minutes", async () => {
+  await using running = compactor();
+  let repacks = 0;
+  upkeep.repack = async (path) => {
+    repacks++;
+    return { ...(upkeep.versions.get(path) as StoredVersion), isRepackPostponed: true };
+  };
+  upkeep.push("a", 400);
+  await clock.advance(55 * minute);
+  expect([repacks, running.check.ok]).toEqual([6, true]);
+});
+
 test("one repository is compacted at a time, the others wait, and what was pushed meanwhile is seen", async () => {
   await using compactor_ = compactor({ maxWaiting: 2 });
   let release = () => {};

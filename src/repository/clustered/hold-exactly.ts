@@ -3,10 +3,10 @@ import type { Git, RepositoryView } from "../../git/index.ts";
 import type { Generation } from "../../storage/index.ts";
 
 /**
- * Whether the history of `tips` has every object in the packs of `source`. The object directory of `view` may have others, also from later
- * pushes.
+ * Whether the packs of `source` hold the history of `tips` and nothing else. The object directory of `view` may have other packs, also from
+ * later pushes. Errors: `git_failed`, also if an object of that history is in none of these packs.
  */
-export async function reachesAllOf(
+export async function holdExactly(
   source: Generation,
   view: RepositoryView,
   tips: ReadonlySet<string>,
@@ -18,5 +18,5 @@ export async function reachesAllOf(
   await linkPacks(objectDir, source, source.packs, quarantine.dir);
   const { refs, symbolicRefs, head, objectFormat } = view;
   const shared = { refs, symbolicRefs, head, objectFormat, snapshot: async () => ({ gitDir, objectDir: quarantine.dir }) };
-  return await git.reachesEverything(shared, tips, signal);
+  return await git.holdsExactly(shared, tips, signal);
 }

@@ -1,0 +1,64 @@
+import { stat } from "node:fs/promises";
+import { CodedError } from "../../base/index.ts";
+import { packBaseIn } from "../../cache/index.ts";
+import type { Git, PacksToReplace, Repacked } from "../../git/index.ts";
+import type { LocalPack } from "../../refs/index.ts";
+import type { Generation, Pack, StorageUpkeep } from "../../storage/index.ts";
+import { generationSizeBytes } from "./generation-size.ts";
+
+/** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
+const graceMs = 24 * 3_600_000;
+
+/** Unreachable objects stay until they take this many bytes, and this part of the repository: clients may still ask for them by id. */
+const minPrunedBytes = 10 * 1024 ** 2;
+const minPrunedShare = 0.2;
+
+export interface GraceDeps {
+  readonly storage: Pick<StorageUpkeep, "areOlderThan">;
+  readonly git: Git;
+}
+
+/** What becomes of the unreachable objects in a full repack. */
+export interface KeptObjects {
+  /** The new pack of those that stay. */
+  readonly pack: LocalPack | undefined;
+  /** A stored pack that is not rewritten, because its age is the evidence for a later prune. */
+  readonly aging?: Pack;
+  /** Whether the others are dropped. */
+  readonly prunes: boolean;
+}
+
+/** Whether the grace period of everything in these packs is over. */
+export function isPastGrace({ poolId }: Generation, packs: readonly Pack[], { storage }: GraceDeps, signal: AbortSignal): Promise<boolean> {
+  // The newest pack is the most likely to decide.
+  return storage.areOlderThan(poolId, packs.map(({ pack }) => pack).reverse(), graceMs, signal);
+}
+
+/**
+ * Decides what an automatic repack keeps. Objects are dropped only from the pack into which an earlier repack put the unreachable ones, once
+ * that pack is past the grace period. The unreachable objects of all other packs stay, with everything that they reach.
+ */
+export async function keptObjects(
+  generation: Generation,
+  { source, repacked, dir }: { readonly source: PacksToReplace; readonly repacked: Repacked; readonly dir: string },
+  deps: GraceDeps,
+  signal: AbortSignal,
+): Promise<KeptObjects> {
+  const { reachable, unreachable } = repacked;
+  const all = { pack: unreachable, prunes: false };
+  const [oldest, ...others] = generation.packs;
+  if (!unreachable || !oldest || oldest.bitmap || !others.some(({ bitmap }) => bitmap) || oldest.pack.sizeBytes < minPrunedBytes)
+    return all;
+  const { size } = await stat(unreachable.packFile);
+  if (size < Math.max(minPrunedBytes, minPrunedShare * generationSizeBytes(generation))) return all;
+  const recentIndexes = others.map((pack) => `${packBaseIn(source.objectDir, generation, pack)}.idx`);
+  let pack: LocalPack | undefined;
+  try {
+    pack = await deps.git.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal);
+  } catch (error) {
+    // An unreachable object may name one that the repository never had. It joins the oldest pack, from which nothing is walked.
+    if (CodedError.is(error, "git_failed")) return all;
+    throw error;
+  }
+  return (await isPastGrace(generation, [oldest], deps, signal)) ? { pack, prunes: true } : { pack, aging: oldest, prunes: false };
+}
