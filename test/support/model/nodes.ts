@@ -61,9 +61,11 @@ export class ModelNodes implements AsyncDisposable {
 
   /** Makes every stored object older. The directory store dates objects by their modification time. */
   async ageStore(ms: number): Promise<void> {
-    for (const directory of ["repos", "pools"].map((name) => join(this.root, "store", name))) {
-      for (const name of await readdir(directory, { recursive: true })) {
-        const file = join(directory, name);
+    const store = join(this.root, "store");
+    // The other directories have files that come and go while the nodes are idle.
+    for (const directory of (await readdir(store)).filter((name) => name === "repos" || name === "pools")) {
+      for (const name of await readdir(join(store, directory), { recursive: true })) {
+        const file = join(store, directory, name);
         const time = ((await stat(file)).mtimeMs - ms) / 1000;
         await utimes(file, time, time);
       }
