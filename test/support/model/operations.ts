@@ -58,6 +58,11 @@ async function pushFiles(place: LivePlace, branch: string, files: () => Record<s
   return await pushRef(place, head(branch));
 }
 
+async function collectGarbage({ client }: ModelNode, path: string, atOnce: boolean): Promise<void> {
+  const { unaccountedFiles } = await client.cluster.collectGarbage({ repository: repositoryAt(path), atOnce });
+  strictEqual(unaccountedFiles, 0, "the collector cannot account for files");
+}
+
 function mayRefuseRestore(error: unknown, snapshot: Snapshot, current: Life | undefined): boolean {
   if (CodedError.is(error, "not_found")) return snapshot.mayBeCollected;
   const isOtherLife = current !== undefined && current !== snapshot.life;
@@ -192,7 +197,7 @@ export const operations = {
 
   /** `repo gc --now` */
   prune: onLive(async ({ path, life, node }) => {
-    await node.client.cluster.collectGarbage({ repository: repositoryAt(path), atOnce: true });
+    await collectGarbage(node, path, true);
     life.permitted = new Set(life.refs.values());
     life.squashed = [];
     return true;
@@ -201,7 +206,7 @@ export const operations = {
   /** `repo gc`, also of a removed repository. */
   collect: async ({ world, path, nodeName }: Place) => {
     if (!world.snapshots.has(path)) return false;
-    await (await world.nodes.get(nodeName)).client.cluster.collectGarbage({ repository: repositoryAt(path) });
+    await collectGarbage(await world.nodes.get(nodeName), path, false);
     return true;
   },
 
