@@ -30,6 +30,8 @@ export interface ArtifactCacheDeps {
   readonly tracer?: Tracer | undefined;
   readonly trash: Trash;
   readonly disk: Pick<CacheDisk, "spareBytes">;
+  /** Whether the store has lost an artifact, so that it must not be evicted. */
+  readonly isOnlyCopy: (name: string) => boolean;
   /** Called for each directory that links to a removed artifact, so that no later call gets it. */
   readonly retire: (dir: PinnedDir) => void;
 }
@@ -150,6 +152,14 @@ export class ArtifactCache {
     return damaged;
   }
 
+  /** Compares the digest of an artifact's file, however recently that was done. Undefined if the cache has no intact copy. */
+  async verifiedPath(artifact: Artifact, signal: AbortSignal): Promise<string | undefined> {
+    const entry = this.#entries.get(artifact.name);
+    if (!entry) return undefined;
+    entry.trustedMtimeMs = undefined;
+    return (await this.#isGood(artifact, signal)) ? entry.path : undefined;
+  }
+
   /** Adds a hard link to a file that is known to match the artifact. */
   async link(artifact: Artifact, file: string, signal: AbortSignal): Promise<void> {
     await this.#alone(artifact.name, signal, async (ownSignal) => {
@@ -170,7 +180,7 @@ export class ArtifactCache {
     // Before the loop: evicting the last artifact of a directory must not move others.
     this.#sortByUse();
     for (const entry of this.#entries.values())
-      if (entry.sizeBytes > this.#options.maxBytes && !this.#users.isPinned(entry.name)) this.#evict(entry);
+      if (entry.sizeBytes > this.#options.maxBytes && this.#isEvictable(entry)) this.#evict(entry);
     this.#evictWhile(() => this.#sizeBytes - this.#oversizeBytes > this.#options.maxBytes);
   }
 
@@ -324,7 +334,7 @@ export class ArtifactCache {
   /** Bytes that eviction could free now. */
   #idleBytes(): number {
     let bytes = 0;
-    for (const entry of this.#entries.values()) if (!this.#users.isPinned(entry.name)) bytes += entry.sizeBytes;
+    for (const entry of this.#entries.values()) if (this.#isEvictable(entry)) bytes += entry.sizeBytes;
     return bytes;
   }
 
@@ -347,13 +357,17 @@ export class ArtifactCache {
     this.#sortByUse();
     for (const entry of this.#entries.values()) {
       if (!needed()) return;
-      if (!this.#users.isPinned(entry.name)) this.#evict(entry);
+      if (this.#isEvictable(entry)) this.#evict(entry);
     }
+  }
+
+  #isEvictable({ name }: Entry): boolean {
+    return !this.#users.isPinned(name) && !this.#deps.isOnlyCopy(name);
   }
 
   #evictNamed(name: string): void {
     const entry = this.#entries.get(name);
-    if (entry) this.#evict(entry);
+    if (entry && !this.#deps.isOnlyCopy(name)) this.#evict(entry);
   }
 
   #evict(entry: Entry): void {

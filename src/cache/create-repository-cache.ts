@@ -11,6 +11,7 @@ import { type CacheMetrics, cacheMetrics } from "./cache-metrics.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import { packArtifacts } from "./hydrate.ts";
 import { Lease } from "./lease.ts";
+import { KeptCopies } from "./only-copies.ts";
 import { PackLines } from "./pack-lines.ts";
 import { PinnedDirs } from "./pinned-dirs.ts";
 import type { LocalRepositoryCache, RepositoryLease } from "./repository-cache.ts";
@@ -64,6 +65,7 @@ export async function createRepositoryCache(
 }
 
 class DiskRepositoryCache implements LocalRepositoryCache {
+  readonly onlyCopies: KeptCopies;
   readonly #dir: string;
   readonly #deps: RepositoryCacheDeps;
   readonly #logger: Logger;
@@ -91,6 +93,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
       );
     this.#objectDirs = dirs("objects", (dir) => this.#artifacts.release(dir));
     this.#gitDirs = dirs("snapshots");
+    this.onlyCopies = new KeptCopies(join(options.dir, "only-copies"), { artifacts: () => this.#artifacts, trash: this.#trash });
     this.#artifacts = new ArtifactCache(
       { ...options, dir: join(options.dir, "artifacts") },
       {
@@ -101,6 +104,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         tracer: deps.tracer,
         trash: this.#trash,
         disk: this.#disk,
+        isOnlyCopy: (name) => this.onlyCopies.has(name),
         retire: (dir) => this.#objectDirs.retire(dir),
       },
     );
@@ -109,6 +113,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
   async open(): Promise<void> {
     try {
       for (const name of ["tmp", "objects", "snapshots", "quarantine"]) await rm(join(this.#dir, name), { recursive: true, force: true });
+      await this.onlyCopies.load();
       // Before anything is written: on a full disk the cache must know the files that it can evict.
       await this.#artifacts.load();
       await makeDir(join(this.#dir, "tmp"));

@@ -4,5 +4,6 @@ export {
   type RepositoryCacheDeps,
   type RepositoryCacheOptions,
 } from "./create-repository-cache.ts";
+export { digestFile } from "./digest-file.ts";
 export { linkPacks, packBaseIn } from "./hydrate.ts";
 export type { LocalRepositoryCache, RepositoryCache, RepositoryLease } from "./repository-cache.ts";

@@ -1,6 +1,6 @@
 import type { RepositoryView } from "../git/index.ts";
 import type { LocalPack, RefTable } from "../refs/index.ts";
-import type { Generation, Pack } from "../storage/index.ts";
+import type { Artifact, Generation, Pack } from "../storage/index.ts";
 
 /** One generation of a repository, pinned for one call: none of its files is evicted until the lease is disposed. */
 export interface RepositoryLease extends RepositoryView, AsyncDisposable {
@@ -8,10 +8,23 @@ export interface RepositoryLease extends RepositoryView, AsyncDisposable {
   readonly refs: RefTable;
 }
 
+/** Cached artifacts of which the store has no intact copy. They are not evicted until they are released, even after a restart. */
+export interface OnlyCopies {
+  /**
+   * Keeps an artifact of the repository at `path`, and returns its file, whose digest was just compared. `bytes` is its content, if the caller
+   * has that. Undefined if there is no intact copy.
+   */
+  keep(path: string, artifact: Artifact, bytes: Uint8Array | undefined, signal: AbortSignal): Promise<string | undefined>;
+  /** The names of the artifacts that are kept for a repository. */
+  of(path: string): readonly string[];
+  release(name: string): Promise<void>;
+}
+
 /** Hands out leases on repositories and downloads their packs from the object store when needed. */
 export interface RepositoryCache extends AsyncDisposable {
   /** Bytes of artifacts on local disk. */
   readonly sizeBytes: number;
+  readonly onlyCopies: OnlyCopies;
   /** Leases the newest generation at the time of the call. Errors: `repository_not_found`, and those of the storage. */
   acquire(path: string, signal: AbortSignal): Promise<RepositoryLease>;
   /** Leases a given generation. A publisher needs that to check a push against another base. */

@@ -11,6 +11,7 @@ import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
 import { UploadPack, type UploadPackLimits } from "./fetch/upload-pack.ts";
 import type { Git } from "./git.ts";
 import { CatfilePool } from "./objects/catfile-pool.ts";
+import { indexPackFile } from "./objects/index-pack-file.ts";
 import { ObjectDraft } from "./objects/object-draft.ts";
 import { ObjectReader } from "./objects/object-reader.ts";
 import { peelTags } from "./objects/peel-tags.ts";
@@ -121,6 +122,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       holdsExactly: (view, tips, signal) => holdsExactly(gate, view, tips, signal),
       historyBytes: (view, tips, signal) => historyBytes(gate, view, tips, signal),
       packHistory: (view, tips, into, signal) => packHistory(gate, view, tips, into, signal),
+      indexPackFile: (packFile, objectFormat, signal) => indexPackFile(gate, packFile, objectFormat, signal),
       findComplaints: (view, signal) => findComplaints(gate, view, signal),
       peel: (view, oids, signal) => pool.with(view, signal, (catfile) => peelTags(catfile, oids, signal)),
       mergePacks: (snapshot, into, signal, priority) => packer.merge(snapshot, into, signal, priority),

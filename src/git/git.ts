@@ -291,6 +291,9 @@ export interface Git extends AsyncDisposable {
   /** Writes a pack with the history of `tips`, and nothing else, into `dir`. Undefined without tips. Errors: `git_failed`. */
   packHistory(view: RepositoryView, tips: ReadonlySet<string>, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
 
+  /** Writes the index of a complete pack beside it, and returns the index's path. `packFile` ends in ".pack". */
+  indexPackFile(packFile: string, objectFormat: ObjectFormat, signal: AbortSignal): Promise<string>;
+
   /** Has git check every object and reference. Returns its complaints, one in each line; "" if the repository is sound. */
   findComplaints(view: RepositoryView, signal: AbortSignal): Promise<string>;
 

@@ -2,6 +2,7 @@ import { unlink } from "node:fs/promises";
 import { type Clock, CodedError, checkRepositoryId, type KnownRepository, type Random, randomHex } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { ByteRange, ObjectStream } from "../storage/index.ts";
+import { digestOfBytes } from "../storage/index.ts";
 import { downloadOf, type NodeLinks, objectError, uploadOf } from "./batch.ts";
 import { ClientUploads, workName } from "./client-uploads.ts";
 import { Inbox } from "./inbox.ts";
@@ -20,6 +21,7 @@ import {
   readUnlock,
 } from "./messages.ts";
 import type { OpenShelf, Shelf } from "./shelf.ts";
+import { damagedObject, verifiedContent } from "./verified-content.ts";
 
 export interface LargeFileOptions {
   /** Where files that are uploaded through the node wait until the store has them. */
@@ -97,12 +99,21 @@ export class LargeFileService implements AsyncDisposable {
     const shelf = await this.#open(name, false, signal);
     const found = await shelf.find(oid, signal);
     if (!found) throw missing(oid);
+    // An empty object is never read.
+    if (found.sizeBytes === 0 && oid !== digestOfBytes(new Uint8Array())) throw damagedObject(oid);
     return {
       sizeBytes: found.sizeBytes,
       async read(range) {
         const stream = await shelf.store.open(found.key, signal, range);
         if (!stream) throw missing(oid);
-        return stream;
+        const { sizeBytes } = stream;
+        // The client verifies what it puts together from ranges.
+        if (range.from > 0 || (range.to ?? sizeBytes) < sizeBytes) return stream;
+        return {
+          sizeBytes,
+          body: verifiedContent(stream.body, oid, sizeBytes),
+          [Symbol.asyncDispose]: () => stream[Symbol.asyncDispose](),
+        };
       },
     };
   }

@@ -117,7 +117,11 @@ export class AuditedRepositories implements Repositories {
   #audited(generations: Generations): Generations {
     return {
       history: (name, from, limit, signal) => generations.history(name, from, limit, signal),
-      check: (name, options, signal) => generations.check(name, options, signal),
+      check: (name, options, signal, caller) => {
+        const check = () => generations.check(name, options, signal);
+        return options.repair ? this.#change({ name, caller }, check, signal) : check();
+      },
+      checkCopies: (name, request, signal) => generations.checkCopies(name, request, signal),
       restore: (name, generation, signal, caller) =>
         this.#change({ name, caller, details: { generation } }, () => generations.restore(name, generation, signal), signal),
       collect: (name, options, signal, caller) => this.#change({ name, caller }, () => generations.collect(name, options, signal), signal),

@@ -10,7 +10,7 @@ interface MovedRef {
 /** One generation of a repository, as its history shows it. */
 export interface RepositoryChange {
   readonly generation: number;
-  /** For example "push", "create" or "compact"; "" if an older version wrote it. */
+  /** For example "push", "create" or "compact"; "" if an older version wrote it; "damaged" if its record is damaged or lost. */
   readonly kind: string;
   /** The user who asked for it, as far as the node knew. */
   readonly actor: string;
@@ -31,10 +31,24 @@ export interface PlacementChange {
 export interface CheckResult {
   /** Each is one line for people. Empty if the repository is sound. */
   readonly problems: readonly string[];
+  /** What was repaired in the store, one line each. */
+  readonly repairs: readonly string[];
   /** Damaged files of this node that were removed. They are fetched again. */
   readonly repairedFiles: number;
   readonly generations: number;
   readonly artifacts: number;
+}
+
+/** What the node that runs a check wants of each node. */
+export interface CopiesRequest {
+  /** The names of artifacts of the newest generation that are lost or damaged in the store. */
+  readonly artifacts: readonly string[];
+  readonly repair: boolean;
+}
+
+export interface CopiesResult extends Pick<CheckResult, "problems" | "repairs"> {
+  /** Those of the request of which the node has an intact copy. */
+  readonly artifacts: readonly string[];
 }
 
 export interface GarbageResult {
@@ -60,9 +74,21 @@ export interface Generations {
 
   /**
    * Checks the chain of generations, what the store has of the newest one, this node's copy, and every object and reference. With `content`,
-   * reads every file of the store to its end. Errors: `repository_not_found`.
+   * reads every file of the store to its end. `repair` implies that, and repairs the store from the copies of all nodes. Errors:
+   * `repository_not_found`, `store_refuses_writes`.
    */
-  check(name: RepositoryName, options: { readonly content: boolean }, signal: AbortSignal): Promise<CheckResult>;
+  check(
+    name: RepositoryName,
+    options: { readonly content: boolean; readonly repair: boolean },
+    signal: AbortSignal,
+    caller?: Caller,
+  ): Promise<CheckResult>;
+
+  /**
+   * This node's part of any node's `check`. Compares the newest record that it knows with the store, and stops evicting its copies of the
+   * request's artifacts. With `repair`, uploads the record and the copies.
+   */
+  checkCopies(name: RepositoryName, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult>;
 
   /**
    * Deletes what neither the repository nor its forks need. With `atOnce`, a push that is running may have to be repeated. Errors:

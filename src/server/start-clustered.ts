@@ -18,6 +18,7 @@ import { ownersOf } from "../routing/index.ts";
 import { newestRecordFormat, openPublicObjects, type ProbedRepositoryStorage } from "../storage/index.ts";
 import { CloseStack, disposeAsync } from "./close-stack.ts";
 import { ClusteredPresence } from "./clustered-presence.ts";
+import { copyHolders } from "./copy-holders.ts";
 import { keepPeers, readKeptPeers } from "./data-dir/kept-peers.ts";
 import { announceDatabase } from "./database/announce-database.ts";
 import { openDatabase } from "./database/open-database.ts";
@@ -93,7 +94,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { ...parts, store });
   if (publicObjects) node.publicObjects.set(publicObjects);
   const catalogConflict = () => databaseConflict(node.views.current);
-  const content = { store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
+  const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
+  const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog) };
   const meter = new ReadMeter(node);
   const repositories = new ClusteredRepositories(options, { ...parts, ...careOf(config, upkeep, takeover, meter), ...content, ...hooked });

@@ -4,6 +4,7 @@ import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { idByteCount } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
+import { basePastDamage } from "./repair/past-damage.ts";
 import { fillSlot, type RecordEncoder, type SlotOutcome } from "./slot.ts";
 import { type Content, successor, type Transaction } from "./successor.ts";
 import { type Life, obstacleTo } from "./transaction-life.ts";
@@ -31,6 +32,8 @@ export interface ChangeRequest {
   readonly actor?: string;
   /** The life that the change is for, and the epoch of its uploads. Default: the life of the newest generation, and no uploads. */
   readonly life?: Life;
+  /** Whether the change replaces all content, so that a stand-in for a damaged newest record can be its base. Default false. */
+  readonly pastDamage?: boolean;
   /** Computes the new content, again after each lost race. Undefined if there is nothing to change, or no longer. */
   readonly change: (base: Generation, signal: AbortSignal) => Partial<Content> | undefined | Promise<Partial<Content> | undefined>;
 }
@@ -55,7 +58,7 @@ async function writeChange(
   const { path, kind, actor = "" } = request;
   let repoId = request.life?.repoId;
   for (;;) {
-    const base = await deps.reader.newest(path, signal);
+    const base = request.pastDamage ? (await basePastDamage(path, deps, signal)).generation : await deps.reader.newest(path, signal);
     if (!base || (repoId === undefined && base.state === "deleted")) {
       throw new CodedError("repository_not_found", "repository not found", { relativePath: path });
     }

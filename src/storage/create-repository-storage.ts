@@ -18,11 +18,12 @@ import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
 import type { Collected } from "./collect/collected.ts";
 import { checkMarkersOnce } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
+import { ifDamaged } from "./damage-error.ts";
 import { type ForkRequest, forkRepository } from "./fork.ts";
 import type { Artifact, Generation } from "./generation.ts";
 import { checksumFormat, encodeGeneration, newestRecordFormat } from "./generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./generation-reader.ts";
-import { type HistoryEntry, type HistoryRequest, readHistory } from "./history.ts";
+import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./history.ts";
 import { poolsPrefix } from "./keys.ts";
 import { changeExpiry, changeHead, changeSettings, createRepository, removeRepository } from "./life.ts";
 import { listPaths } from "./list-paths.ts";
@@ -31,6 +32,8 @@ import type { ObjectStore } from "./object-store.ts";
 import { type ProbeOptions, probeStore } from "./probe.ts";
 import { Publisher, type PublisherOptions } from "./publisher.ts";
 import { RefTables } from "./ref-tables.ts";
+import { removePastDamage } from "./repair/remove-past-damage.ts";
+import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
 import { type PackReplacement, replacePacks } from "./replace-packs.ts";
 import type {
   CollectRequest,
@@ -44,7 +47,6 @@ import type {
 import { type RestoreRequest, restoreRepository } from "./restore.ts";
 import type { RecordEncoder } from "./slot.ts";
 import { storageMetrics } from "./storage-metrics.ts";
-import { type Verified, type VerifyRequest, verifyRepository } from "./verify.ts";
 
 /** Limits and times of a repository storage. */
 export interface RepositoryStorageOptions
@@ -105,6 +107,7 @@ export function createRepositoryStorage(
 }
 
 class StoreRepositoryStorage implements ProbedRepositoryStorage {
+  readonly repair: StoreRepair;
   readonly #options: RepositoryStorageOptions;
   readonly #deps: RepositoryStorageDeps & ChangeDeps & { readonly refTables: RefTables };
   readonly #reader: GenerationReader;
@@ -124,6 +127,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#writesChecksums = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat) >= checksumFormat;
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
+    this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });
   }
 
@@ -174,8 +178,11 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   }
 
   async remove(path: string, signal: AbortSignal, actor = ""): Promise<Generation> {
-    const remove = (linked: AbortSignal) => removeRepository(path, { actor }, this.#options, this.#deps, linked);
-    return (await this.#write(path, signal, remove)).generation;
+    return await this.#write(path, signal, async (linked) => {
+      const remove = async () => (await removeRepository(path, { actor }, this.#options, this.#deps, linked)).generation;
+      const removed = await remove().catch(ifDamaged(undefined));
+      return removed ?? (await removePastDamage(path, actor, this.#options, this.#deps, linked)) ?? (await remove());
+    });
   }
 
   async removeExpired(path: string, signal: AbortSignal): Promise<Generation | undefined> {
@@ -198,6 +205,15 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   async history(path: string, request: HistoryRequest, signal: AbortSignal): Promise<readonly HistoryEntry[]> {
     checkRelativePath(path);
     return await readHistory(path, request, this.#deps, signal);
+  }
+
+  async historyPastDamage(
+    path: string,
+    request: HistoryRequest,
+    signal: AbortSignal,
+  ): Promise<readonly (HistoryEntry | UnreadableEntry)[]> {
+    checkRelativePath(path);
+    return await readHistoryPastDamage(path, request, this.#deps, signal);
   }
 
   replacePacks(replacement: PackReplacement, signal: AbortSignal): Promise<Generation | undefined> {
@@ -250,10 +266,6 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     checkRelativePath(request.path);
     this.#checkWritable();
     return await this.#publisher.publish(request, signal);
-  }
-
-  verify(newest: Generation, request: VerifyRequest, signal: AbortSignal): Promise<Verified> {
-    return verifyRepository(newest, request, this.#deps, signal);
   }
 
   refTable(generation: Generation, signal: AbortSignal): Promise<RefTable> {

@@ -4,3 +4,11 @@ import { CodedError, type Fields } from "../base/index.ts";
 export function damageError(what: string, fields: Fields, code: "corrupt" | "artifact_missing" = "corrupt"): CodedError {
   return new CodedError(code, `${what}; an operator must run gitaly repo fsck --repair on the repository`, fields);
 }
+
+/** A rejection handler that turns a `corrupt` error into `fallback`, for a caller that has another way to go on. */
+export function ifDamaged<T>(fallback: T): (error: unknown) => T {
+  return (error) => {
+    if (!CodedError.is(error, "corrupt")) throw error;
+    return fallback;
+  };
+}

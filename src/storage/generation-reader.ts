@@ -1,9 +1,10 @@
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../base/index.ts";
 import { Coalescer } from "./coalescer.ts";
+import { damageError, ifDamaged } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import { decodeGeneration, generationLimits, newestRecordFormat } from "./generation-codec.ts";
-import { encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
+import { decodeRepositoryPath, encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 /** A reader that is further behind lists the newest slot instead of reading slot by slot. */
@@ -30,7 +31,7 @@ export interface GenerationReaderDeps {
 
 /**
  * Finds the newest generation of a repository. Slots are contiguous and never vacated, so a known generation `n` is current exactly when
- * slot `n + 1` is absent, which costs one small request. The known generation of a repository never goes back.
+ * slot `n + 1` is absent, which costs one small request. The known generation of a repository goes back only by `forget`.
  */
 export class GenerationReader {
   readonly #store: ObjectStore;
@@ -74,6 +75,11 @@ export class GenerationReader {
     this.#confirmedMs.set(generation.path, this.#clock.monotonic());
   }
 
+  /** Drops a known generation that the store contradicts, once an operator has decided for the store. */
+  forget(path: string): void {
+    this.#known.delete(path);
+  }
+
   /**
    * The newest generation, live or deleted, as of a request that is sent after this call; undefined if there never was one.
    * Errors: `store_unavailable`, `corrupt`, `failed_precondition`.
@@ -86,48 +92,70 @@ export class GenerationReader {
   async slot(path: string, n: number, signal: AbortSignal): Promise<Generation | undefined> {
     const key = slotKey(encodeRepositoryPath(path), n);
     const bytes = await this.#store.get(key, generationLimits.recordBytes, signal);
-    return bytes === undefined ? undefined : this.#decode(key, bytes, { n, path });
+    return bytes === undefined ? undefined : this.decode(key, bytes, { n, path });
   }
 
-  /** The newest generation of a repository, by its encoded path. */
-  async newestOfEncoded(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
+  /** The number of the newest slot that the store lists. */
+  async newestNumber(encodedPath: string, signal: AbortSignal): Promise<number | undefined> {
     const { objects } = await this.#store.list({ prefix: generationsPrefix(encodedPath), maxKeys: 1 }, signal);
     const key = objects[0]?.key;
     if (key === undefined) return undefined;
     const n = slotOfKey(encodedPath, key);
-    if (n === undefined) throw new CodedError("corrupt", "a foreign object lies among the generations", { key });
+    if (n === undefined) throw new CodedError("corrupt", "a foreign object lies among the generations; remove it from the store", { key });
+    return n;
+  }
+
+  /** The newest generation of a repository, by its encoded path. Errors: also `corrupt` if the store has lost the one that this node knows. */
+  async newestOfEncoded(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
+    const found = await this.#listed(encodedPath, signal);
+    const path = found?.path ?? decodeRepositoryPath(encodedPath);
+    const known = path === undefined ? undefined : this.#known.get(path);
+    if (!known || (found && found.n > known.n)) {
+      if (found) this.adopt(found);
+      return found;
+    }
+    // The known generation may have been written after the listing.
+    const stored = found?.n === known.n ? found : await this.slot(known.path, known.n, signal);
+    if (stored?.digest !== known.digest) throw lostGenerations(known, found);
+    return found;
+  }
+
+  async #listed(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
+    const n = await this.newestNumber(encodedPath, signal);
+    if (n === undefined) return undefined;
+    const key = slotKey(encodedPath, n);
     const bytes = await this.#store.get(key, generationLimits.recordBytes, signal);
     if (bytes === undefined) {
       throw new CodedError("store_unavailable", "the store lists a generation that it does not have", { key });
     }
-    const generation = this.#decode(key, bytes, { n });
+    const generation = this.decode(key, bytes, { n });
     if (encodeRepositoryPath(generation.path) !== encodedPath) {
-      throw new CodedError("corrupt", "a generation record is damaged", { key, problem: "record is of another path" });
+      throw damageError("a generation record is damaged", { key, problem: "record is of another path" });
     }
-    this.adopt(generation);
     return generation;
   }
 
   async #probe(path: string, signal: AbortSignal): Promise<Generation | undefined> {
     let newest = this.#known.get(path);
     for (let step = 0; newest && step < maxSteps; step++) {
-      const next = await this.slot(path, newest.n + 1, signal);
+      const next: Generation | "damaged" | undefined = await this.slot(path, newest.n + 1, signal).catch(ifDamaged("damaged" as const));
+      // A damaged record matters only if it is the newest, which the listing shows.
+      if (next === "damaged") break;
       if (!next) {
         this.#confirmedMs.set(path, this.#clock.monotonic());
         return newest;
       }
-      if (next.parentDigest !== newest.digest) throw brokenChain(path, next.n);
+      if (next.parentDigest !== newest.digest && !replacesContent(next)) throw brokenChain(path, next.n);
       this.adopt(next);
       newest = next;
     }
     const found = await this.newestOfEncoded(encodeRepositoryPath(path), signal);
-    if (newest && (found?.n ?? 0) < newest.n) {
-      throw new CodedError("corrupt", "the store lost generations of a repository", { path, known: newest.n, found: found?.n ?? 0 });
-    }
+    if (newest && (found?.n ?? 0) < newest.n) throw lostGenerations(newest, found);
     return found;
   }
 
-  #decode(key: string, bytes: Uint8Array, expected: { n: number; path?: string }): Generation {
+  /** Decodes the bytes of the slot at `key`. Errors: `corrupt`, `failed_precondition`. */
+  decode(key: string, bytes: Uint8Array, expected: { n: number; path?: string }): Generation {
     try {
       return decodeGeneration(bytes, expected, this.#newestFormat);
     } catch (error) {
@@ -139,5 +167,14 @@ export class GenerationReader {
 
 /** The error for a generation whose parent digest is not that of the generation before it. */
 export function brokenChain(path: string, n: number): CodedError {
-  return new CodedError("corrupt", "a generation does not continue the one before it", { path, n });
+  return damageError("a generation does not continue the one before it", { path, n });
+}
+
+/** Whether an operator replaced all of a repository's content in this generation, so that it does not depend on the one before it. */
+export function replacesContent({ change }: Generation): boolean {
+  return change?.kind === "restore" || change?.kind === "remove";
+}
+
+function lostGenerations({ path, n }: Generation, found: Generation | undefined): CodedError {
+  return damageError("the store lost generations of a repository", { path, known: n, found: found?.n ?? 0 });
 }

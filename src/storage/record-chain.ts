@@ -1,4 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
+import { damageError } from "./damage-error.ts";
+import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
 
 export interface RecordChainDeps {
@@ -10,7 +12,7 @@ export interface RecordChainDeps {
 /** One record of a chain. */
 export interface ChainRecord {
   readonly n: number;
-  /** Identifies the attempt that wrote the record. */
+  /** Identifies the attempt that wrote the record, and holds the checksum. */
   readonly writeId: string;
   readonly body: string;
 }
@@ -36,16 +38,22 @@ export class RecordChain {
     this.#deps = deps;
   }
 
-  /** The newest record, read after the call; undefined if there is none. Errors: `store_unavailable`. */
+  /** The number of the newest record, even a damaged one; 0 if there is none. Errors: `store_unavailable`. */
+  async newestNumber(signal: AbortSignal): Promise<number> {
+    const [found] = (await this.#deps.store.list({ prefix: this.#prefix, maxKeys: 1 }, signal)).objects;
+    return found ? Number.MAX_SAFE_INTEGER - Number.parseInt(found.key.slice(this.#prefix.length), 16) : 0;
+  }
+
+  /** The newest record, read after the call; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
   async newest(signal: AbortSignal): Promise<ChainRecord | undefined> {
-    for (;;) {
-      const { objects } = await this.#deps.store.list({ prefix: this.#prefix, maxKeys: 1 }, signal);
-      const [found] = objects;
-      if (!found) return undefined;
-      const n = Number.MAX_SAFE_INTEGER - Number.parseInt(found.key.slice(this.#prefix.length), 16);
-      const record = await this.#read(n, signal);
-      // An emptied record means that a newer one was written since the list.
+    for (let emptied = 0; ; ) {
+      const n = await this.newestNumber(signal);
+      if (n === 0) return undefined;
+      if (n === emptied) throw this.#damaged(n);
+      const record = await this.read(n, signal);
       if (record && record.body !== "") return record;
+      // An emptied record means that a newer one was written since the list.
+      emptied = n;
     }
   }
 
@@ -54,14 +62,19 @@ export class RecordChain {
    * store does not say in time whether the record was written.
    */
   async append(before: ChainRecord | undefined, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
-    const record = { n: (before?.n ?? 0) + 1, writeId: randomHex(this.#deps.random, 16), body };
-    using deadline = startDeadline(this.#deps.clock, appendTimeoutMs, signal);
-    if (!(await this.#write(record, deadline.signal))) return undefined;
-    if (before && before.body.length > maxOutdatedLength) {
+    const record = await this.appendAfter(before?.n ?? 0, body, signal);
+    if (record && before && before.body.length > maxOutdatedLength) {
       // Only saves space. The write id stays, because the record's writer may still want to know whether it won.
       await this.#deps.store.put(this.#key(before.n), encode({ ...before, body: "" }), signal).catch(() => {});
     }
     return record;
+  }
+
+  /** Like `append`, for a body that does not depend on record `n`. */
+  async appendAfter(n: number, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    const record = { n: n + 1, writeId: checksummedId(randomHex(this.#deps.random, 16), body), body };
+    using deadline = startDeadline(this.#deps.clock, appendTimeoutMs, signal);
+    return (await this.#write(record, deadline.signal)) ? record : undefined;
   }
 
   /** Any answer but "created" leaves open who has the place, so the place is read until that is known. */
@@ -74,7 +87,7 @@ export class RecordChain {
         const { outcome } = await store.createIfAbsent(this.#key(record.n), bytes, signal);
         if (outcome === "created") return true;
         sent = true;
-        const found = await this.#read(record.n, signal).catch(ignoreOutage);
+        const found = await this.read(record.n, signal).catch(ignoreOutage);
         if (found) return found.writeId === record.writeId;
         await clock.sleep(pauseMs * (0.5 + random.float()), signal);
       }
@@ -89,19 +102,32 @@ export class RecordChain {
     }
   }
 
-  async #read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
+  /** Record `n`; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
+  async read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
     const bytes = await this.#deps.store.get(this.#key(n), maxRecordBytes, signal);
     if (!bytes) return undefined;
     const text = Buffer.from(bytes).toString("utf8");
-    const end = text.indexOf("\n");
-    if (end !== 32) throw new CodedError("corrupt", "a record of the object store is damaged", { key: this.#key(n) });
-    return { n, writeId: text.slice(0, end), body: text.slice(end + 1) };
+    if (text.indexOf("\n") !== 32) throw this.#damaged(n);
+    const [writeId, body] = [text.slice(0, 32), text.slice(33)];
+    const hasNoChecksum = body === "" || /^[0-9a-f]{32}$/.test(writeId);
+    if (!hasNoChecksum && writeId !== checksummedId(writeId.slice(1), body)) throw this.#damaged(n);
+    return { n, writeId, body };
+  }
+
+  #damaged(n: number): CodedError {
+    return damageError("a record of LFS locks or forks is damaged", { key: this.#key(n) });
   }
 
   /** The newest record sorts first. */
   #key(n: number): string {
     return this.#prefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
   }
+}
+
+/** "+", 19 random hex digits and 12 of a checksum. Commit bdc00960 writes 32 random hex digits, and reads any 32 characters. */
+function checksummedId(random: string, body: string): string {
+  const id = `+${random.slice(0, 19)}`;
+  return id + digestOfBytes(Buffer.from(id + body)).slice(0, 12);
 }
 
 /** The place is read again later. */

@@ -35,6 +35,7 @@ async function read(store: ObjectStore, key: string, signal: AbortSignal): Promi
   const bytes = await store.get(key, 1024, signal);
   if (bytes === undefined) return undefined;
   const id = Buffer.from(bytes).toString("latin1").trimEnd();
-  if (!isId(id)) throw new CodedError("corrupt", "an id in the object store is damaged", { key });
+  if (!isId(id))
+    throw new CodedError("corrupt", 'an id in the object store is damaged; see "Repair a damaged store" in the backup guide', { key });
   return id;
 }

@@ -2,7 +2,9 @@ import { LRUCache } from "lru-cache";
 import { SingleFlight } from "../base/index.ts";
 import { parseRefTable, RefStack, resolveSymbolicRefs } from "../refs/index.ts";
 import { type ArtifactDeps, readArtifact } from "./artifacts.ts";
-import type { Generation } from "./generation.ts";
+import { digestOfBytes } from "./digest-of-bytes.ts";
+import type { Artifact, Generation } from "./generation.ts";
+import { parseArtifactName } from "./keys.ts";
 
 /** The memory of one entry without its tables, about. */
 const entryBytes = 512;
@@ -46,6 +48,15 @@ export class RefTables {
     const newest = this.#known.peek(generation.repoId)?.generation.n ?? 0;
     if (newest <= generation.n) this.#known.set(generation.repoId, known);
     return known;
+  }
+
+  /** The stored bytes of one of a repository's tables, if they are in memory. */
+  bytesOf({ repoId }: Generation, { name, sizeBytes }: Artifact): Uint8Array | undefined {
+    for (let level = this.#known.get(repoId)?.stack; level; level = level.older) {
+      const [bytes] = level.newest.packedRefs();
+      if (bytes?.length === sizeBytes && digestOfBytes(bytes) === parseArtifactName(name)?.sha256) return bytes;
+    }
+    return undefined;
   }
 
   async #know(generation: Generation, signal: AbortSignal): Promise<Known> {

@@ -3,10 +3,10 @@ import type { LocalPack, ObjectFormat, RefResult, RefTable, RefUpdate } from "..
 import type { Collected } from "./collect/collected.ts";
 import type { ForkRequest } from "./fork.ts";
 import type { Artifact, Generation, Pack } from "./generation.ts";
-import type { HistoryEntry, HistoryRequest } from "./history.ts";
+import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
+import type { StoreRepair } from "./repair/store-repair.ts";
 import type { PackReplacement } from "./replace-packs.ts";
 import type { RestoreRequest } from "./restore.ts";
-import type { Verified, VerifyRequest } from "./verify.ts";
 
 export interface PublishRequest {
   readonly path: string;
@@ -103,7 +103,7 @@ export interface RepositoryStorage extends AsyncDisposable {
   /** Changes the operator's settings; what is absent stays. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   changeSettings(path: string, settings: Partial<Generation["settings"]>, signal: AbortSignal): Promise<Generation>;
 
-  /** Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
+  /** Works even if the newest record is damaged. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   remove(path: string, signal: AbortSignal, actor?: string): Promise<Generation>;
 
   /**
@@ -124,14 +124,14 @@ export interface RepositoryStorage extends AsyncDisposable {
    */
   restore(request: RestoreRequest, signal: AbortSignal): Promise<Generation>;
 
-  /** The generations of a path, newest first, also of removed repositories. */
+  /** The generations of a path, newest first, also of removed repositories. Errors: `corrupt` if one of them is damaged or lost. */
   history(path: string, request: HistoryRequest, signal: AbortSignal): Promise<readonly HistoryEntry[]>;
+
+  /** Like `history`, but lists damaged and lost generations instead of failing. */
+  historyPastDamage(path: string, request: HistoryRequest, signal: AbortSignal): Promise<readonly (HistoryEntry | UnreadableEntry)[]>;
 
   /** Commits a push. Errors: `repository_not_found` (also if it was removed and created again during the push), `store_refuses_writes`. */
   publish(request: PublishRequest, signal: AbortSignal): Promise<PublishResult>;
-
-  /** Checks a repository's chain of generations, and what the store has of `newest`. Errors: `store_unavailable`. */
-  verify(newest: Generation, request: VerifyRequest, signal: AbortSignal): Promise<Verified>;
 
   /** The merged ref table of a generation, in which each symbolic ref has the value of its target. */
   refTable(generation: Generation, signal: AbortSignal): Promise<RefTable>;
@@ -148,6 +148,8 @@ export interface RepositoryStorage extends AsyncDisposable {
 
 /** What keeps repositories small and the store free of garbage. Any node may do it at any time, also several at once. */
 export interface StorageUpkeep {
+  readonly repair: StoreRepair;
+
   /**
    * Writes a generation in which new packs take the place of others. Undefined if another change got in the way; then look again at what the
    * repository needs. Errors: `repository_not_found`, `conflict`, `store_refuses_writes`, `outcome_unknown`.

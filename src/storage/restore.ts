@@ -6,14 +6,18 @@ import type { ChangeDeps } from "./change-repository.ts";
 import { changeRepository } from "./change-repository.ts";
 import { readRetained } from "./collect/retained-names.ts";
 import { readStoreTime } from "./collect/store-time.ts";
+import { damageError, ifDamaged } from "./damage-error.ts";
 import type { ForkOptions } from "./fork.ts";
 import type { Generation, Pack } from "./generation.ts";
 import { artifactNames } from "./generation-artifacts.ts";
-import { generationLimits } from "./generation-codec.ts";
+import { checksumFormat, generationLimits } from "./generation-codec.ts";
 import { idByteCount } from "./keys.ts";
 import { LargeFiles } from "./large-files/large-files.ts";
 import { lastOfLife } from "./life-span.ts";
 import type { RefTables } from "./ref-tables.ts";
+import { lacksObjects } from "./repair/check-artifact.ts";
+import { basePastDamage } from "./repair/past-damage.ts";
+import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { storeRefs } from "./store-refs.ts";
 import { needsUpgrade } from "./successor.ts";
 import { together } from "./together.ts";
@@ -34,7 +38,8 @@ export interface RestoreRequest {
 
 /**
  * Gives a repository the refs and HEAD that it had in an earlier generation, in a new generation. Objects that came later stay until they are
- * pruned. If the repository was removed, creates it anew. Errors: `artifact_missing` if the earlier generation's artifacts were collected;
+ * pruned. If the repository was removed, creates it anew. If the newest record is damaged or names lost files, keeps only copies of the earlier
+ * generation's packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected;
  * `failed_precondition` if another repository has taken its place that cannot hold its content.
  */
 export async function restoreRepository(
@@ -46,11 +51,16 @@ export async function restoreRepository(
   const { path, earlier, actor = "" } = request;
   // A field that this version does not know may name something that has to come back too.
   if (earlier.later) throw needsUpgrade(earlier);
+  await checkUndamaged(earlier, deps, signal);
   const refs = (await deps.refTables.of(earlier, signal)).fold(Number.POSITIVE_INFINITY);
   const { head, headChosen, symbolicRefs, objectFormat } = earlier;
   const kind = "restore";
-  const newest = await deps.reader.newest(path, signal);
+  const { generation: newest, isStandIn } = await basePastDamage(path, deps, signal);
   if (newest?.state !== "live") {
+    if (isStandIn) {
+      await removePastDamage(path, actor, options, deps, signal);
+      return await restoreRepository(request, options, deps, signal);
+    }
     const hasLargeFiles = newest !== undefined && (await new LargeFiles(deps).any(earlier, signal));
     const content = async (scope: UploadScope, limited: AbortSignal) => ({
       head,
@@ -71,14 +81,36 @@ export async function restoreRepository(
     );
   }
   const scope = { ...newest, txid: randomHex(deps.random, idByteCount) };
-  const { packs, ...stored } = await upload(refs, missingPacks(newest, earlier), scope, request, options, deps, signal);
+  const startsOver = await lacksObjects(deps.store, newest, signal);
+  const { packs, ...stored } = await upload(
+    refs,
+    startsOver ? earlier.packs : missingPacks(newest, earlier),
+    scope,
+    request,
+    options,
+    deps,
+    signal,
+  );
   const change = (base: Generation) => {
     // What a prune has dropped since may be needed again, so the caller must look anew.
     if (base.pruneEpoch !== newest.pruneEpoch) return undefined;
-    return { ...stored, head, headChosen, symbolicRefs, packs: [...base.packs, ...packs] };
+    const objects = startsOver ? { packs, commitGraph: undefined, pruneEpoch: base.pruneEpoch + 1 } : { packs: [...base.packs, ...packs] };
+    return { ...stored, head, headChosen, symbolicRefs, ...objects };
   };
-  const { generation, written } = await changeRepository({ path, kind, actor, life: newest, change }, options, deps, signal);
+  const { generation, written } = await changeRepository(
+    { path, kind, actor, life: newest, pastDamage: true, change },
+    options,
+    deps,
+    signal,
+  );
   return written ? generation : await restoreRepository(request, options, deps, signal);
+}
+
+/** Of a record without a checksum, only the next one shows whether it is intact. */
+async function checkUndamaged({ path, n, format, digest }: Generation, { reader }: ChangeDeps, signal: AbortSignal): Promise<void> {
+  const next = format < checksumFormat ? await reader.slot(path, n + 1, signal).catch(ifDamaged(undefined)) : undefined;
+  if (next && next.parentDigest !== digest)
+    throw damageError("the record of that generation is damaged", { relativePath: path, generation: n });
 }
 
 /** Refs and packs can come from another life of the path, but large files stay in their pool, and a repository has one object format. */

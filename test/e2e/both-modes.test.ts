@@ -203,6 +203,8 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     onlyWithGenerations(scene, scene.client.cluster.restoreRepository({ repository, generation: 3 }), { generation: expect.any(String) }),
   "gitaly_gossip.v1.ClusterService/CheckRepository": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.checkRepository({ repository, content: true }), { problems: [] }),
+  "gitaly_gossip.v1.ClusterService/CheckCopies": (scene) =>
+    onlyWithGenerations(scene, scene.client.cluster.checkCopies({ repository }), { problems: [] }),
   "gitaly_gossip.v1.ClusterService/CollectGarbage": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.collectGarbage({ repository }), { deletedFiles: 0 }),
   // A plain disk has no cache to fetch into.

@@ -231,6 +231,7 @@ export class ServicesFixture {
   #cache(): RepositoryCache {
     return {
       sizeBytes: 4096,
+      onlyCopies: { keep: async () => undefined, of: () => [], release: async () => {} },
       acquire: async (path) => this.lease(path),
       acquireGeneration: async (generation) => this.#leaseOf(generation, this.repositories.get(generation.path)?.refs ?? []),
       fill: async () => 0,
@@ -250,7 +251,13 @@ export class ServicesFixture {
     };
     return {
       changeSettings: notFaked,
-      ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked, verify: notFaked },
+      ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
+      historyPastDamage: notFaked,
+      repair: {
+        ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },
+        dropOptional: notFaked,
+        refTableBytes: () => undefined,
+      },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
       areOlderThan: notFaked,
       health: this.storeHealth,
@@ -319,7 +326,7 @@ export class ServicesFixture {
       mergePacks: none,
       repack: none,
       packRecent: none,
-      ...{ holdsExactly: none, historyBytes: none, packHistory: none, findComplaints: none },
+      ...{ holdsExactly: none, historyBytes: none, packHistory: none, findComplaints: none, indexPackFile: none },
       parseConfig: none,
       runHook: none,
       listRefs: none,

@@ -1,6 +1,9 @@
+import { CodedError, startDeadline } from "../../base/index.ts";
 import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
+import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
+import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { askStorage, type RepoOptions } from "./storage.ts";
@@ -8,24 +11,107 @@ import { askStorage, type RepoOptions } from "./storage.ts";
 /** Options of `repo fsck`. */
 export interface FsckOptions extends RepoOptions {
   readonly content?: boolean;
+  readonly repair?: boolean;
+  readonly all?: boolean;
 }
 
-/** Checks a repository in the store and on the asked node. Fails if something is wrong that the node could not repair. */
-export async function runRepoFsck(path: string, options: FsckOptions, context: CliContext): Promise<number> {
+/** The result for one repository, as `--json` prints it. */
+interface Report {
+  readonly relative_path: string;
+  readonly problems: readonly string[];
+  readonly repairs: readonly string[];
+  readonly repaired_files: number;
+  readonly generations: number;
+  readonly artifacts: number;
+}
+
+/** For all repositories together. Each one has `longCommandTimeoutMs`. */
+const allTimeoutMs = 30 * 24 * 3_600_000;
+
+/** Checks one repository or all of them. Fails if a problem remains, or if a repository could not be checked. */
+export async function runRepoFsck(path: string | undefined, options: FsckOptions, context: CliContext): Promise<number> {
+  if ((path === undefined) !== (options.all === true)) throw new UsageError("give either a repository or --all");
+  if (path === undefined) return await checkAll(options, context);
   const relativePath = checkRepositoryPath(path);
-  const check = async (client: CliClient, signal: AbortSignal) => {
+  const checkOne = async (client: CliClient, signal: AbortSignal) => {
     const { name: storageName } = await askStorage(options, client, signal);
-    const request = { repository: { storageName, relativePath }, content: options.content ?? false };
-    return await client.cluster.checkRepository(request, { signal });
+    return await check({ storageName, relativePath }, options, client, signal);
   };
-  const { problems, repairedFiles, generations, artifacts } = await withClient(options, context, check, longCommandTimeoutMs);
-  if (options.json) {
-    context.io.stdout(formatJson({ relative_path: path, problems, repaired_files: repairedFiles, generations, artifacts }));
-  } else {
-    for (const problem of problems) context.io.stdout(`${plain(problem)}\n`);
-    const repaired = repairedFiles === 0 ? "" : `; ${repairedFiles} damaged files of this node were fetched again`;
-    const verdict = problems.length === 0 ? "is sound" : `has ${problems.length} ${problems.length === 1 ? "problem" : "problems"}`;
-    context.io.stdout(`${plain(path)} ${verdict}: ${generations} generations, ${artifacts} files in the store${repaired}\n`);
+  const report = await withClient(options, context, checkOne, longCommandTimeoutMs);
+  context.io.stdout(options.json ? formatJson(report) : describe(report));
+  return report.problems.length === 0 ? 0 : 1;
+}
+
+async function checkAll(options: FsckOptions, context: CliContext): Promise<number> {
+  const progress = new Progress(context);
+  const reports: Report[] = [];
+  const checkEach = async (client: CliClient, signal: AbortSignal) => {
+    const { name: storageName } = await askStorage(options, client, signal);
+    const paths: string[] = [];
+    for await (const { repositories } of client.cluster.listRepositories({ storageName }, { signal })) {
+      paths.push(...repositories.map(({ relativePath }) => relativePath));
+    }
+    for (const [i, relativePath] of paths.entries()) {
+      progress.show(() => ({ share: i / paths.length, text: `${i} of ${paths.length} repositories checked` }));
+      using deadline = startDeadline(context.deps.clock, longCommandTimeoutMs, signal);
+      const repository = { storageName, relativePath };
+      const report = await check(repository, options, client, deadline.signal).catch((error: unknown) =>
+        reportOfFailure(repository, error, client, signal),
+      );
+      if (!report) continue;
+      reports.push(report);
+      if (options.json || report.problems.length + report.repairs.length === 0) continue;
+      progress.end();
+      context.io.stdout(describe(report));
+    }
+  };
+  await withClient(options, context, checkEach, allTimeoutMs).finally(() => progress.end());
+  const failed = reports.filter(({ problems }) => problems.length > 0).length;
+  const repaired = reports.filter(({ problems, repairs }) => problems.length === 0 && repairs.length > 0).length;
+  const summary = `${reports.length} checked: ${reports.length - failed - repaired} sound, ${repaired} repaired, ${failed} with problems\n`;
+  context.io.stdout(options.json ? formatJson(reports) : summary);
+  return failed === 0 ? 0 : 1;
+}
+
+interface Repository {
+  readonly storageName: string;
+  readonly relativePath: string;
+}
+
+async function check(repository: Repository, options: FsckOptions, client: CliClient, signal: AbortSignal): Promise<Report> {
+  const request = { repository, content: options.content ?? false, repair: options.repair ?? false };
+  const { problems, repairs, repairedFiles, generations, artifacts } = await client.cluster.checkRepository(request, { signal });
+  return { relative_path: repository.relativePath, problems, repairs, repaired_files: repairedFiles, generations, artifacts };
+}
+
+/** Undefined if the repository was removed after it was listed. */
+async function reportOfFailure(
+  repository: Repository,
+  error: unknown,
+  client: CliClient,
+  signal: AbortSignal,
+): Promise<Report | undefined> {
+  if (signal.aborted || !CodedError.is(error)) throw error;
+  if (error.code === "repository_not_found" && (await hasHistory(repository, client, signal))) return undefined;
+  const problems = [`could not be checked: ${error.message}`];
+  return { relative_path: repository.relativePath, problems, repairs: [], repaired_files: 0, generations: 0, artifacts: 0 };
+}
+
+/** A removed repository keeps its records. One without any was lost. */
+async function hasHistory(repository: Repository, client: CliClient, signal: AbortSignal): Promise<boolean> {
+  try {
+    for await (const { changes } of client.cluster.listGenerations({ repository, limit: 1 }, { signal }))
+      if (changes.length > 0) return true;
+  } catch (error) {
+    if (signal.aborted || !CodedError.is(error)) throw error;
   }
-  return problems.length === 0 ? 0 : 1;
+  return false;
+}
+
+function describe({ relative_path, problems, repairs, repaired_files, generations, artifacts }: Report): string {
+  const fetched = repaired_files === 0 ? "" : `; ${repaired_files} damaged files of this node were fetched again`;
+  const sound = repairs.length === 0 ? "is sound" : "is repaired";
+  const verdict = problems.length === 0 ? sound : `has ${problems.length} ${problems.length === 1 ? "problem" : "problems"}`;
+  const summary = `${relative_path} ${verdict}: ${generations} generations, ${artifacts} files in the store${fetched}`;
+  return [...repairs, ...problems, summary].map((line) => `${plain(line)}\n`).join("");
 }

@@ -40,7 +40,9 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
   });
   if (options.json) context.io.stdout(formatJson(changes));
   else {
-    const rows = changes.map((change) => [change.generation, change.time, change.kind, change.actor, change.node, describe(change.refs)]);
+    const rows = changes.map(({ generation, time, kind, actor, node, refs }) =>
+      kind === "damaged" ? [generation, "", kind, "", "", "cannot be restored"] : [generation, time, kind, actor, node, describe(refs)],
+    );
     context.io.stdout(formatTable(["GENERATION", "TIME", "CHANGE", "USER", "NODE", "REFS"], rows));
   }
   return 0;

@@ -74,9 +74,11 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .action((path: string, options: RestoreOptions) => submit((context) => runRepoRestore(path, options, context)));
   addRepoOptions(repo.command("fsck"))
     .description("Verify a repository in the store and on the node, and replace corrupt cached files")
-    .argument("<repo>", repoHelp)
+    .argument("[repo]", repoHelp)
+    .option("--all", "check every repository")
     .option("--content", "also read every file in the store in full")
-    .action((path: string, options: FsckOptions) => submit((context) => runRepoFsck(path, options, context)));
+    .option("--repair", "repair the store from the copies of all nodes; implies --content")
+    .action((path: string | undefined, options: FsckOptions) => submit((context) => runRepoFsck(path, options, context)));
   addRepoOptions(repo.command("gc"))
     .description("Garbage-collect files that neither a repository nor its forks need; nodes also do this automatically")
     .argument("<repo>", repoHelp)

@@ -155,6 +155,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       /^--(?:strict|fsck-objects)=[A-Za-z]+=[a-z]+(?:,[A-Za-z]+=[a-z]+)*$/,
       "--show-resolving-progress",
       "--no-rev-index",
+      /^--object-format=sha(?:1|256)$/,
       /^--max-input-size=[0-9]{1,16}$/,
     ],
     path: "bare",

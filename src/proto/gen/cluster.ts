@@ -21,6 +21,8 @@ import type { AuthenticateLargeFilesRequest as _gitaly_gossip_v1_AuthenticateLar
 import type { AuthenticateLargeFilesResponse as _gitaly_gossip_v1_AuthenticateLargeFilesResponse, AuthenticateLargeFilesResponse__Output as _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output } from './gitaly_gossip/v1/AuthenticateLargeFilesResponse.ts';
 import type { BootstrapRequest as _gitaly_gossip_v1_BootstrapRequest, BootstrapRequest__Output as _gitaly_gossip_v1_BootstrapRequest__Output } from './gitaly_gossip/v1/BootstrapRequest.ts';
 import type { BootstrapResponse as _gitaly_gossip_v1_BootstrapResponse, BootstrapResponse__Output as _gitaly_gossip_v1_BootstrapResponse__Output } from './gitaly_gossip/v1/BootstrapResponse.ts';
+import type { CheckCopiesRequest as _gitaly_gossip_v1_CheckCopiesRequest, CheckCopiesRequest__Output as _gitaly_gossip_v1_CheckCopiesRequest__Output } from './gitaly_gossip/v1/CheckCopiesRequest.ts';
+import type { CheckCopiesResponse as _gitaly_gossip_v1_CheckCopiesResponse, CheckCopiesResponse__Output as _gitaly_gossip_v1_CheckCopiesResponse__Output } from './gitaly_gossip/v1/CheckCopiesResponse.ts';
 import type { CheckRepositoryRequest as _gitaly_gossip_v1_CheckRepositoryRequest, CheckRepositoryRequest__Output as _gitaly_gossip_v1_CheckRepositoryRequest__Output } from './gitaly_gossip/v1/CheckRepositoryRequest.ts';
 import type { CheckRepositoryResponse as _gitaly_gossip_v1_CheckRepositoryResponse, CheckRepositoryResponse__Output as _gitaly_gossip_v1_CheckRepositoryResponse__Output } from './gitaly_gossip/v1/CheckRepositoryResponse.ts';
 import type { ClusterServiceClient as _gitaly_gossip_v1_ClusterServiceClient, ClusterServiceDefinition as _gitaly_gossip_v1_ClusterServiceDefinition } from './gitaly_gossip/v1/ClusterService.ts';
@@ -129,6 +131,8 @@ export interface ProtoGrpcType {
       AuthenticateLargeFilesResponse: MessageTypeDefinition<_gitaly_gossip_v1_AuthenticateLargeFilesResponse, _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output>
       BootstrapRequest: MessageTypeDefinition<_gitaly_gossip_v1_BootstrapRequest, _gitaly_gossip_v1_BootstrapRequest__Output>
       BootstrapResponse: MessageTypeDefinition<_gitaly_gossip_v1_BootstrapResponse, _gitaly_gossip_v1_BootstrapResponse__Output>
+      CheckCopiesRequest: MessageTypeDefinition<_gitaly_gossip_v1_CheckCopiesRequest, _gitaly_gossip_v1_CheckCopiesRequest__Output>
+      CheckCopiesResponse: MessageTypeDefinition<_gitaly_gossip_v1_CheckCopiesResponse, _gitaly_gossip_v1_CheckCopiesResponse__Output>
       CheckRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_CheckRepositoryRequest, _gitaly_gossip_v1_CheckRepositoryRequest__Output>
       CheckRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_CheckRepositoryResponse, _gitaly_gossip_v1_CheckRepositoryResponse__Output>
       ClusterService: SubtypeConstructor<typeof grpc.Client, _gitaly_gossip_v1_ClusterServiceClient> & { service: _gitaly_gossip_v1_ClusterServiceDefinition }

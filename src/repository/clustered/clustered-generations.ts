@@ -2,13 +2,30 @@ import { join } from "node:path";
 import { CodedError, type RepositoryName, zoneText } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import type { Generation, HistoryEntry, Pack, RepositoryStorage, StorageUpkeep } from "../../storage/index.ts";
-import type { CheckResult, GarbageResult, Generations, PlacementChange, RepositoryChange } from "../generations.ts";
-import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
+import type {
+  CheckOptions,
+  Generation,
+  HistoryEntry,
+  Pack,
+  RepositoryStorage,
+  StorageUpkeep,
+  UnreadableEntry,
+} from "../../storage/index.ts";
+import type {
+  CheckResult,
+  CopiesRequest,
+  CopiesResult,
+  GarbageResult,
+  Generations,
+  PlacementChange,
+  RepositoryChange,
+} from "../generations.ts";
 import { generationSizeBytes } from "./generation-size.ts";
+import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
+import { checkLocalCopies } from "./repair/local-copies.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
-export interface ClusteredGenerationsDeps extends ClusteredVersionDeps, SharedCatalogDeps {
+export interface ClusteredGenerationsDeps extends CheckRepositoryDeps, SharedCatalogDeps {
   readonly storage: RepositoryStorage & StorageUpkeep;
   readonly cache: RepositoryCache;
   /** Drops the objects of a repository that no ref reaches. */
@@ -16,9 +33,6 @@ export interface ClusteredGenerationsDeps extends ClusteredVersionDeps, SharedCa
   /** Called after each change, so that the catalog learns of it. */
   readonly onChanged: (generation: Generation) => void;
 }
-
-/** How many generations a check follows back. */
-const checkedGenerations = 1000;
 
 /** The earlier generations of the repositories in the object store. */
 export class ClusteredGenerations implements Generations {
@@ -34,16 +48,22 @@ export class ClusteredGenerations implements Generations {
     limit: number,
     signal: AbortSignal,
   ): Promise<readonly RepositoryChange[]> {
-    const entries = await this.#deps.storage.history(relativePath, { limit, ...(from === undefined ? {} : { from }) }, signal);
+    const entries = await this.#deps.storage.historyPastDamage(relativePath, { limit, ...(from === undefined ? {} : { from }) }, signal);
     if (entries.length === 0) throw notFound(relativePath);
     return entries.map(changeOf);
   }
 
   async restore({ relativePath: path }: RepositoryName, n: number, signal: AbortSignal): Promise<number> {
     const { storage, cache } = this.#deps;
-    const [found] = await storage.history(path, { from: n, limit: 1 }, signal);
+    const [found] = await storage.historyPastDamage(path, { from: n, limit: 1 }, signal);
     if (!found) throw notFound(path);
-    if (found.generation.n !== n)
+    if ("unreadable" in found && found.unreadable === n) {
+      throw new CodedError("corrupt", "the record of that generation is damaged or lost; choose another one from gitaly repo history", {
+        relativePath: path,
+        generation: n,
+      });
+    }
+    if ("unreadable" in found || found.generation.n !== n)
       throw new CodedError("not_found", "the repository has no such generation", { relativePath: path, generation: n });
     const earlier = found.generation;
     if (earlier.state === "deleted") {
@@ -67,22 +87,12 @@ export class ClusteredGenerations implements Generations {
     }
   }
 
-  async check({ relativePath }: RepositoryName, { content }: { readonly content: boolean }, signal: AbortSignal): Promise<CheckResult> {
-    const { storage, cache } = this.#deps;
-    const newest = await storage.newest(relativePath, signal);
-    if (!newest) throw notFound(relativePath);
-    await using quarantine = await cache.quarantine();
-    const scratch = content ? join(quarantine.dir, "file") : undefined;
-    const stored = await storage.verify(newest, { generations: checkedGenerations, scratch }, signal);
-    try {
-      const { complaints, repairedFiles } = await this.#checkLocal(newest, signal);
-      return { ...stored, problems: [...stored.problems, ...complaints], repairedFiles };
-    } catch (error) {
-      // Git cannot look at a repository of which the store has lost something. The problems say what.
-      const problems = stored.problems.length > 0 ? stored.problems : damagedInStore(error);
-      if (signal.aborted || problems.length === 0) throw error;
-      return { ...stored, problems, repairedFiles: 0 };
-    }
+  check({ relativePath }: RepositoryName, options: CheckOptions, signal: AbortSignal): Promise<CheckResult> {
+    return checkRepository(relativePath, options, this.#deps, signal);
+  }
+
+  checkCopies({ relativePath }: RepositoryName, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult> {
+    return checkLocalCopies(relativePath, request, this.#deps, signal);
   }
 
   async collect({ relativePath }: RepositoryName, options: { readonly atOnce: boolean }, signal: AbortSignal): Promise<GarbageResult> {
@@ -105,15 +115,6 @@ export class ClusteredGenerations implements Generations {
     this.#deps.onChanged(await this.#deps.storage.changeSettings(relativePath, settings, signal));
   }
 
-  /** Replaces damaged files of this node, and has git check every object and reference. */
-  async #checkLocal(newest: Generation, signal: AbortSignal): Promise<{ complaints: readonly string[]; repairedFiles: number }> {
-    const { cache } = this.#deps;
-    await using lease = await cache.acquireGeneration(newest, signal);
-    const repairedFiles = await cache.reportDamage(lease, signal);
-    const complaints = await new ClusteredVersion(lease, this.#deps).complaints(signal);
-    return { complaints: complaints.split("\n").filter((line) => line !== ""), repairedFiles };
-  }
-
   async #download(generation: Generation, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<LocalPack[]> {
     const local: LocalPack[] = [];
     for (const [i, { pack, index, bitmap, objectCount }] of packs.entries()) {
@@ -128,23 +129,19 @@ export class ClusteredGenerations implements Generations {
   }
 }
 
-function changeOf({ generation, changes }: HistoryEntry): RepositoryChange {
+function changeOf(entry: HistoryEntry | UnreadableEntry): RepositoryChange {
+  if ("unreadable" in entry) return { generation: entry.unreadable, kind: "damaged", actor: "", node: "", writtenAtMs: 0, refs: undefined };
+  const { generation, changes } = entry;
   const { n, change, writer, writtenAtMs } = generation;
   const refs = changes?.map(({ name, before, after }) => ({ name, oldOid: before?.oid, newOid: after?.oid }));
   return { generation: n, kind: change?.kind ?? "", actor: change?.actor ?? "", node: writer, writtenAtMs, refs };
 }
 
-/** A download that does not match its name. Without `content`, only the need for the file shows this. */
-function damagedInStore(error: unknown): readonly string[] {
-  const artifact = CodedError.is(error, "corrupt") ? error.fields["artifact"] : undefined;
-  return typeof artifact === "string" ? [`the store's file ${artifact} is damaged`] : [];
-}
-
-/** Garbage collection has deleted what the generation needs, so nothing is wrong with the store. */
+/** Garbage collection has deleted what the generation needs, unless the store lost it. */
 function tooOld({ path, n }: Generation, cause: CodedError): CodedError {
   return new CodedError(
     "not_found",
-    "the generation is no longer retained: it was replaced longer ago than storage.retention",
+    "the generation is no longer retained: it was replaced longer ago than storage.retention, or the store has lost one of its files",
     { relativePath: path, generation: n },
     { cause },
   );

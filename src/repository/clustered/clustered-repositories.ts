@@ -40,6 +40,7 @@ import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
 import { JointPushes } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 import { type ReadLease, StaleReads } from "./stale-reads.ts";
 import type { NoticeCluster } from "./stored-notices.ts";
@@ -67,6 +68,8 @@ export interface ClusteredRepositoriesDeps extends SharedCatalogDeps {
   readonly store: ObjectStore;
   /** The other nodes, for whose pushes this one may have to tell hooks. */
   readonly cluster: NoticeCluster;
+  /** The other live nodes, whose copies a check uses. Default: none. */
+  readonly peers?: () => readonly CopyHolder[];
   /** Undefined if each client gets an answer of its own. */
   readonly fetches?: SharedFetches | undefined;
   readonly linkedPacks: LinkedPacks;

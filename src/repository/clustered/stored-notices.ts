@@ -1,13 +1,15 @@
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../../base/index.ts";
 import { type Notice, type NoticeShelf, parseNotice, type ReadNotice } from "../../hooks/index.ts";
+import type { Logger } from "../../observability/index.ts";
 import { zeroOid } from "../../refs/index.ts";
 import { digestOfBytes, noticesPrefix, type ObjectStore, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface StoredNoticesDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;
-  readonly storage: Pick<RepositoryStorage, "history" | "refTable">;
+  readonly storage: Pick<RepositoryStorage, "historyPastDamage" | "refTable">;
   readonly clock: Clock;
+  readonly logger: Logger;
   readonly cluster: NoticeCluster;
 }
 
@@ -38,7 +40,7 @@ export class StoredNotices implements NoticeShelf {
   }
 
   async put(notice: Notice, signal: AbortSignal): Promise<void> {
-    await this.#deps.store.put(this.#key(notice), Buffer.from(JSON.stringify(notice)), signal);
+    await this.#deps.store.put(this.#key(notice), encodeNotice(notice), signal);
   }
 
   async remove(notice: Notice, signal: AbortSignal): Promise<void> {
@@ -59,7 +61,8 @@ export class StoredNotices implements NoticeShelf {
         if (isOwn ? isAttended(id) : !isOrphan) continue;
         yield async (readSignal) => {
           const text = await store.get(key, maxNoticeBytes, readSignal);
-          const notice = text && parseNotice(Buffer.from(text).toString("utf8"));
+          const notice = text && decodeNotice(text);
+          if (text && !notice) this.#deps.logger.warn("a damaged hook notice cannot be delivered; delete it from the store", { key });
           return notice && (isOwn || cluster.isMine(notice.repository.relativePath)) ? notice : undefined;
         };
       }
@@ -71,7 +74,8 @@ export class StoredNotices implements NoticeShelf {
   async moved({ id, repository, base, commands, writtenAtMs }: Notice, signal: AbortSignal): Promise<Notice["commands"] | undefined> {
     const { storage, clock } = this.#deps;
     for (let n = (this.#lookedAt.get(id) ?? base) + 1; ; n++) {
-      const [found] = await storage.history(repository.relativePath, { from: n, limit: 1 }, signal);
+      const [found] = await storage.historyPastDamage(repository.relativePath, { from: n, limit: 1 }, signal);
+      if (found && "unreadable" in found) return commands;
       if (found?.generation.n !== n) break;
       const { generation } = found;
       if (generation.state === "deleted" || generation.writtenAtMs - writtenAtMs > settledAfterMs) return [];
@@ -91,6 +95,22 @@ export class StoredNotices implements NoticeShelf {
   #key({ id, node }: Notice): string {
     return `${noticesPrefix}${folderOf(node)}/${id}`;
   }
+}
+
+/**
+ * The checksum is the value of a first `id` member, which the real one overrides. Commit bdc00960 would copy any other member when it
+ * updates the notice, and the checksum would be stale.
+ */
+function encodeNotice(notice: Notice): Uint8Array {
+  const members = Buffer.from(JSON.stringify(notice).slice(1));
+  return Buffer.concat([Buffer.from(`{"id":"sha256:${digestOfBytes(members)}",`), members]);
+}
+
+/** Undefined if the notice is damaged. */
+function decodeNotice(bytes: Uint8Array): Notice | undefined {
+  const text = Buffer.from(bytes).toString("utf8");
+  const [prefix, checksum] = /^\{"id":"sha256:([0-9a-f]{64})",/.exec(text) ?? [];
+  return prefix === undefined || checksum === digestOfBytes(bytes.subarray(prefix.length)) ? parseNotice(text) : undefined;
 }
 
 /** The names of nodes may have characters that keys cannot have. */

@@ -2,6 +2,7 @@ import type { ServiceHandlers } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { authenticateLargeFiles } from "./authenticate-large-files.ts";
 import { bootstrap } from "./bootstrap.ts";
+import { checkCopies } from "./check-copies.ts";
 import { checkRepository } from "./check-repository.ts";
 import { collectGarbage } from "./collect-garbage.ts";
 import { createRepositoryToken } from "./create-repository-token.ts";
@@ -46,6 +47,7 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     ListGenerations: listGenerations(deps),
     RestoreRepository: restoreRepository(deps),
     CheckRepository: checkRepository(deps),
+    CheckCopies: checkCopies(deps),
     CollectGarbage: collectGarbage(deps),
     WarmRepositories: onlyInCluster(deps, warmRepositories(deps)),
     WatchRing: onlyInCluster(deps, watchRing(deps)),

@@ -1,15 +1,7 @@
 import { LRUCache } from "lru-cache";
-import { CodedError } from "../../base/index.ts";
 import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
-import {
-  acceptedKey,
-  forksOfAcceptedKey,
-  forksPrefix,
-  inheritanceKey,
-  largeFileKey,
-  lifePrefix,
-  type PoolLife,
-} from "./large-file-keys.ts";
+import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
+import { acceptedKey, forksOfAcceptedKey, forksPrefix, largeFileKey, lifePrefix, type PoolLife } from "./large-file-keys.ts";
 
 /** A large file whose content is in the store. */
 export interface StoredLargeFile {
@@ -19,12 +11,8 @@ export interface StoredLargeFile {
   readonly accepted: boolean;
 }
 
-/** A life from which a repository was forked, directly or through other forks. */
-interface Ancestor {
-  readonly repoId: string;
-  /** The number that the fork got. The fork reads what was accepted while there were fewer forks. */
-  readonly fork: number;
-}
+/** A life, with the ancestors that its generation names. */
+type Life = PoolLife & { readonly ancestors?: readonly string[] };
 
 /**
  * The large files of the repositories in an object store. A repository reads the files of its own life, and those that the repository which
@@ -42,7 +30,7 @@ export class LargeFiles {
   }
 
   /** Finds a file that the repository may read. Errors: `store_unavailable`. */
-  async find(life: PoolLife, sha256: string, signal: AbortSignal): Promise<StoredLargeFile | undefined> {
+  async find(life: Life, sha256: string, signal: AbortSignal): Promise<StoredLargeFile | undefined> {
     const own = await this.#look(life, sha256, signal);
     if (own) return { ...own, accepted: own.forks !== undefined };
     for (const { repoId, fork } of await this.#ancestorsOf(life, signal)) {
@@ -54,8 +42,8 @@ export class LargeFiles {
 
   /** Makes a file part of the repository. Its checked content is already at `largeFileKey`. Errors: `store_unavailable`. */
   async accept(life: PoolLife, sha256: string, signal: AbortSignal): Promise<void> {
-    const newest = await new RecordChain(forksPrefix(life), this.#deps).newest(signal);
-    await this.#deps.store.put(acceptedKey(life, sha256, newest?.n ?? 0), new Uint8Array(), signal);
+    const forks = await new RecordChain(forksPrefix(life), this.#deps).newestNumber(signal);
+    await this.#deps.store.put(acceptedKey(life, sha256, forks), new Uint8Array(), signal);
   }
 
   /** Whether the repository has or inherits any large files. */
@@ -68,17 +56,16 @@ export class LargeFiles {
    * Lets a fork read the large files that `source` has now. Call it after the generation that the fork starts from was read, and before the
    * fork's first generation is written. Costs one request if the source has no large files. Errors: `store_unavailable`, `outcome_unknown`.
    */
-  async inherit(source: PoolLife, forkId: string, signal: AbortSignal): Promise<void> {
+  async inherit(source: Life, forkId: string, signal: AbortSignal): Promise<void> {
     if (!(await this.any(source, signal))) return;
     const forks = new RecordChain(forksPrefix(source), this.#deps);
     let own: Ancestor | undefined;
     while (!own) {
-      const appended = await forks.append(await forks.newest(signal), forkId, signal);
+      const appended = await forks.appendAfter(await forks.newestNumber(signal), forkId, signal);
       own = appended && { repoId: source.repoId, fork: appended.n };
     }
     const all = [own, ...(await this.#ancestorsOf(source, signal))];
-    const text = all.map(({ repoId, fork }) => `${repoId} ${fork}\n`).join("");
-    await this.#deps.store.put(inheritanceKey({ poolId: source.poolId, repoId: forkId }), Buffer.from(text), signal);
+    await writeInheritance(this.#deps.store, { poolId: source.poolId, repoId: forkId }, all, signal);
   }
 
   async #look(life: PoolLife, sha256: string, signal: AbortSignal) {
@@ -90,23 +77,12 @@ export class LargeFiles {
     return { key, sizeBytes: content.sizeBytes, forks: mark && forksOfAcceptedKey(mark.key) };
   }
 
-  /** Nearest first. They are written before the fork exists, so they never change. */
-  async #ancestorsOf(life: PoolLife, signal: AbortSignal): Promise<readonly Ancestor[]> {
+  /** Nearest first. They are written before the fork exists, and only a repair adds to them. */
+  async #ancestorsOf(life: Life, signal: AbortSignal): Promise<readonly Ancestor[]> {
     const known = this.#ancestors.get(life.repoId);
     if (known) return known;
-    const bytes = await this.#deps.store.get(inheritanceKey(life), maxInheritanceBytes, signal);
-    const lines = Buffer.from(bytes ?? [])
-      .toString("latin1")
-      .split("\n")
-      .slice(0, -1);
-    const ancestors = lines.map((line) => {
-      const [, repoId, fork] = /^([0-9a-f]{32}) ([1-9]\d{0,14})$/.exec(line) ?? [];
-      if (repoId === undefined) throw new CodedError("corrupt", "a record of the object store is damaged", { key: inheritanceKey(life) });
-      return { repoId, fork: Number(fork) };
-    });
-    this.#ancestors.set(life.repoId, ancestors);
+    const ancestors = await readInheritance(this.#deps.store, life, signal);
+    if (ancestors.length >= (life.ancestors?.length ?? 0)) this.#ancestors.set(life.repoId, ancestors);
     return ancestors;
   }
 }
-
-const maxInheritanceBytes = 1024 * 1024;

@@ -112,7 +112,7 @@ test("a generation with a wrong parent digest is corrupt, for readers and for a 
   const by = { txid: "e".repeat(32), writer: "x", writtenAtMs: 0, change: { kind: "push", actor: "" } };
   const { bytes } = encodeGeneration({ ...successor(base, by), parentDigest: "f".repeat(64) }, 1);
   store.objects.set(slotKey("p.a%2fb%2egit", 2), { bytes, lastModifiedMs: 0 });
-  const broken = { code: "corrupt", message: "a generation does not continue the one before it" };
+  const broken = { code: "corrupt", message: expect.stringContaining("does not continue the one before it") };
   await expect(newest(storage)).rejects.toMatchObject(broken);
   await expect(push(storage, base, ["main 0 1"])).rejects.toMatchObject(broken);
 });

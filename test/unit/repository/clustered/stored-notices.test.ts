@@ -28,7 +28,7 @@ beforeEach(async () => {
 
 const noticesOf = (self: string, nodes: Readonly<Record<string, boolean>>, isMine = true) =>
   new StoredNotices({
-    ...{ store, storage, clock: { ...systemClock, now: () => nowMs } },
+    ...{ store, storage, logger: silentLogger, clock: { ...systemClock, now: () => nowMs } },
     cluster: { self, nodes: () => new Map(Object.entries(nodes)), isMine: () => isMine },
   });
 
@@ -88,14 +88,14 @@ test("the generations after the base show which refs a push has moved, also when
 
 test("each generation is looked at once, however often a push is looked for", async () => {
   let looks = 0;
-  const history: typeof storage.history = (...args) => {
+  const historyPastDamage: typeof storage.historyPastDamage = (...args) => {
     looks++;
-    return storage.history(...args);
+    return storage.historyPastDamage(...args);
   };
   const refTable: typeof storage.refTable = (...args) => storage.refTable(...args);
   const clock = { ...systemClock, now: () => nowMs };
   const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true };
-  const notices = new StoredNotices({ store, storage: { history, refTable }, clock, cluster });
+  const notices = new StoredNotices({ store, storage: { historyPastDamage, refTable }, logger: silentLogger, clock, cluster });
   for (let i = 0; i < 5; i++) await push(command(`other${i}`, zero, two));
   expect(await notices.moved(notice(), neverAborted)).toBeUndefined();
   looks = 0;

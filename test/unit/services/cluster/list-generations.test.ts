@@ -8,7 +8,7 @@ test("changes come in pages, the newest first, until the limit or the first gene
   const fixture = new ServicesFixture();
   const newest = 45;
   fixture.storage = {
-    history: async (path, { from = newest, limit }) =>
+    historyPastDamage: async (path, { from = newest, limit }) =>
       Array.from({ length: Math.min(limit, from) }, (_, i) => ({
         generation: fakeGeneration(path, { n: from - i, change: { kind: "push", actor: "ada" } }),
         changes: i === 0 ? undefined : [{ name: "refs/heads/x", before: undefined, after: { name: "refs/heads/x", oid: "1".repeat(40) } }],

@@ -8,7 +8,7 @@ const repository = repositoryMessage("a.git");
 test("a generation that never was, and one in which the repository was removed, cannot be restored", async () => {
   const fixture = new ServicesFixture();
   fixture.storage = {
-    history: async (path, { from = 3 }) =>
+    historyPastDamage: async (path, { from = 3 }) =>
       path === "a.git"
         ? [{ generation: fakeGeneration(path, { n: Math.min(3, from), state: from === 2 ? "deleted" : "live" }), changes: [] }]
         : [],
@@ -26,7 +26,7 @@ test("a generation that never was, and one in which the repository was removed, 
 test("a generation that was collected is not reported as lost data", async () => {
   const fixture = new ServicesFixture();
   fixture.storage = {
-    history: async (path) => [{ generation: fakeGeneration(path, { n: 1 }), changes: [] }],
+    historyPastDamage: async (path) => [{ generation: fakeGeneration(path, { n: 1 }), changes: [] }],
     restore: () => Promise.reject(new CodedError("artifact_missing", "an artifact is not in the store")),
   };
   const restore = restoreRepository(fixture.deps)({ repository, generation: "1" }, fixture.call());
@@ -47,7 +47,7 @@ test("each attempt of a restore downloads into an empty directory with room for 
   const packs = [{ pack: file, index: file, objectCount: 1 }];
   const downloads: string[] = [];
   fixture.storage = {
-    history: async (path) => [{ generation: fakeGeneration(path, { n: 1 }), changes: [] }],
+    historyPastDamage: async (path) => [{ generation: fakeGeneration(path, { n: 1 }), changes: [] }],
     fetchArtifact: async (_generation, _artifact, to) => void downloads.push(to),
     // Another writer was faster the first time.
     restore: async ({ path, copies }, signal) => {

@@ -1,5 +1,4 @@
 import { createHash } from "node:crypto";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import type { Generation } from "../../../../src/storage/index.ts";
@@ -107,13 +106,10 @@ test("a check of the content finds a damaged large file", async () => {
   const source = await scene.create("source");
   await scene.upload(source, "sound");
   await scene.upload(source, "damaged");
-  const check = async (scratch?: string) => (await scene.storage.verify(source, { generations: 10, scratch }, neverAborted)).problems;
-  await using dir = await tempDir();
-  expect(await check(join(dir.path, "file"))).toEqual([]);
+  const check = async (content = false) => (await scene.storage.repair.check(source, { content, repair: false }, neverAborted)).problems;
+  expect(await check(true)).toEqual([]);
   const key = largeFileKey(source, sha("damaged"));
   await scene.store.put(key, Buffer.from("dAmaged"), neverAborted);
-  expect(await check(join(dir.path, "file"))).toEqual([
-    `LFS object ${sha("damaged")} is damaged: delete ${key} from the store and push the file again`,
-  ]);
+  expect(await check(true)).toEqual([`LFS object ${sha("damaged")} is damaged: delete ${key} from the store and push the file again`]);
   expect(await check()).toEqual([]);
 });

@@ -6,6 +6,7 @@ export interface CheckRepositoryResponse {
   'repairedFiles'?: (number);
   'generations'?: (number);
   'artifacts'?: (number);
+  'repairs'?: (string)[];
 }
 
 export interface CheckRepositoryResponse__Output {
@@ -13,4 +14,5 @@ export interface CheckRepositoryResponse__Output {
   'repairedFiles': (number);
   'generations': (number);
   'artifacts': (number);
+  'repairs': (string)[];
 }

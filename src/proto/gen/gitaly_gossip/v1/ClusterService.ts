@@ -6,6 +6,8 @@ import type { AuthenticateLargeFilesRequest as _gitaly_gossip_v1_AuthenticateLar
 import type { AuthenticateLargeFilesResponse as _gitaly_gossip_v1_AuthenticateLargeFilesResponse, AuthenticateLargeFilesResponse__Output as _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output } from '../../gitaly_gossip/v1/AuthenticateLargeFilesResponse.ts';
 import type { BootstrapRequest as _gitaly_gossip_v1_BootstrapRequest, BootstrapRequest__Output as _gitaly_gossip_v1_BootstrapRequest__Output } from '../../gitaly_gossip/v1/BootstrapRequest.ts';
 import type { BootstrapResponse as _gitaly_gossip_v1_BootstrapResponse, BootstrapResponse__Output as _gitaly_gossip_v1_BootstrapResponse__Output } from '../../gitaly_gossip/v1/BootstrapResponse.ts';
+import type { CheckCopiesRequest as _gitaly_gossip_v1_CheckCopiesRequest, CheckCopiesRequest__Output as _gitaly_gossip_v1_CheckCopiesRequest__Output } from '../../gitaly_gossip/v1/CheckCopiesRequest.ts';
+import type { CheckCopiesResponse as _gitaly_gossip_v1_CheckCopiesResponse, CheckCopiesResponse__Output as _gitaly_gossip_v1_CheckCopiesResponse__Output } from '../../gitaly_gossip/v1/CheckCopiesResponse.ts';
 import type { CheckRepositoryRequest as _gitaly_gossip_v1_CheckRepositoryRequest, CheckRepositoryRequest__Output as _gitaly_gossip_v1_CheckRepositoryRequest__Output } from '../../gitaly_gossip/v1/CheckRepositoryRequest.ts';
 import type { CheckRepositoryResponse as _gitaly_gossip_v1_CheckRepositoryResponse, CheckRepositoryResponse__Output as _gitaly_gossip_v1_CheckRepositoryResponse__Output } from '../../gitaly_gossip/v1/CheckRepositoryResponse.ts';
 import type { CollectGarbageRequest as _gitaly_gossip_v1_CollectGarbageRequest, CollectGarbageRequest__Output as _gitaly_gossip_v1_CollectGarbageRequest__Output } from '../../gitaly_gossip/v1/CollectGarbageRequest.ts';
@@ -67,6 +69,15 @@ export interface ClusterServiceClient extends grpc.Client {
   bootstrap(argument: _gitaly_gossip_v1_BootstrapRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_BootstrapResponse__Output>): grpc.ClientUnaryCall;
   bootstrap(argument: _gitaly_gossip_v1_BootstrapRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_BootstrapResponse__Output>): grpc.ClientUnaryCall;
   bootstrap(argument: _gitaly_gossip_v1_BootstrapRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_BootstrapResponse__Output>): grpc.ClientUnaryCall;
+  
+  CheckCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  CheckCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  CheckCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  CheckCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  checkCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  checkCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  checkCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
+  checkCopies(argument: _gitaly_gossip_v1_CheckCopiesRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckCopiesResponse__Output>): grpc.ClientUnaryCall;
   
   CheckRepository(argument: _gitaly_gossip_v1_CheckRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckRepositoryResponse__Output>): grpc.ClientUnaryCall;
   CheckRepository(argument: _gitaly_gossip_v1_CheckRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_CheckRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -240,6 +251,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   Bootstrap: grpc.handleUnaryCall<_gitaly_gossip_v1_BootstrapRequest__Output, _gitaly_gossip_v1_BootstrapResponse>;
   
+  CheckCopies: grpc.handleUnaryCall<_gitaly_gossip_v1_CheckCopiesRequest__Output, _gitaly_gossip_v1_CheckCopiesResponse>;
+  
   CheckRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_CheckRepositoryRequest__Output, _gitaly_gossip_v1_CheckRepositoryResponse>;
   
   CollectGarbage: grpc.handleUnaryCall<_gitaly_gossip_v1_CollectGarbageRequest__Output, _gitaly_gossip_v1_CollectGarbageResponse>;
@@ -287,6 +300,7 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
 export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   AuthenticateLargeFiles: MethodDefinition<_gitaly_gossip_v1_AuthenticateLargeFilesRequest, _gitaly_gossip_v1_AuthenticateLargeFilesResponse, _gitaly_gossip_v1_AuthenticateLargeFilesRequest__Output, _gitaly_gossip_v1_AuthenticateLargeFilesResponse__Output>
   Bootstrap: MethodDefinition<_gitaly_gossip_v1_BootstrapRequest, _gitaly_gossip_v1_BootstrapResponse, _gitaly_gossip_v1_BootstrapRequest__Output, _gitaly_gossip_v1_BootstrapResponse__Output>
+  CheckCopies: MethodDefinition<_gitaly_gossip_v1_CheckCopiesRequest, _gitaly_gossip_v1_CheckCopiesResponse, _gitaly_gossip_v1_CheckCopiesRequest__Output, _gitaly_gossip_v1_CheckCopiesResponse__Output>
   CheckRepository: MethodDefinition<_gitaly_gossip_v1_CheckRepositoryRequest, _gitaly_gossip_v1_CheckRepositoryResponse, _gitaly_gossip_v1_CheckRepositoryRequest__Output, _gitaly_gossip_v1_CheckRepositoryResponse__Output>
   CollectGarbage: MethodDefinition<_gitaly_gossip_v1_CollectGarbageRequest, _gitaly_gossip_v1_CollectGarbageResponse, _gitaly_gossip_v1_CollectGarbageRequest__Output, _gitaly_gossip_v1_CollectGarbageResponse__Output>
   CreateRepositoryToken: MethodDefinition<_gitaly_gossip_v1_CreateRepositoryTokenRequest, _gitaly_gossip_v1_CreateRepositoryTokenResponse, _gitaly_gossip_v1_CreateRepositoryTokenRequest__Output, _gitaly_gossip_v1_CreateRepositoryTokenResponse__Output>

@@ -1,0 +1,58 @@
+import type { Generation } from "../generation.ts";
+import { replacesContent } from "../generation-reader.ts";
+import { type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
+import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "./stored-slot.ts";
+
+/** How many generations a check follows back. */
+const checkedGenerations = 1000;
+
+/** Begins the content of a slot whose record was given up. No version decodes it as a record: it starts with the invalid tag 7. */
+const placeholder = Buffer.from("\x07lost record\n");
+
+/** Checks that each generation before `newest` is in the store, and that the next one continues it. */
+export async function checkChain(
+  newest: Generation,
+  repair: boolean,
+  deps: SlotReadDeps,
+  signal: AbortSignal,
+): Promise<Findings & { readonly generations: number }> {
+  const found: Findings[] = [];
+  let later: Generation | undefined = newest;
+  // A restore or a removal settles which of two diverged generations counts.
+  let isSettled = false;
+  const oldest = Math.max(1, newest.n - checkedGenerations + 1);
+  for (let n = newest.n - 1; n >= oldest; n--) {
+    isSettled ||= later !== undefined && replacesContent(later);
+    const slot = await readStoredSlot(newest.path, n, deps, signal);
+    if (slot.state !== "valid") found.push(await checkUnreadable(slot, n, later, repair, deps, signal));
+    else if (later && !isSettled && slot.generation.digest !== later.parentDigest) found.push(diverged(n));
+    later = slot.state === "valid" ? slot.generation : undefined;
+  }
+  return { ...mergeFindings(found), generations: newest.n - oldest + 1 };
+}
+
+function diverged(n: number): Findings {
+  return problem(
+    `generation ${n + 1} does not continue generation ${n}, whose changes may be lost: compare them with gitaly repo history, then restore the generation to keep`,
+  );
+}
+
+/** A placeholder keeps a node that is behind from taking a gap for the end of the chain, and from committing a push there. */
+async function checkUnreadable(
+  slot: Exclude<StoredSlot, { state: "valid" }>,
+  n: number,
+  later: Generation | undefined,
+  repair: boolean,
+  { store }: SlotReadDeps,
+  signal: AbortSignal,
+): Promise<Findings> {
+  if (slot.state === "damaged") {
+    const isGivenUp = placeholder.equals(slot.bytes.subarray(0, placeholder.length)) || slot.digest === later?.parentDigest;
+    if (isGivenUp) return noFindings;
+  }
+  return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {
+    if (slot.state === "damaged") await store.put(slot.key, Buffer.concat([placeholder, slot.bytes]), signal);
+    else if ((await store.createIfAbsent(slot.key, placeholder, signal)).outcome !== "created") throw slotNotWritten(slot.key);
+    return "marked as lost; it cannot be restored, and later generations do not need it";
+  });
+}

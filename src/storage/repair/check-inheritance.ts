@@ -1,0 +1,43 @@
+import { ifDamaged } from "../damage-error.ts";
+import type { Generation } from "../generation.ts";
+import { type Ancestor, readInheritance, writeInheritance } from "../large-files/inheritance.ts";
+import { forksPrefix, inheritanceKey } from "../large-files/large-file-keys.ts";
+import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
+import { type Findings, noFindings, problem, repairable } from "./findings.ts";
+
+/** Checks a fork's list of the lives whose LFS objects it reads against their records of forks, from which it can be written again. */
+export async function checkInheritance(life: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {
+  if (life.ancestors.length === 0) return noFindings;
+  const stored = await readInheritance(deps.store, life, signal).catch(ifDamaged(undefined));
+  const derived: Ancestor[] = [];
+  let child = life.repoId;
+  for (const [i, repoId] of life.ancestors.entries()) {
+    const forks = new RecordChain(forksPrefix({ poolId: life.poolId, repoId }), deps);
+    const listed = stored?.[i]?.repoId === repoId ? stored[i]?.fork : undefined;
+    const fork = (await forkNumber(forks, child, listed, signal)) ?? listed;
+    // This ancestor had no LFS objects when it was forked, so it had inherited none either.
+    if (fork === undefined) break;
+    derived.push({ repoId, fork });
+    child = repoId;
+  }
+  if (stored && derived.every(({ repoId, fork }, i) => stored[i]?.repoId === repoId && stored[i].fork === fork)) return noFindings;
+  const damage = `the list of inherited LFS objects is missing or damaged (${inheritanceKey(life)})`;
+  if (derived.length === 0) return problem(`${damage}: copy it from a backup, or delete it and push the LFS objects again`);
+  return await repairable(damage, repair, async () => {
+    await writeInheritance(deps.store, life, derived, signal);
+    return "written again";
+  });
+}
+
+/** The number of the record that names a fork. Reads only one record if `likely` is right. */
+async function forkNumber(
+  forks: RecordChain,
+  forkId: string,
+  likely: number | undefined,
+  signal: AbortSignal,
+): Promise<number | undefined> {
+  const namesFork = async (n: number) => (await forks.read(n, signal).catch(ifDamaged(undefined)))?.body === forkId;
+  if (likely !== undefined && (await namesFork(likely))) return likely;
+  for (let n = await forks.newestNumber(signal); n >= 1; n--) if (await namesFork(n)) return n;
+  return undefined;
+}

@@ -1,0 +1,17 @@
+import type { Generation } from "../generation.ts";
+import { missingMarkers, writeMarkers } from "../markers.ts";
+import { type Findings, mergeFindings, repairable } from "./findings.ts";
+import type { SlotReadDeps } from "./stored-slot.ts";
+
+/** Checks the markers that tell collectors that a live repository uses its pool. Their bodies matter only until its first record exists. */
+export async function checkMarkers(newest: Generation, repair: boolean, deps: SlotReadDeps, signal: AbortSignal): Promise<Findings> {
+  const found: Findings[] = [];
+  for (const key of await missingMarkers(newest, deps, signal)) {
+    const write = async () => {
+      await writeMarkers(deps.store, [key], newest.path, signal);
+      return "written again";
+    };
+    found.push(await repairable(`the marker ${key} is missing`, repair, write));
+  }
+  return mergeFindings(found);
+}

@@ -1,0 +1,31 @@
+import { type ChangeDeps, type ChangeOptions, changeRepository } from "../change-repository.ts";
+import type { Artifact, Generation, Pack } from "../generation.ts";
+import { artifactsOf } from "../generation-artifacts.ts";
+import { parseArtifactName } from "../keys.ts";
+
+/** Whether an artifact only makes git faster. Compaction computes such files again. */
+export function isOptional({ name }: Artifact): boolean {
+  const ext = parseArtifactName(name)?.ext;
+  return ext === "rev" || ext === "bitmap" || ext === "graph";
+}
+
+/** Writes a generation that no longer names some optional artifacts. Returns the newest generation. Errors: those of `changeRepository`. */
+export async function dropOptional(
+  life: Generation,
+  names: ReadonlySet<string>,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  const kept = (artifact: Artifact | undefined): artifact is Artifact => artifact !== undefined && !names.has(artifact.name);
+  const without = ({ reverseIndex, bitmap, ...pack }: Pack): Pack => ({
+    ...pack,
+    ...(kept(reverseIndex) ? { reverseIndex } : {}),
+    ...(kept(bitmap) ? { bitmap } : {}),
+  });
+  const change = (base: Generation) =>
+    artifactsOf(base).every(kept)
+      ? undefined
+      : { packs: base.packs.map(without), commitGraph: kept(base.commitGraph) ? base.commitGraph : undefined };
+  return (await changeRepository({ path: life.path, kind: "repair", life, change }, options, deps, signal)).generation;
+}

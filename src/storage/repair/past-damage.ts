@@ -1,0 +1,64 @@
+import { CodedError, type Random, randomHex } from "../../base/index.ts";
+import { firstGeneration } from "../first-generation.ts";
+import type { Generation } from "../generation.ts";
+import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../keys.ts";
+import { findMarker } from "../markers.ts";
+import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
+
+/** What a restore or a removal builds on. */
+export interface Base {
+  /** Undefined if the path never had a repository. */
+  readonly generation: Generation | undefined;
+  /** If true, the newest record is damaged, and `generation` only stands in for it: it names no artifacts and must not be served. */
+  readonly isStandIn: boolean;
+}
+
+/**
+ * The newest generation for an operator's change that replaces all content, and so does not need to read it. Errors: `store_unavailable`,
+ * `failed_precondition`.
+ */
+export async function basePastDamage(path: string, deps: SlotReadDeps & { readonly random: Random }, signal: AbortSignal): Promise<Base> {
+  const { reader } = deps;
+  try {
+    return { generation: await reader.newest(path, signal), isStandIn: false };
+  } catch (error) {
+    if (!CodedError.is(error, "corrupt")) throw error;
+    const n = await reader.newestNumber(encodeRepositoryPath(path), signal);
+    const slot = n === undefined ? undefined : await readStoredSlot(path, n, deps, signal);
+    if (n === undefined || slot === undefined || slot.state === "missing") throw error;
+    if (slot.state === "valid") {
+      // The store contradicts what this node knew.
+      reader.forget(path);
+      return { generation: slot.generation, isStandIn: false };
+    }
+    const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownLife(path, deps.random);
+    // The damaged record may be a removal. A life with an end mark must not go on, since collectors delete its files.
+    const hasEnded = await findMarker(deps.store, endMarksPrefix(last.poolId), last.repoId, signal);
+    return { generation: standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest), isStandIn: true };
+  }
+}
+
+/** Assumes the worst of the unreadable records after `last`: each raised both epochs, dropped every artifact and cancelled the expiry. */
+function standIn(last: Generation, n: number, digest: string): Generation {
+  const unreadable = n - last.n;
+  return {
+    ...last,
+    n,
+    digest,
+    packs: [],
+    refTables: [],
+    commitGraph: undefined,
+    lastDrop: n + 1,
+    expiresAtMs: 0,
+    gcEpoch: last.gcEpoch + unreadable,
+    // Above that of any real record, so that whoever read one checks its objects again.
+    pruneEpoch: last.pruneEpoch + unreadable + 1,
+  };
+}
+
+function unknownLife(path: string, random: Random): Generation {
+  const id = () => randomHex(random, idByteCount);
+  const life = { path, n: 0, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
+  const transaction = { txid: id(), writer: "", writtenAtMs: 0, change: { kind: "", actor: "" } };
+  return { ...firstGeneration(life, transaction), state: "deleted", digest: "" };
+}

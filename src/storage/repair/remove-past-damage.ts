@@ -1,0 +1,26 @@
+import { noSymbolicRefs } from "../../refs/index.ts";
+import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../change-repository.ts";
+import { inCommitTime } from "../commit-time.ts";
+import type { Generation } from "../generation.ts";
+import { fillSlot } from "../slot.ts";
+import { successor } from "../successor.ts";
+import { basePastDamage } from "./past-damage.ts";
+
+/**
+ * Writes a removal after a damaged newest record. Undefined if the newest record is not damaged, or no longer. Errors: `store_unavailable`,
+ * `outcome_unknown`.
+ */
+export async function removePastDamage(
+  path: string,
+  actor: string,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation | undefined> {
+  const { generation: base, isStandIn } = await basePastDamage(path, deps, signal);
+  if (!base || !isStandIn) return undefined;
+  const nothing = { state: "deleted", inlineRefTable: new Uint8Array(), symbolicRefs: noSymbolicRefs, ancestors: [] } as const;
+  const record = deps.encode(successor(base, newTransaction({ kind: "remove", actor }, options, deps), nothing));
+  const fill = async (limited: AbortSignal) => settleSlot(await fillSlot(deps, record, limited), record.generation, deps);
+  return await inCommitTime({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
+}

@@ -1,0 +1,81 @@
+import type { ChangeDeps, ChangeOptions } from "../change-repository.ts";
+import type { Artifact, Generation } from "../generation.ts";
+import { artifactKey, encodeRepositoryPath } from "../keys.ts";
+import type { RefTables } from "../ref-tables.ts";
+import { artifactDamage } from "./check-artifact.ts";
+import { checkChain } from "./check-chain.ts";
+import { checkKnownRecord } from "./check-known-record.ts";
+import { checkLargeFiles } from "./check-large-files.ts";
+import { checkMarkers } from "./check-markers.ts";
+import { dropOptional } from "./drop-optional.ts";
+import { type Findings, mergeFindings, problem } from "./findings.ts";
+import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
+
+export interface CheckOptions {
+  /** Whether to read every file in the store to its end. */
+  readonly content: boolean;
+  readonly repair: boolean;
+}
+
+/** Finds and repairs damage in the store. Errors: `store_unavailable`; with `repair`, also `store_refuses_writes` and `conflict`. */
+export interface StoreRepair {
+  /** Compares the newest generation that this node knows with the store. With `repair`, writes its record again. */
+  checkKnownRecord(path: string, repair: boolean, signal: AbortSignal): Promise<Findings>;
+  /** The store's newest generation, whatever this node knows, or the problem with its record. Undefined if the path has no record. */
+  storedNewest(path: string, signal: AbortSignal): Promise<Generation | Findings | undefined>;
+  /** Checks the earlier records, the markers, and the LFS objects and locks of a live repository. */
+  check(newest: Generation, options: CheckOptions, signal: AbortSignal): Promise<Findings & { readonly generations: number }>;
+  /** What is wrong with the store's copy of an artifact; undefined if nothing is. Without `content`, compares only the size. */
+  artifactDamage(generation: Generation, artifact: Artifact, content: boolean, signal: AbortSignal): Promise<string | undefined>;
+  /** The bytes of a ref table, if this node has them in memory. */
+  refTableBytes(generation: Generation, artifact: Artifact): Uint8Array | undefined;
+  /** Writes a generation without some artifacts for which `isOptional` holds. Returns the newest generation. */
+  dropOptional(generation: Generation, artifacts: readonly Artifact[], signal: AbortSignal): Promise<Generation>;
+  /** Replaces the store's copy of an artifact. The caller has compared the file with the artifact's digest. */
+  upload(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void>;
+}
+
+interface StoreRepairDeps extends ChangeDeps {
+  readonly refTables: RefTables;
+  /** Throws unless the store accepts writes. */
+  readonly checkWritable: () => void;
+}
+
+/** Creates the checks and repairs of the node `options.writer`. */
+export function createStoreRepair(options: ChangeOptions, deps: StoreRepairDeps): StoreRepair {
+  return {
+    async checkKnownRecord(path, repair, signal) {
+      if (repair) deps.checkWritable();
+      return await checkKnownRecord(path, { node: options.writer, repair }, deps, signal);
+    },
+    storedNewest: (path, signal) => storedNewest(path, deps, signal),
+    async check(newest, { content, repair }, signal) {
+      if (repair) deps.checkWritable();
+      const chain = await checkChain(newest, repair, deps, signal);
+      const markers = await checkMarkers(newest, repair, deps, signal);
+      return { ...chain, ...mergeFindings([chain, markers, await checkLargeFiles(newest, { content, repair }, deps, signal)]) };
+    },
+    artifactDamage: ({ poolId }, artifact, content, signal) => artifactDamage(deps.store, poolId, artifact, content, signal),
+    refTableBytes: (generation, artifact) => deps.refTables.bytesOf(generation, artifact),
+    async dropOptional(generation, artifacts, signal) {
+      deps.checkWritable();
+      return await dropOptional(generation, new Set(artifacts.map(({ name }) => name)), options, deps, signal);
+    },
+    async upload({ poolId }, { name, sizeBytes }, file, signal) {
+      deps.checkWritable();
+      await deps.store.put(artifactKey(poolId, name), { file, sizeBytes }, signal);
+    },
+  };
+}
+
+async function storedNewest(path: string, deps: SlotReadDeps, signal: AbortSignal): Promise<Generation | Findings | undefined> {
+  const n = await deps.reader.newestNumber(encodeRepositoryPath(path), signal);
+  if (n === undefined) return undefined;
+  const slot = await readStoredSlot(path, n, deps, signal);
+  if (slot.state === "valid") return slot.generation;
+  const last = await readableUpTo(path, n - 1, deps, signal);
+  const undo = last?.state === "live" ? `gitaly repo restore --generation ${last.n}` : "gitaly repo rm";
+  return problem(
+    `the newest generation, ${n}, is ${slot.state}: unless a node has a copy, copy ${slot.key} from a backup, or give it up with ${undo}`,
+  );
+}

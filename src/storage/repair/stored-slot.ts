@@ -1,0 +1,49 @@
+import { CodedError } from "../../base/index.ts";
+import { digestOfBytes } from "../digest-of-bytes.ts";
+import type { Generation } from "../generation.ts";
+import { generationLimits } from "../generation-codec.ts";
+import type { GenerationReader } from "../generation-reader.ts";
+import { encodeRepositoryPath, slotKey } from "../keys.ts";
+import type { ObjectStore } from "../object-store.ts";
+
+export interface SlotReadDeps {
+  readonly store: ObjectStore;
+  readonly reader: GenerationReader;
+}
+
+/** What a slot holds. */
+export type StoredSlot = { readonly key: string } & (
+  | { readonly state: "valid"; readonly generation: Generation }
+  | { readonly state: "damaged"; readonly bytes: Uint8Array; readonly digest: string }
+  | { readonly state: "missing" }
+);
+
+/** Reads a slot that may be damaged. Errors: `store_unavailable`, `failed_precondition`. */
+export async function readStoredSlot(path: string, n: number, { store, reader }: SlotReadDeps, signal: AbortSignal): Promise<StoredSlot> {
+  const key = slotKey(encodeRepositoryPath(path), n);
+  const bytes = await store.get(key, generationLimits.recordBytes, signal);
+  if (bytes === undefined) return { key, state: "missing" };
+  try {
+    return { key, state: "valid", generation: reader.decode(key, bytes, { n, path }) };
+  } catch (error) {
+    if (!CodedError.is(error, "corrupt")) throw error;
+    return { key, state: "damaged", bytes, digest: digestOfBytes(bytes) };
+  }
+}
+
+/** How many unreadable slots in a row a search passes. */
+const maxUnreadable = 1000;
+
+/** The newest readable generation up to `n`. */
+export async function readableUpTo(path: string, n: number, deps: SlotReadDeps, signal: AbortSignal): Promise<Generation | undefined> {
+  for (let at = n; at >= 1 && at > n - maxUnreadable; at--) {
+    const slot = await readStoredSlot(path, at, deps, signal);
+    if (slot.state === "valid") return slot.generation;
+  }
+  return undefined;
+}
+
+/** The error for a repair that lost the race for an empty slot, or got no response. */
+export function slotNotWritten(key: string): CodedError {
+  return new CodedError("conflict", "a lost record could not be written; run the repair again", { key });
+}
