@@ -203,7 +203,7 @@ export interface Config {
   readonly limits: CallLimitsOptions;
   /** Who did what. */
   readonly audit: { readonly file: string | undefined; readonly log: boolean };
-  readonly routing: { readonly unawareClients: "serve" | "refuse"; readonly http: "redirect" | "relay" };
+  readonly routing: { readonly unawareClients: "serve" | "refuse" | "relay"; readonly http: "redirect" | "relay" };
   readonly logging: { readonly level: "debug" | "info" | "warn" | "error"; readonly dir: string | undefined };
   /** Undefined if nobody wants traces. */
   readonly tracing: TracingOptions | undefined;

@@ -350,8 +350,8 @@ export const keys = {
 
   "routing.unaware_clients": key(
     "string",
-    oneOf("serve", "refuse"),
-    "How a node that is not an owner handles a gRPC client that cannot follow redirects.",
+    oneOf("serve", "refuse", "relay"),
+    "How a node that is not an owner handles a gRPC client that cannot follow redirects. `relay`: it streams the call through an owner, so that only owners cache the repository.",
     "serve",
   ),
   "routing.http": key(

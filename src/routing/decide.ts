@@ -28,15 +28,15 @@ interface Elsewhere {
   readonly isHot: boolean;
 }
 
-export type Decision = { readonly kind: "local" } | ({ readonly kind: "redirect" | "refuse" } & Elsewhere);
+export type Decision = { readonly kind: "local" } | ({ readonly kind: "redirect" | "refuse" | "relay" } & Elsewhere);
 
 export interface RoutingOptions {
   /** What to do with calls of clients that do not follow redirects. Default "serve". */
-  readonly unawareClients: "serve" | "refuse";
+  readonly unawareClients: "serve" | "refuse" | "relay";
 }
 
 /**
- * Decides whether this node serves a call about a repository, redirects it to the owners, or refuses it. Reads go to the owner that `spread`
+ * Decides whether this node serves a call about a repository, redirects or relays it to the owners, or refuses it. Reads go to the owner that `spread`
  * chooses, writes to the first one.
  */
 export function decide(
@@ -71,7 +71,7 @@ export function decide(
     isHot,
   };
   if (intent.aware) return { kind: "redirect", ...elsewhere };
-  return options.unawareClients === "serve" ? { kind: "local" } : { kind: "refuse", ...elsewhere };
+  return options.unawareClients === "serve" ? { kind: "local" } : { kind: options.unawareClients, ...elsewhere };
 }
 
 /** Whether a node answers at the address of another member, which is gone then although gossip does not know it yet. */

@@ -25,6 +25,8 @@ import { log } from "./observers/log.ts";
 import { metrics } from "./observers/metrics.ts";
 import { DescriptorIndex } from "./reflection/descriptor-index.ts";
 import { reflectionService } from "./reflection/reflection-service.ts";
+import { Relay } from "./relay/relay.ts";
+import { relayToOwners } from "./relay/relay-to-owners.ts";
 import { Response } from "./response.ts";
 import { defaultRpcOptions, type RpcOptions } from "./rpc-options.ts";
 import { type CallRuntime, RunningCall, type ServedMethod } from "./running-call.ts";
@@ -98,6 +100,7 @@ class GrpcServer implements RpcServer {
   readonly #acceptor: Acceptor;
   readonly #clock: Clock;
   readonly #methods: ReadonlyMap<string, ServedMethod>;
+  readonly #relay: Relay;
   readonly #running = new Set<RunningCall>();
   #idle = () => {};
   #closed: Promise<void> | undefined;
@@ -106,7 +109,8 @@ class GrpcServer implements RpcServer {
     // The node's own clients use grpc-js, which would write plain text between the JSON log lines.
     if (process.env["GRPC_VERBOSITY"] === undefined) setLogVerbosity(logVerbosity.NONE);
     this.#clock = deps.clock;
-    this.#methods = methodsOf(options, deps);
+    this.#relay = new Relay(deps);
+    this.#methods = methodsOf(options, deps, this.#relay);
     const runtime: CallRuntime = {
       firstMessageMs: options.firstMessageMs,
       clock: deps.clock,
@@ -188,6 +192,7 @@ class GrpcServer implements RpcServer {
 
   #cutOff(): void {
     this.#connections.destroy();
+    this.#relay[Symbol.dispose]();
     // After GOAWAY, Node does not close a connection until its client answers, and a silent client never does.
     void this.#acceptor.destroy();
   }
@@ -239,7 +244,7 @@ function stopping(): CodedError {
 }
 
 /** What the server answers, by path. */
-function methodsOf(options: RpcOptions, deps: RpcDeps): ReadonlyMap<string, ServedMethod> {
+function methodsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): ReadonlyMap<string, ServedMethod> {
   const names: string[] = [];
   const reflection = reflectionService(new DescriptorIndex(readDescriptorSet()), () => names);
   const all: ServiceMap = {
@@ -249,7 +254,7 @@ function methodsOf(options: RpcOptions, deps: RpcDeps): ReadonlyMap<string, Serv
     "grpc.reflection.v1alpha.ServerReflection": reflection,
   };
   names.push(...Object.keys(all).sort());
-  const interceptors = interceptorsOf(options, deps);
+  const interceptors = interceptorsOf(options, deps, relay);
   const served = names.flatMap((name) => {
     const definition = serviceDefinitions[name];
     if (!definition) throw new TypeError(`no service ${name} in the .proto files`);
@@ -260,7 +265,7 @@ function methodsOf(options: RpcOptions, deps: RpcDeps): ReadonlyMap<string, Serv
 }
 
 /** The interceptors, in the order in which they see a call. */
-function interceptorsOf(options: RpcOptions, deps: RpcDeps): Interceptor[] {
+function interceptorsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): Interceptor[] {
   return [
     correlationId(deps.random),
     nodeName(deps.nodeName),
@@ -269,8 +274,8 @@ function interceptorsOf(options: RpcOptions, deps: RpcDeps): Interceptor[] {
     access(deps.audit),
     availability(deps.state),
     maxStaleness(),
-    pushCallback(options, deps),
-    redirect(options, deps),
+    pushCallback(options, { ...deps, relay }),
+    redirect(options, { ...deps, relayToOwners: relayToOwners(options, { ...deps, relay }) }),
     limit(options, deps.limits),
   ];
 }

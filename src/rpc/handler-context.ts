@@ -51,16 +51,20 @@ export class HandlerContext implements CallContext {
     return metadataText(this.#call.metadata, key);
   }
 
-  async openSidechannel(): Promise<Sidechannel> {
-    const { backchannel, metadata, signal } = this.#call;
-    const id = metadataList(metadata, "gitaly-sidechannel-id")?.at(-1);
-    if (id === undefined) throw new CodedError("internal", "sidechannel: the call names none in gitaly-sidechannel-id");
-    if (!backchannel) throw new CodedError("internal", "sidechannel: the client has opened a non-multiplexed connection");
-    return await backchannel.openSidechannel(id, signal);
+  openSidechannel(): Promise<Sidechannel> {
+    return openSidechannel(this.#call);
   }
 
   setTrailer(key: string, value: string): void {
     // Header values are printable ASCII. The platform throws on any other character.
     this.#call.trailer[key] = value.toWellFormed().replaceAll(/[^\x20-\x7e]+/g, encodeURIComponent);
   }
+}
+
+/** Opens the sidechannel that a call names. Errors: `internal` if it can have none; those of `Backchannel.openSidechannel`. */
+export async function openSidechannel({ backchannel, metadata, signal }: ServerCall): Promise<Sidechannel> {
+  const id = metadataList(metadata, "gitaly-sidechannel-id")?.at(-1);
+  if (id === undefined) throw new CodedError("internal", "sidechannel: the call names none in gitaly-sidechannel-id");
+  if (!backchannel) throw new CodedError("internal", "sidechannel: the client has opened a non-multiplexed connection");
+  return await backchannel.openSidechannel(id, signal);
 }

@@ -98,6 +98,11 @@ export class RequestStream {
     return this.#first;
   }
 
+  /** The messages after the first. */
+  rest(): AsyncIterable<object> {
+    return this.#messages;
+  }
+
   async *all(): AsyncGenerator<object> {
     const message = await this.first();
     if (message === undefined) return;

@@ -140,24 +140,28 @@ export class RunningCall implements ServerCall {
     this.signal.throwIfAborted();
   }
 
-  /** Lets another member serve the call. `send` yields that member's encoded response messages. */
-  async relay(send: (call: Omit<RelayedCall, "metadata">) => AsyncIterable<Uint8Array>): Promise<void> {
-    const { signal, trailer } = this;
-    const timeoutMs = this.#deadlineAtMs - this.#runtime.clock.monotonic();
-    this.#isHandled = true;
-    this.#response.begin(this.header);
-    for await (const message of send({ path: `/${this.method.name}`, requests: this.#encodedRequests(), timeoutMs, signal, trailer })) {
-      this.sent++;
-      await this.#response.send(message, signal);
-    }
+  /** The call as another member gets it. Until that member has accepted it, a handler or a further member can still have it. */
+  async toRelay(): Promise<Omit<RelayedCall, "metadata">> {
+    const { signal } = this;
+    const first = this.#served.encodeRequest((await this.first()) as object);
+    return {
+      ...{ path: `/${this.method.name}`, first, signal },
+      rest: this.#requests instanceof RequestStream ? this.#encoded(this.#requests.rest()) : undefined,
+      timeoutMs: this.#deadlineAtMs - this.#runtime.clock.monotonic(),
+      onHeader: (header) => {
+        this.#isHandled = true;
+        this.received = 1;
+        this.#response.begin({ ...this.header, ...header });
+      },
+      send: (message) => {
+        this.sent++;
+        return this.#response.send(message, signal);
+      },
+    };
   }
 
-  async *#encodedRequests(): AsyncGenerator<Uint8Array> {
-    const requests = this.#requests instanceof RequestStream ? this.#requests.all() : [(await this.first()) as object];
-    for await (const message of requests) {
-      this.received++;
-      yield this.#served.encodeRequest(message);
-    }
+  async *#encoded(requests: AsyncIterable<object>): AsyncGenerator<Uint8Array> {
+    for await (const message of this.#counted(requests)) yield this.#served.encodeRequest(message);
   }
 
   async #run(): Promise<void> {
@@ -216,7 +220,7 @@ export class RunningCall implements ServerCall {
  * The error of a call that was aborted while its handler ran. If the node stopped during a write, the outcome is
  * unknown.
  */
-function interrupted(method: RpcMethod, reason: unknown, error: unknown): unknown {
+export function interrupted(method: RpcMethod, reason: unknown, error: unknown): unknown {
   if (decisiveError(error)?.code === "outcome_unknown") return error;
   if (method.route.kind === "read" || !CodedError.is(reason, "node_unavailable")) return reason;
   return new CodedError("outcome_unknown", "the node stopped while it worked on the call; fetch and compare", {}, { cause: error });

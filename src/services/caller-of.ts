@@ -13,7 +13,7 @@ export function callerOf(call: Pick<CallContext, "method" | "peer" | "correlatio
   // GitLab gives the bare number here.
   const glId = userId?.replace(/^\d+$/, "user-$&");
   const remoteIp = told("remote_ip");
-  const from = remoteIp ?? call.peer;
+  const from = remoteIp ?? told("gitaly-relayed") ?? call.peer;
   const address = splitHostPort(from)?.host ?? from;
   // gRPC sends binary metadata in base64, with or without padding, and joins repeated values with commas.
   const context = call.metadata("gitaly-client-context-bin")?.split(",")[0];

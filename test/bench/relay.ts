@@ -17,12 +17,15 @@ export async function benchRelay({ mb, rounds }: { mb: number; rounds: number })
   };
   const pushes: Awaited<ReturnType<typeof measured>>[] = [];
   const clones: typeof pushes = [];
+  const grpcClones: typeof pushes = [];
   for (let round = 0; round <= rounds; round++) {
     const push = await measured(() => scene.push(mb));
     const clone = await measured(() => scene.clone(`clone-${round}`));
+    const grpcClone = await measured(() => scene.cloneOverGrpc());
     if (round === 0) continue;
     pushes.push(push);
     clones.push(clone);
+    grpcClones.push(grpcClone);
   }
   const figures = (name: string, results: typeof pushes): Figure[] => {
     const middle = (of: (result: (typeof pushes)[0]) => number) => median(results.map(of));
@@ -33,5 +36,5 @@ export async function benchRelay({ mb, rounds }: { mb: number; rounds: number })
       { name: "the same, memory at its peak", unit: "MB", ...memory, peerName: "the owner", ratio: undefined, aim: "< 30" },
     ];
   };
-  return [...figures("push", pushes), ...figures("clone", clones)];
+  return [...figures("push", pushes), ...figures("clone", clones), ...figures("clone over gRPC", grpcClones)];
 }

@@ -75,8 +75,8 @@ export class BackchannelClient implements AsyncDisposable {
   }
 
   /** The same with a sidechannel, over which the node gets `text`. Returns also what it sends there. */
-  async talk(name: string, request: object, text: string): Promise<CallEnd & { readonly said: string }> {
-    const ending = this.call(name, request, { "gitaly-sidechannel-id": "1" });
+  async talk(name: string, request: object, text: string, headers: OutgoingHttpHeaders = {}): Promise<CallEnd & { readonly said: string }> {
+    const ending = this.call(name, request, { ...headers, "gitaly-sidechannel-id": "1" });
     const stream = await this.offered();
     stream.write(`ok${(text.length + 4).toString(16).padStart(4, "0")}${text}0000`, "latin1");
     const chunks: Buffer[] = [];

@@ -54,7 +54,8 @@ listen ${name}
 ${serverPorts.map((one) => `  server 127.0.0.1:${one} 127.0.0.1:${one} check addr 127.0.0.1 port ${rolePort}`).join("\n")}
 `;
 
-function listens(port: number): Promise<boolean> {
+/** Whether a port of loopback accepts connections. */
+export function listens(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, "127.0.0.1");
     socket.once("connect", () => {

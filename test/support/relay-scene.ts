@@ -1,6 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { grpcToken } from "../../src/access/index.ts";
+import { encodePkt, flushPkt } from "../../src/git/protocol/pkt-line.ts";
+import { BackchannelClient } from "./backchannel-client.ts";
 import { gitaly, withoutDatabase } from "./gitaly-process.ts";
 import { type ClusterNode, ScratchCluster } from "./scratch-cluster.ts";
 import { git } from "./stock-git.ts";
@@ -31,7 +34,7 @@ export class RelayScene implements AsyncDisposable {
 
   /** The password of any user is that of `GitLfsUser`. With `tls`, clients and nodes use it among each other. */
   static async open({ tls = false } = {}): Promise<RelayScene> {
-    const cluster = new ScratchCluster({ ...withoutDatabase, GITALY_AUTH_TOKEN: "any" });
+    const cluster = new ScratchCluster({ ...withoutDatabase, GITALY_AUTH_TOKEN: "any", GITALY_ROUTING_UNAWARE_CLIENTS: "relay" });
     const files = tls ? await TlsFiles.create(cluster.root) : undefined;
     const nodes: ClusterNode[] = [];
     for (const name of ["n1", "n2", "n3"]) nodes.push(await cluster.start(name, [], files?.settings));
@@ -58,6 +61,20 @@ export class RelayScene implements AsyncDisposable {
     const dir = join(this.cluster.root, name);
     await this.#git("clone", "--quiet", "--bare", "--depth=1", this.url, dir);
     return dir;
+  }
+
+  /** Fetches the last commit as Workhorse does: over gRPC with a sidechannel, and without following redirects. */
+  async cloneOverGrpc(): Promise<void> {
+    const tip = (await git("-C", this.work, "rev-parse", "main")).trim();
+    const request = `${Buffer.concat([encodePkt(`want ${tip} side-band-64k\n`), encodePkt("deepen 1\n"), flushPkt, encodePkt("done\n")])}`;
+    await using client = await BackchannelClient.connect(Number(this.entry.facts.grpc.split(":").at(-1)));
+    const { code, message, said } = await client.talk(
+      "gitaly.SmartHTTPService/PostUploadPackWithSidechannel",
+      { repository: { storageName: "default", relativePath: path } },
+      request,
+      { authorization: grpcToken("any", Date.now()) },
+    );
+    if (code !== 0 || !said.includes("PACK")) throw new Error(`the clone over gRPC failed: ${message}`);
   }
 
   /** Git as a user without time to spend on compression. */

@@ -2,19 +2,17 @@ import { CodedError, quarantineHolder, Semaphore } from "../../base/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
 import { valueAt } from "../../proto/index.ts";
 import { isGone, type MemberView } from "../../routing/index.ts";
-import { type RelayDeps, relayCall } from "../relay/relayed-call.ts";
+import { type Relay, relayedKey } from "../relay/relay.ts";
 import type { RunningCall } from "../running-call.ts";
 import type { Interceptor } from "../server-call.ts";
 import { targetRepository } from "../target-repository.ts";
 import type { LimitOptions } from "./limit.ts";
 
-export interface PushCallbackDeps extends RelayDeps {
+export interface PushCallbackDeps {
+  readonly relay: Relay;
   readonly view: () => MemberView;
   readonly storageNames: readonly string[];
 }
-
-/** Marks a relayed call, which is never relayed again. */
-const relayedKey = "gitaly-relayed";
 
 /**
  * Recognizes callbacks: the reads with which GitLab inspects the quarantine of a push. Relays a callback to the member that holds the
@@ -39,8 +37,8 @@ export function pushCallback(options: LimitOptions, deps: PushCallbackDeps): Int
       const member = view.members.find(({ name, status, grpcAddress }) => name === holder && !isGone(status) && grpcAddress !== "");
       if (!member) throw new CodedError("failed_precondition", "the node that holds this git_object_directory is not a live member");
       using _permit = await permits.acquire(call.signal);
-      const metadata = { ...call.metadata, [relayedKey]: "1", "x-gitlab-correlation-id": call.correlationId };
-      await (call as RunningCall).relay((relayed) => relayCall(member, { ...relayed, metadata }, deps));
+      if (await deps.relay.through(member, call as RunningCall)) return;
+      throw new CodedError("node_unavailable", `the relayed call to node ${member.name} failed`, { node: member.name });
     };
   };
 }

@@ -23,13 +23,15 @@ export interface RedirectDeps {
   readonly spread?: ReadSpread | undefined;
   readonly storageNames: readonly string[];
   readonly metrics: Metrics;
+  /** Streams a call through the first of the owners that takes it. Returns false if none did. */
+  readonly relayToOwners: (call: ServerCall, owners: readonly MemberInfo[]) => Promise<boolean>;
 }
 
 /** The most owners in a redirect, so that it fits into the response's trailers. */
 const maxOwners = 16;
 
 /**
- * Redirects calls to the owners of their repository. It reads the first message and decides before the handler starts.
+ * Redirects or relays calls to the owners of their repository. It reads the first message and decides before the handler starts.
  */
 export function redirect(options: RoutingOptions, deps: RedirectDeps): Interceptor {
   const decisions = deps.metrics.counter("gitaly_cluster_route_decisions_total", "Repository calls by routing decision.", ["decision"]);
@@ -53,8 +55,8 @@ export function redirect(options: RoutingOptions, deps: RedirectDeps): Intercept
       const placement = callPlacement(deps.placementOf(call.repository.relativePath), { kind, replicas, zone });
       const decision = reachable(decide(view, call.repository, { kind, aware, hops, placement, zone, knownOwners }, options, deps.spread));
       decisions.add(1, { decision: decision.kind });
-      if (decision.kind !== "local") throw statusFor(decision, view);
-      await next(call);
+      if (decision.kind === "redirect" || decision.kind === "refuse") throw statusFor(decision, view);
+      if (decision.kind === "local" || !(await deps.relayToOwners(call, decision.owners))) await next(call);
     };
   };
 }

@@ -1,84 +1,94 @@
-import { once } from "node:events";
-import { type ClientHttp2Stream, connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http2";
-import { isIP } from "node:net";
-import { abortable, type Clock, CodedError, linkSignals, readMessages, startDeadline, writeMessage } from "../../base/index.ts";
-import { type ClientTls, secureContextOf } from "../../network/index.ts";
-import type { MemberInfo } from "../../routing/index.ts";
+import { type ClientHttp2Session, type ClientHttp2Stream, constants, type IncomingHttpHeaders, type OutgoingHttpHeaders } from "node:http2";
+import { status } from "@grpc/grpc-js";
+import { abortable, CodedError, linkSignals, onAbort, sharedAbortController, writeMessage } from "../../base/index.ts";
 import { RelayedStatus } from "../errors.ts";
 import { frameOf, MessageReader } from "../wire/message-reader.ts";
-
-export interface RelayDeps {
-  readonly clock: Clock;
-  /** This node's certificates for calls to other nodes. Default: it trusts what the system trusts. */
-  readonly tls?: (() => ClientTls) | undefined;
-}
 
 /** A call that another member serves. */
 export interface RelayedCall {
   readonly path: string;
   /** The client's request headers. They include its token, so the member authenticates the client and not this node. */
   readonly metadata: IncomingHttpHeaders;
-  /** Encoded request messages. */
-  readonly requests: AsyncIterable<Uint8Array>;
+  /** The encoded first request message. */
+  readonly first: Uint8Array;
+  /** The others, if the method takes a stream. They are not read before the member has accepted the call. */
+  readonly rest: AsyncIterable<Uint8Array> | undefined;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
-  /** Gets the member's trailers. */
-  readonly trailer: OutgoingHttpHeaders;
+  /** Gets the member's response headers, which say that it has accepted the call. */
+  readonly onHeader: (header: OutgoingHttpHeaders) => void;
+  /** Sends an encoded response message to the client. */
+  readonly send: (message: Uint8Array) => Promise<void>;
 }
 
-type Peer = Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls">;
+/** How a relayed call ended. */
+export type RelayOutcome =
+  /** The member sent a status. `error` is undefined for OK. */
+  | { readonly outcome: "ended"; readonly trailer: OutgoingHttpHeaders; readonly error: RelayedStatus | undefined }
+  /** The member is known not to have started a handler. */
+  | { readonly outcome: "not started"; readonly cause?: unknown }
+  /** The connection failed, and a handler may have run. */
+  | { readonly outcome: "lost"; readonly cause?: unknown };
 
-const connectTimeoutMs = 5000;
 const maxResponseBytes = 128 * 1024 ** 2;
 /** `grpc-timeout` has at most eight digits. */
 const maxTimeoutMs = 99_999_999;
 /** Headers that describe one hop. */
 const hopHeader = /^(?::|(?:host|date|content-type|content-length|grpc-(?:timeout|encoding|accept-encoding|status|message))$)/;
 
-/**
- * Sends a call to a member over a new connection, and yields its encoded response messages. Errors: `RelayedStatus` if the member fails the
- * call, `node_unavailable` if the connection fails, those of the requests, the signal's reason.
- */
-export async function* relayCall(peer: Peer, call: RelayedCall, deps: RelayDeps): AsyncGenerator<Uint8Array> {
-  const failed = new AbortController();
-  using linked = linkSignals(call.signal, failed.signal);
-  const unavailable = (cause?: unknown) =>
-    new CodedError("node_unavailable", `the relayed call to node ${peer.name} failed`, { node: peer.name }, { cause });
-  const onError = (cause: unknown) => failed.abort(unavailable(cause));
-  const session = openSession(peer, deps).on("error", onError);
+/** Sends a call on a session to a member, and passes on its responses. Errors: those of the requests, the signal's reason. */
+export async function relayCall(session: ClientHttp2Session, call: RelayedCall): Promise<RelayOutcome> {
+  call.signal.throwIfAborted();
+  if (session.closed || session.destroyed) return { outcome: "not started" };
+  const over = sharedAbortController();
+  using linked = linkSignals(call.signal, over.signal);
+  const stream = session.request(requestHeaders(call)).on("error", () => {});
+  onAbort(linked.signal, () => {
+    if (!stream.closed) stream.close(constants.NGHTTP2_CANCEL);
+    stream.destroy();
+  });
+  let trailer: IncomingHttpHeaders = {};
+  let isAccepted = false;
+  stream.once("trailers", (headers: IncomingHttpHeaders) => {
+    trailer = headers;
+  });
+  stream.once("response", (headers: IncomingHttpHeaders) => {
+    // A call that fails before its handler starts has its status in the response headers.
+    isAccepted = headers["grpc-status"] === undefined;
+    if (!isAccepted) trailer = headers;
+    else call.onHeader(endToEnd(headers));
+    if (isAccepted && call.rest) sendRest(call.rest, stream, linked.signal).catch((error: unknown) => over.abort(error));
+  });
+  if (call.rest) stream.write(frameOf(call.first));
+  else stream.end(frameOf(call.first));
   try {
-    {
-      using deadline = startDeadline(deps.clock, connectTimeoutMs);
-      await abortable(once(session, "connect", { signal: deadline.signal }).catch(onError), linked.signal);
-      linked.signal.throwIfAborted();
-    }
-    const stream = session.request(requestHeaders(call)).on("error", onError);
-    // A call that fails early has its status in the response headers.
-    const received: IncomingHttpHeaders = {};
-    for (const event of ["response", "trailers"]) stream.once(event, (headers: IncomingHttpHeaders) => Object.assign(received, headers));
-    sendAll(call.requests, stream, linked.signal).catch((error: unknown) => failed.abort(error));
-    const reader = new MessageReader(maxResponseBytes);
-    for await (const chunk of readMessages(stream, linked.signal)) {
-      reader.push(chunk as Buffer);
-      for (let message = reader.next(); message; message = reader.next()) yield message.bytes;
-    }
-    const code = Number(received["grpc-status"]);
-    if (!Number.isInteger(code) || reader.hasRest) throw unavailable();
-    Object.assign(call.trailer, endToEnd(received));
-    if (code !== 0) throw new RelayedStatus(code, statusMessage(String(received["grpc-message"] ?? "")));
+    const isComplete = await passResponses(stream, call, linked.signal);
+    linked.signal.throwIfAborted();
+    const code = Number(trailer["grpc-status"]);
+    if (!Number.isInteger(code) || !isComplete) return broken(stream);
+    const error = code === status.OK ? undefined : new RelayedStatus(code, statusMessage(String(trailer["grpc-message"] ?? "")));
+    if (code === status.UNAVAILABLE && !isAccepted) return { outcome: "not started", cause: error };
+    return { outcome: "ended", trailer: endToEnd(trailer), error };
+  } catch (cause) {
+    linked.signal.throwIfAborted();
+    return broken(stream, cause);
   } finally {
-    failed.abort(new CodedError("cancelled", "the relayed call has ended"));
-    session.destroy();
+    over.abort(new CodedError("cancelled", "the relayed call has ended"));
   }
 }
 
-function openSession({ grpcAddress, grpcTls }: Peer, { tls = () => ({}) }: RelayDeps): ReturnType<typeof connect> {
-  if (!grpcTls) return connect(`http://${grpcAddress}`);
-  const url = new URL(`https://${grpcAddress}`);
-  const certificates: ClientTls = tls();
-  // Server Name Indication takes no IP address.
-  const servername = isIP(url.hostname.replace(/^\[|\]$/g, "")) === 0 ? url.hostname : "";
-  return connect(url, { secureContext: secureContextOf(certificates), servername });
+/** Returns false if the stream ends within a message. Rejects if it breaks. */
+async function passResponses(stream: ClientHttp2Stream, { send }: RelayedCall, signal: AbortSignal): Promise<boolean> {
+  const reader = new MessageReader(maxResponseBytes);
+  for await (const chunk of stream.iterator({ destroyOnReturn: false })) {
+    reader.push(chunk as Buffer);
+    for (let message = reader.next(); message; message = reader.next()) await abortable(send(message.bytes), signal);
+  }
+  return !reader.hasRest;
+}
+
+function broken({ rstCode }: ClientHttp2Stream, cause?: unknown): RelayOutcome {
+  return { outcome: rstCode === constants.NGHTTP2_REFUSED_STREAM ? "not started" : "lost", cause };
 }
 
 function requestHeaders({ path, metadata, timeoutMs }: RelayedCall): OutgoingHttpHeaders {
@@ -95,8 +105,9 @@ function endToEnd(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
   return Object.fromEntries(Object.entries(headers).filter(([key]) => !hopHeader.test(key)));
 }
 
-async function sendAll(requests: AsyncIterable<Uint8Array>, stream: ClientHttp2Stream, signal: AbortSignal): Promise<void> {
-  for await (const request of requests) await writeMessage(stream, frameOf(request), signal);
+/** Rejects only if the client's requests fail. If the member stops reading, its response says why. */
+async function sendRest(requests: AsyncIterable<Uint8Array>, stream: ClientHttp2Stream, signal: AbortSignal): Promise<void> {
+  for await (const request of requests) await writeMessage(stream, frameOf(request), signal).catch(() => signal.throwIfAborted());
   stream.end();
 }
 

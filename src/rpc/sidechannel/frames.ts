@@ -4,6 +4,14 @@ const lengthBytes = 4;
 /** The longest frame of git's format, which the client uses. */
 const maxFrameBytes = 65_520;
 
+/** What a client sends after its last frame. */
+export const endFrame: Buffer = Buffer.from("0000");
+
+/** The frame for a piece that `unframe` has yielded. */
+export function frame(piece: Uint8Array): Buffer {
+  return Buffer.concat([Buffer.from((lengthBytes + piece.length).toString(16).padStart(lengthBytes, "0")), piece]);
+}
+
 /**
  * Takes the frames off what a client sends: each begins with its own length in four hexadecimal digits, and `0000` is the end. Errors:
  * `protocol_error`; `cancelled` if the stream ends before that.

@@ -3,7 +3,10 @@ import type { YamuxStream } from "../../network/index.ts";
 import { unframe } from "./frames.ts";
 
 const magic = "sidechannel";
-const answer = "ok";
+/** A node begins a sidechannel with the magic word and the id of the call. */
+export const greetingBytes = magic.length + 8;
+/** The client's response to that. */
+export const confirmation = "ok";
 const handshakeMs = 5000;
 
 /** A stream beside a call, for what would be slow as messages. Disposing it ends it without what is not sent yet, unless it was ended. */
@@ -24,13 +27,13 @@ export class Sidechannel implements Disposable {
   /** Tells the client to which of its calls `stream` belongs. Errors: `node_unavailable` if the client does not confirm that. */
   static async open(stream: YamuxStream, id: bigint, signal: AbortSignal): Promise<Sidechannel> {
     const chunks = stream.iterator({ destroyOnReturn: false }) as AsyncIterableIterator<Buffer>;
-    const greeting = Buffer.alloc(magic.length + 8);
+    const greeting = Buffer.alloc(greetingBytes);
     greeting.write(magic, "latin1");
     greeting.writeBigInt64BE(id, magic.length);
     stream.write(greeting);
     using deadline = startDeadline(stream.clock, handshakeMs, signal);
     try {
-      const received = await abortable(readAnswer(chunks), deadline.signal);
+      const received = await abortable(readConfirmation(chunks), deadline.signal);
       return new Sidechannel(stream, joined(received, chunks));
     } catch (error) {
       stream.abandon();
@@ -63,16 +66,16 @@ export class Sidechannel implements Disposable {
   }
 }
 
-async function readAnswer(chunks: AsyncIterator<Buffer>): Promise<Buffer> {
+async function readConfirmation(chunks: AsyncIterator<Buffer>): Promise<Buffer> {
   let received: Buffer = Buffer.alloc(0);
-  while (received.length < answer.length) {
+  while (received.length < confirmation.length) {
     const { done, value } = await chunks.next();
     if (done) throw new CodedError("cancelled", "the client closed the sidechannel");
     received = Buffer.concat([received, value]);
   }
-  if (received.toString("latin1", 0, answer.length) !== answer)
+  if (received.toString("latin1", 0, confirmation.length) !== confirmation)
     throw new CodedError("protocol_error", "the client sent an unexpected response");
-  return received.subarray(answer.length);
+  return received.subarray(confirmation.length);
 }
 
 async function* joined(first: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void, undefined> {

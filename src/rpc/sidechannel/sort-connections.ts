@@ -12,7 +12,7 @@ export interface ConnectionOptions {
 }
 
 /** Programs of GitLab begin with this word. The first bytes of all other clients are HTTP/2. */
-const magic = "backchannel";
+export const backchannelMagic = "backchannel";
 
 /**
  * Returns a function that takes new connections, finds out what the client speaks, and hands the stream with its calls to `serve`: that is the
@@ -24,9 +24,9 @@ export function sortConnections(
   serve: (calls: Duplex, backchannel?: Backchannel) => void,
 ): (socket: Socket) => void {
   return (socket) => {
-    peekFirstBytes(socket, { count: magic.length, timeoutMs: firstBytesMs }, clock, (bytes) => {
-      if (bytes.toString("latin1") !== magic) return serve(socket);
-      socket.read(magic.length);
+    peekFirstBytes(socket, { count: backchannelMagic.length, timeoutMs: firstBytesMs }, clock, (bytes) => {
+      if (bytes.toString("latin1") !== backchannelMagic) return serve(socket);
+      socket.read(backchannelMagic.length);
       const backchannel: Backchannel = new Backchannel(
         { windowBytes, timeoutMs: firstBytesMs },
         { clock, socket, serve: (calls) => serve(calls, backchannel) },

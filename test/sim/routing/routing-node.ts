@@ -44,7 +44,7 @@ export class RoutingNode {
     const [service, shortName] = readMethod.split("/") as [string, string];
     const method = { name: readMethod, service, shortName, type: "unary", route: methodRoute(readMethod) } as const;
     const deps = { view: () => this.view, placementOf: () => defaultPlacement, storageNames: ["default"], metrics: noMetrics };
-    this.#redirect = redirect({ unawareClients: "serve" }, deps)(method, async () => {});
+    this.#redirect = redirect({ unawareClients: "serve" }, { ...deps, relayToOwners: async () => false })(method, async () => {});
   }
 
   get view(): MemberView {

@@ -52,6 +52,7 @@ async function outcome(call: ServerCall, view: MemberView, unawareClients: "serv
       placementOf: () => ({ ...defaultPlacement, ...own }),
       storageNames: ["default"],
       metrics: noMetrics,
+      relayToOwners: async () => false,
     },
   );
   try {
