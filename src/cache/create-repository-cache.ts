@@ -14,7 +14,8 @@ import { Lease } from "./lease.ts";
 import { KeptCopies } from "./only-copies.ts";
 import { PackLines } from "./pack-lines.ts";
 import { PinnedDirs } from "./pinned-dirs.ts";
-import type { LocalRepositoryCache, RepositoryLease } from "./repository-cache.ts";
+import { purgeArtifacts } from "./purge-artifacts.ts";
+import type { CachePurge, LocalRepositoryCache, RepositoryLease } from "./repository-cache.ts";
 import { Trash } from "./trash.ts";
 
 export interface RepositoryCacheOptions {
@@ -212,6 +213,11 @@ class DiskRepositoryCache implements LocalRepositoryCache {
 
   discard(packs: readonly Pack[]): void {
     this.#artifacts.drop(packArtifacts({ packs, commitGraph: undefined }));
+  }
+
+  purge(purge: CachePurge, signal: AbortSignal): Promise<number> {
+    const deps = { artifacts: this.#artifacts, objectDirs: this.#objectDirs, trash: this.#trash, clock: this.#deps.clock };
+    return purgeArtifacts(join(this.#dir, "artifacts"), purge, deps, signal);
   }
 
   async reportDamage(lease: RepositoryLease, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {

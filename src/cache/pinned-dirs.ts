@@ -110,6 +110,11 @@ export class PinnedDirs {
     if (dir.pins === 0) this.#remove(dir);
   }
 
+  /** Retires the built directories of these repositories. */
+  retireAllOf(repoIds: ReadonlySet<string>): void {
+    for (const dir of [...this.#dirs.values()]) if (repoIds.has(dir.repoId) && dir.path !== undefined) this.retire(dir);
+  }
+
   async #fill(dir: PinnedDir, size: number, signal: AbortSignal, fill: Fill): Promise<void> {
     // A pin for the work itself: the artifacts must not be evicted even if the caller that started it has left.
     dir.pins++;

@@ -20,6 +20,12 @@ export interface OnlyCopies {
   release(name: string): Promise<void>;
 }
 
+/** Which cached artifacts to erase: those of these repositories that the store no longer has. */
+export interface CachePurge {
+  readonly repoIds: ReadonlySet<string>;
+  readonly storedNames: (signal: AbortSignal) => Promise<ReadonlySet<string>>;
+}
+
 /** Hands out leases on repositories and downloads their packs from the object store when needed. */
 export interface RepositoryCache extends AsyncDisposable {
   /** Bytes of artifacts on local disk. */
@@ -48,6 +54,8 @@ export interface RepositoryCache extends AsyncDisposable {
   adopt(generation: Generation, packs: readonly LocalPack[], commitGraphFile?: string): Promise<number>;
   /** Evicts packs that the newest generation no longer names, as soon as no running call and no other repository uses them. */
   discard(packs: readonly Pack[]): void;
+  /** Removes artifacts and all links to them from the disk. Waits up to a minute for those in use, and returns how many are left. */
+  purge(purge: CachePurge, signal: AbortSignal): Promise<number>;
   /**
    * Call this after git failed on the lease's snapshot. Checks the snapshot's directories, compares every file of the manifest with its
    * digest, and removes what is damaged. The next `snapshot()`, also of this lease, replaces it. Clients can make git fail, so a file that

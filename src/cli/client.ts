@@ -40,6 +40,8 @@ import type { ListRepositoriesRequest } from "../proto/gen/gitaly_gossip/v1/List
 import type { ListRepositoriesResponse__Output } from "../proto/gen/gitaly_gossip/v1/ListRepositoriesResponse.ts";
 import type { PreviewRingRequest } from "../proto/gen/gitaly_gossip/v1/PreviewRingRequest.ts";
 import type { PreviewRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/PreviewRingResponse.ts";
+import type { PurgeObjectsRequest } from "../proto/gen/gitaly_gossip/v1/PurgeObjectsRequest.ts";
+import type { PurgeObjectsResponse__Output } from "../proto/gen/gitaly_gossip/v1/PurgeObjectsResponse.ts";
 import type { RestoreRepositoryRequest } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryRequest.ts";
 import type { RestoreRepositoryResponse__Output } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryResponse.ts";
 import type { RouteRequest } from "../proto/gen/gitaly_gossip/v1/RouteRequest.ts";
@@ -79,6 +81,7 @@ export interface CliClient extends AsyncDisposable {
     restoreRepository(request: RestoreRepositoryRequest, options: CallOptions): Promise<RestoreRepositoryResponse__Output>;
     checkRepository(request: CheckRepositoryRequest, options: CallOptions): Promise<CheckRepositoryResponse__Output>;
     collectGarbage(request: CollectGarbageRequest, options: CallOptions): Promise<CollectGarbageResponse__Output>;
+    purgeObjects(request: PurgeObjectsRequest, options: CallOptions): Promise<PurgeObjectsResponse__Output>;
     listGenerations(request: ListGenerationsRequest, options: CallOptions): AsyncIterable<ListGenerationsResponse__Output>;
     listRepositories(request: ListRepositoriesRequest, options: CallOptions): AsyncIterable<ListRepositoriesResponse__Output>;
     previewRing(request: PreviewRingRequest, options: CallOptions): AsyncIterable<PreviewRingResponse__Output>;
@@ -113,5 +116,8 @@ export interface CliClient extends AsyncDisposable {
   };
 }
 
-/** Opens a client for the node at `grpc://HOST:PORT`, `grpcs://HOST:PORT` or `unix:PATH`, with the cluster's token if there is one. */
-export type Connect = (address: string, token: string | undefined, tls: () => ClientTls) => CliClient;
+/**
+ * Opens a client for the node at `grpc://HOST:PORT`, `grpcs://HOST:PORT` or `unix:PATH`, with the cluster's token if there is one.
+ * `deadlineMs` replaces the client's default deadline for unary requests.
+ */
+export type Connect = (address: string, token: string | undefined, tls: () => ClientTls, deadlineMs?: number) => CliClient;

@@ -31,7 +31,8 @@ export async function withClient<T>(
   fn: (client: CliClient, signal: AbortSignal, connect: ConnectTo) => Promise<T>,
   timeoutMs: number = commandTimeoutMs,
 ): Promise<T> {
-  const connect = connectTo(options, context);
+  // A long command is often a single request.
+  const connect = connectTo(options, context, timeoutMs > commandTimeoutMs ? timeoutMs : undefined);
   await using client = connect(normalizeAddress(options.addr));
   using deadline = startDeadline(context.deps.clock, timeoutMs, context.signal);
   return await fn(client, deadline.signal, connect);
@@ -43,10 +44,10 @@ export function openNode(options: AddrOptions, context: CliContext): CliClient {
 }
 
 /** Reads the token only once, since the file may be a pipe. */
-function connectTo({ tokenFile, caFile }: AddrOptions, { deps, io, clientConfig }: CliContext): ConnectTo {
+function connectTo({ tokenFile, caFile }: AddrOptions, { deps, io, clientConfig }: CliContext, deadlineMs?: number): ConnectTo {
   const token = readToken(tokenFile, io) ?? clientConfig?.token;
   const tls = tlsReader(caFile, io, clientConfig);
-  return (address) => deps.connect(address, token, tls);
+  return (address) => deps.connect(address, token, tls, deadlineMs);
 }
 
 /** Converts the forms that `--addr` accepts to `grpc://HOST:PORT`, `grpcs://HOST:PORT` or `unix:PATH`. */

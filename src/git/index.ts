@@ -26,7 +26,7 @@ export type {
   SmallPush,
   UploadPackOptions,
 } from "./git.ts";
-export { allIds } from "./objects/index-ids.ts";
+export { allIds, idsInIndex } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";
 export { treeContent, treeOid } from "./objects/own-trees.ts";

@@ -125,6 +125,8 @@ export class AuditedRepositories implements Repositories {
       restore: (name, generation, signal, caller) =>
         this.#change({ name, caller, details: { generation } }, () => generations.restore(name, generation, signal), signal),
       collect: (name, options, signal, caller) => this.#change({ name, caller }, () => generations.collect(name, options, signal), signal),
+      purge: (name, request, signal, caller) => this.#change({ name, caller }, () => generations.purge(name, request, signal), signal),
+      purgeCache: (relativePath, signal) => generations.purgeCache(relativePath, signal),
       setExpiry: (name, expiresAtMs, signal, caller) => {
         const details = { expires_at: expiresAtMs === 0 ? "never" : new Date(expiresAtMs).toISOString() };
         return this.#change({ name, caller, details }, () => generations.setExpiry(name, expiresAtMs, signal), signal);

@@ -60,6 +60,23 @@ export interface GarbageResult {
   readonly unaccountedFiles: number;
 }
 
+/** The objects to erase, by their full ids. */
+export interface PurgeRequest {
+  readonly objects: readonly string[];
+  readonly lfsObjects: readonly string[];
+}
+
+/** A purge is complete if it has neither holders nor problems. */
+export interface PurgeResult {
+  readonly deletedFiles: number;
+  /** The objects that the store did not have. */
+  readonly notFound: readonly string[];
+  /** The paths of related repositories that still have one of the objects. */
+  readonly holders: readonly string[];
+  /** One line for each cache or file that may still hold a copy. */
+  readonly problems: readonly string[];
+}
+
 /** What the object store adds to a repository: its earlier generations. */
 export interface Generations {
   /** The changes of a repository, newest first, also of a removed one. Errors: `repository_not_found`. */
@@ -95,6 +112,15 @@ export interface Generations {
    * `repository_not_found`, `store_refuses_writes`.
    */
   collect(name: RepositoryName, options: { readonly atOnce: boolean }, signal: AbortSignal, caller?: Caller): Promise<GarbageResult>;
+
+  /**
+   * Prunes without a grace period, deletes the files of all earlier generations and the LFS objects, and purges every node's cache. Works on a
+   * removed repository too. Errors: `repository_not_found`; `failed_precondition` if a ref reaches one of the objects; `conflict`, `corrupt`.
+   */
+  purge(name: RepositoryName, request: PurgeRequest, signal: AbortSignal, caller?: Caller): Promise<PurgeResult>;
+
+  /** Removes this node's copies of what the store no longer has of a repository and its forks. Errors: `conflict` if some stay in use. */
+  purgeCache(relativePath: string, signal: AbortSignal): Promise<void>;
 
   /** Changes when the repository is removed; 0 means never. Errors: `repository_not_found`, `store_refuses_writes`. */
   setExpiry(name: RepositoryName, expiresAtMs: number, signal: AbortSignal, caller?: Caller): Promise<void>;

@@ -43,6 +43,7 @@ import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
 import { openHooks } from "./open-hooks.ts";
 import { openLargeFiles } from "./open-large-files.ts";
+import { purgeOtherCaches } from "./purge-other-caches.ts";
 import { Takeover } from "./takeover/takeover.ts";
 import { tendStore } from "./tend-store.ts";
 
@@ -97,8 +98,17 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog) };
+  const peers = {
+    purgeOtherCaches: (path: string, limited: AbortSignal) => purgeOtherCaches(path, node.views.current, credentials, limited),
+  };
   const meter = new ReadMeter(node);
-  const repositories = new ClusteredRepositories(options, { ...parts, ...careOf(config, upkeep, takeover, meter), ...content, ...hooked });
+  const repositories = new ClusteredRepositories(options, {
+    ...parts,
+    ...careOf(config, upkeep, takeover, meter),
+    ...content,
+    ...hooked,
+    ...peers,
+  });
   closing.use("repositories", repositories, disposeAsync);
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
   const compactor = new Compactor(

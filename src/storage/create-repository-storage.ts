@@ -31,6 +31,7 @@ import { mergeStoredRefTables } from "./merge-ref-tables.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { type ProbeOptions, probeStore } from "./probe.ts";
 import { Publisher, type PublisherOptions } from "./publisher.ts";
+import { createStorePurge, type StorePurge } from "./purge/store-purge.ts";
 import { RefTables } from "./ref-tables.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
@@ -108,6 +109,7 @@ export function createRepositoryStorage(
 
 class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly repair: StoreRepair;
+  readonly purge: StorePurge;
   readonly #options: RepositoryStorageOptions;
   readonly #deps: RepositoryStorageDeps & ChangeDeps & { readonly refTables: RefTables };
   readonly #reader: GenerationReader;
@@ -128,6 +130,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
+    this.purge = createStorePurge(options, this.#deps);
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });
   }
 

@@ -34,6 +34,7 @@ export type {
 export { type OpenObjectStoreDeps, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
 export { type ProbeDeps, type ProbeOptions, probeStore } from "./probe.ts";
 export { openPublicObjects, type PublicObject, type PublicObjects } from "./public-objects.ts";
+export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { type ChainRecord, RecordChain } from "./record-chain.ts";
 export { readClusterId, readOrCreateClusterId } from "./recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";

@@ -131,6 +131,11 @@ export function endMarksPrefix(poolId: string): string {
   return `ended/${poolId}/`;
 }
 
+/** The prefix of the purge marks of a pool. A repository id follows, and the object's date says when that life was purged last. */
+export function purgeMarksPrefix(poolId: string): string {
+  return `purged/${poolId}/`;
+}
+
 /** The last segment of the key of a marker, a fork marker or an end mark. */
 export function markerName({ repoId, n, encodedPath }: MarkerParts): string {
   return `${repoId}.${n}.${encodedPath}`;

@@ -4,6 +4,7 @@ import type { Collected } from "./collect/collected.ts";
 import type { ForkRequest } from "./fork.ts";
 import type { Artifact, Generation, Pack } from "./generation.ts";
 import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
+import type { StorePurge } from "./purge/store-purge.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
 import type { PackReplacement } from "./replace-packs.ts";
 import type { RestoreRequest } from "./restore.ts";
@@ -149,6 +150,7 @@ export interface RepositoryStorage extends AsyncDisposable {
 /** What keeps repositories small and the store free of garbage. Any node may do it at any time, also several at once. */
 export interface StorageUpkeep {
   readonly repair: StoreRepair;
+  readonly purge: StorePurge;
 
   /**
    * Writes a generation in which new packs take the place of others. Undefined if another change got in the way; then look again at what the

@@ -207,6 +207,10 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     onlyWithGenerations(scene, scene.client.cluster.checkCopies({ repository }), { problems: [] }),
   "gitaly_gossip.v1.ClusterService/CollectGarbage": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.collectGarbage({ repository }), { deletedFiles: 0 }),
+  "gitaly_gossip.v1.ClusterService/PurgeObjects": (scene) =>
+    onlyWithGenerations(scene, scene.client.cluster.purgeObjects({ repository, objects: ["1".repeat(40)] }), { holders: [], problems: [] }),
+  "gitaly_gossip.v1.ClusterService/PurgeCache": (scene) =>
+    onlyWithGenerations(scene, scene.client.cluster.purgeCache({ relativePath: repository.relativePath }), { node: expect.any(String) }),
   // A plain disk has no cache to fetch into.
   "gitaly_gossip.v1.ClusterService/WarmRepositories": async ({ client, inCluster }) => {
     const warmed = readAll(client.cluster.warmRepositories({ repositories: [repository] }));

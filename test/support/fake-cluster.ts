@@ -97,7 +97,7 @@ export function fakeConnect(
         ...{ getRepository: unexpected, createRepositoryToken: unexpected, authenticateLargeFiles: unexpected },
         ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected },
         ...{ setExpiry: unexpected, setPlacement: unexpected, listGenerations: unexpected, restoreRepository: unexpected },
-        ...{ checkRepository: unexpected, collectGarbage: unexpected },
+        ...{ checkRepository: unexpected, collectGarbage: unexpected, purgeObjects: unexpected },
         ...{ listRepositories: unexpected, warmRepositories: unexpected, previewRing: unexpected, drain: unexpected },
         status: async (_, { signal }) => (statusAt ? statusAt(address, signal) : fakeStatus(new URL(address).hostname)),
         ...cluster,

@@ -239,6 +239,7 @@ export class ServicesFixture {
       adopt: async () => 0,
       discard: () => {},
       reportDamage: async () => 0,
+      purge: async () => 0,
       [Symbol.asyncDispose]: async () => {},
       ...this.cache,
     };
@@ -260,6 +261,15 @@ export class ServicesFixture {
       },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
       areOlderThan: notFaked,
+      purge: {
+        poolsOf: notFaked,
+        mark: notFaked,
+        artifacts: notFaked,
+        fetch: notFaked,
+        deleteLargeFiles: notFaked,
+        storedNames: notFaked,
+        lives: notFaked,
+      },
       health: this.storeHealth,
       newest: async (path) => this.repositories.get(path)?.generation,
       lastKnown: (path) => {

@@ -15,6 +15,7 @@ import { runRepoInfo } from "./info.ts";
 import { expiresHelp } from "./lifetime-option.ts";
 import { type ListOptions, runRepoList } from "./list.ts";
 import { type LogOptions, runRepoLog } from "./log.ts";
+import { type PurgeOptions, runRepoPurge } from "./purge.ts";
 import { type RemoveOptions, runRepoRemove } from "./remove.ts";
 import { addRepoOptions } from "./repo-options.ts";
 import { type RestoreOptions, runRepoRestore } from "./restore.ts";
@@ -24,7 +25,7 @@ import { runRepoWarm } from "./warm.ts";
 
 const repoHelp = "path of the repository, for example demo/app.git";
 
-/** `gitaly repo create|list|info|set|rm|fork|log|cat|commit|history|restore|fsck|gc|warm|import` */
+/** `gitaly repo create|list|info|set|rm|fork|log|cat|commit|history|restore|fsck|gc|purge|warm|import` */
 export function addRepoCommand(parent: Command, submit: Submit): void {
   const repo = parent.command("repo").description("Create, list, describe, change, fork, restore, check, remove and import repositories");
   addRepoOptions(repo.command("create"))
@@ -84,6 +85,13 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .argument("<repo>", repoHelp)
     .option("--now", "prune all unreachable objects, and do not wait for in-flight pushes, which may have to be retried")
     .action((path: string, options: GcOptions) => submit((context) => runRepoGc(path, options, context)));
+  addRepoOptions(repo.command("purge"))
+    .description("Erase objects that no ref reaches, such as a leaked secret, from the store and from every node's cache")
+    .argument("<repo>", repoHelp)
+    .argument("[object...]", "full ids of Git objects")
+    .option("--lfs <oid>", "SHA-256 of an LFS object to delete; repeatable", collect)
+    .option("--yes", "do not ask for confirmation")
+    .action((path: string, objects: string[], options: PurgeOptions) => submit((context) => runRepoPurge(path, objects, options, context)));
   addAddrOptions(repo.command("warm"))
     .description("Prefetch repositories into their owners' caches")
     .argument("<repo...>", "paths of the repositories, the most important first")

@@ -1,8 +1,8 @@
 import type { CliContext } from "../context.ts";
-import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
+import { confirm } from "./confirm.ts";
 import { askStorage, type RepoOptions } from "./storage.ts";
 
 /** Options of `repo rm`. */
@@ -14,13 +14,9 @@ export interface RemoveOptions extends RepoOptions {
 export async function runRepoRemove(path: string, options: RemoveOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
   const { io } = context;
-  if (!options.yes) {
-    if (!io.isTerminal) throw new UsageError(`removing ${plain(path)} needs to be confirmed`, "add --yes");
-    const answer = await io.ask(`Remove ${plain(path)} with all its content? [y/N] `);
-    if (!/^\s*y(es)?\s*$/i.test(answer)) {
-      io.stderr("gitaly: nothing removed\n");
-      return 1;
-    }
+  if (!options.yes && !(await confirm(`removing ${plain(path)}`, `Remove ${plain(path)} with all its content?`, context))) {
+    io.stderr("gitaly: nothing removed\n");
+    return 1;
   }
   await withClient(options, context, async (client, signal) => {
     const { name: storageName } = await askStorage(options, client, signal);

@@ -52,6 +52,10 @@ import type { PreviewRingRequest as _gitaly_gossip_v1_PreviewRingRequest, Previe
 import type { PreviewRingResponse as _gitaly_gossip_v1_PreviewRingResponse, PreviewRingResponse__Output as _gitaly_gossip_v1_PreviewRingResponse__Output } from './gitaly_gossip/v1/PreviewRingResponse.ts';
 import type { ProbeRequest as _gitaly_gossip_v1_ProbeRequest, ProbeRequest__Output as _gitaly_gossip_v1_ProbeRequest__Output } from './gitaly_gossip/v1/ProbeRequest.ts';
 import type { ProbeResponse as _gitaly_gossip_v1_ProbeResponse, ProbeResponse__Output as _gitaly_gossip_v1_ProbeResponse__Output } from './gitaly_gossip/v1/ProbeResponse.ts';
+import type { PurgeCacheRequest as _gitaly_gossip_v1_PurgeCacheRequest, PurgeCacheRequest__Output as _gitaly_gossip_v1_PurgeCacheRequest__Output } from './gitaly_gossip/v1/PurgeCacheRequest.ts';
+import type { PurgeCacheResponse as _gitaly_gossip_v1_PurgeCacheResponse, PurgeCacheResponse__Output as _gitaly_gossip_v1_PurgeCacheResponse__Output } from './gitaly_gossip/v1/PurgeCacheResponse.ts';
+import type { PurgeObjectsRequest as _gitaly_gossip_v1_PurgeObjectsRequest, PurgeObjectsRequest__Output as _gitaly_gossip_v1_PurgeObjectsRequest__Output } from './gitaly_gossip/v1/PurgeObjectsRequest.ts';
+import type { PurgeObjectsResponse as _gitaly_gossip_v1_PurgeObjectsResponse, PurgeObjectsResponse__Output as _gitaly_gossip_v1_PurgeObjectsResponse__Output } from './gitaly_gossip/v1/PurgeObjectsResponse.ts';
 import type { PushPullState as _gitaly_gossip_v1_PushPullState, PushPullState__Output as _gitaly_gossip_v1_PushPullState__Output } from './gitaly_gossip/v1/PushPullState.ts';
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from './gitaly_gossip/v1/RestoreRepositoryRequest.ts';
@@ -162,6 +166,10 @@ export interface ProtoGrpcType {
       PreviewRingResponse: MessageTypeDefinition<_gitaly_gossip_v1_PreviewRingResponse, _gitaly_gossip_v1_PreviewRingResponse__Output>
       ProbeRequest: MessageTypeDefinition<_gitaly_gossip_v1_ProbeRequest, _gitaly_gossip_v1_ProbeRequest__Output>
       ProbeResponse: MessageTypeDefinition<_gitaly_gossip_v1_ProbeResponse, _gitaly_gossip_v1_ProbeResponse__Output>
+      PurgeCacheRequest: MessageTypeDefinition<_gitaly_gossip_v1_PurgeCacheRequest, _gitaly_gossip_v1_PurgeCacheRequest__Output>
+      PurgeCacheResponse: MessageTypeDefinition<_gitaly_gossip_v1_PurgeCacheResponse, _gitaly_gossip_v1_PurgeCacheResponse__Output>
+      PurgeObjectsRequest: MessageTypeDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsRequest__Output>
+      PurgeObjectsResponse: MessageTypeDefinition<_gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
       PushPullState: MessageTypeDefinition<_gitaly_gossip_v1_PushPullState, _gitaly_gossip_v1_PushPullState__Output>
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>
       RestoreRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryRequest__Output>

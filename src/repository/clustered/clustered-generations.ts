@@ -18,14 +18,18 @@ import type {
   GarbageResult,
   Generations,
   PlacementChange,
+  PurgeRequest,
+  PurgeResult,
   RepositoryChange,
 } from "../generations.ts";
 import { generationSizeBytes } from "./generation-size.ts";
+import { purgeCache } from "./purge/purge-cache.ts";
+import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
 import { checkLocalCopies } from "./repair/local-copies.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
-export interface ClusteredGenerationsDeps extends CheckRepositoryDeps, SharedCatalogDeps {
+export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
   readonly storage: RepositoryStorage & StorageUpkeep;
   readonly cache: RepositoryCache;
   /** Drops the objects of a repository that no ref reaches. */
@@ -102,6 +106,14 @@ export class ClusteredGenerations implements Generations {
     if (options.atOnce && newest.generation.state === "live") await this.#deps.prune(relativePath, signal);
     const { deleted, deletedBytes, heldBack, unaccounted } = await storage.collect(newest.generation.poolId, options, signal);
     return { deletedFiles: deleted, deletedBytes, heldBackFiles: heldBack, unaccountedFiles: unaccounted };
+  }
+
+  purge({ relativePath }: RepositoryName, request: PurgeRequest, signal: AbortSignal): Promise<PurgeResult> {
+    return purgeRepository(relativePath, request, this.#deps, signal);
+  }
+
+  purgeCache(relativePath: string, signal: AbortSignal): Promise<void> {
+    return purgeCache(relativePath, this.#deps, signal);
   }
 
   async setExpiry({ relativePath }: RepositoryName, expiresAtMs: number, signal: AbortSignal): Promise<void> {

@@ -40,6 +40,7 @@ import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
 import { JointPushes } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import type { PurgeDeps } from "./purge/purge-repository.ts";
 import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 import { type ReadLease, StaleReads } from "./stale-reads.ts";
@@ -54,7 +55,7 @@ export interface ClusteredRepositoriesOptions {
   readonly onOutage?: "fail" | "stale";
 }
 
-export interface ClusteredRepositoriesDeps extends SharedCatalogDeps {
+export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps {
   readonly storage: RepositoryStorage & StorageUpkeep;
   readonly cache: RepositoryCache;
   readonly git: Git;

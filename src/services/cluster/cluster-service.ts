@@ -16,6 +16,8 @@ import { listRepositories } from "./list-repositories.ts";
 import { onlyInCluster } from "./only-in-cluster.ts";
 import { previewRing } from "./preview-ring.ts";
 import { probe } from "./probe.ts";
+import { purgeCache } from "./purge-cache.ts";
+import { purgeObjects } from "./purge-objects.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { route } from "./route.ts";
 import { setDefaultBranch } from "./set-default-branch.ts";
@@ -49,6 +51,8 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     CheckRepository: checkRepository(deps),
     CheckCopies: checkCopies(deps),
     CollectGarbage: collectGarbage(deps),
+    PurgeObjects: purgeObjects(deps),
+    PurgeCache: purgeCache(deps),
     WarmRepositories: onlyInCluster(deps, warmRepositories(deps)),
     WatchRing: onlyInCluster(deps, watchRing(deps)),
     PreviewRing: onlyInCluster(deps, previewRing(deps)),

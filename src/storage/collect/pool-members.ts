@@ -14,6 +14,7 @@ import {
   type MarkerParts,
   markersPrefix,
   parseMarkerName,
+  purgeMarksPrefix,
 } from "../keys.ts";
 import { isExpired, removeRepository } from "../life.ts";
 import { lastOfLife } from "../life-span.ts";
@@ -35,6 +36,8 @@ export interface PoolMembersOptions extends ChangeOptions, Pick<CollectRequest, 
 export interface CollectDeps extends ChangeDeps {
   /** The time on the store's clock; see `readStoreTime`. */
   readonly storeTime: () => number;
+  /** Called for each life with the artifacts that its retained generations name. */
+  readonly onRetained?: (path: string, names: ReadonlySet<string>) => void;
 }
 
 /** A life and the keys of its markers. Without keys, it was found by its end mark. */
@@ -61,6 +64,8 @@ export class PoolMembers {
   readonly lives = new Map<string, Member>();
   /** The artifacts that retained generations name. */
   readonly needed = new Set<string>();
+  /** When each life was purged last, by repository id. Only a purge reads this. */
+  readonly #purgedAtMs = new Map<string, number>();
   readonly #poolId: string;
   readonly #files: PoolFiles;
   readonly #options: PoolMembersOptions;
@@ -78,6 +83,7 @@ export class PoolMembers {
    * generation may still be written.
    */
   async readMarked(signal: AbortSignal): Promise<boolean> {
+    if (this.#options.purgedPath !== undefined) await this.#readPurgeMarks(signal);
     for (;;) {
       const fresh = (await this.#listMarkers(signal)).filter(({ marker }) => !this.lives.has(marker.repoId));
       for (const { marker, keys, writtenAtMs } of fresh) {
@@ -105,6 +111,14 @@ export class PoolMembers {
       isAnyPresent ||= "path" in standing;
     }
     return isAnyPresent;
+  }
+
+  /** Without them, two purged repositories that shared a pack would each retain it during the purge of the other. */
+  async #readPurgeMarks(signal: AbortSignal): Promise<void> {
+    const prefix = purgeMarksPrefix(this.#poolId);
+    for (const { key, lastModifiedMs } of await listAll(this.#deps.store, prefix, signal)) {
+      this.#purgedAtMs.set(key.slice(prefix.length), lastModifiedMs);
+    }
   }
 
   async #listMarkers(signal: AbortSignal): Promise<readonly (Marked & { readonly writtenAtMs: number })[]> {
@@ -150,9 +164,12 @@ export class PoolMembers {
     const { path, repoId, n, gcEpoch, bumpGen } = last;
     const isLive = last === newest && newest.state === "live";
     const marginMs = !isLive && this.#files.withLargeFiles.has(repoId) ? restoreMarginMs : 0;
-    const sinceMs = path === this.#options.purgedPath ? Number.POSITIVE_INFINITY : this.#deps.storeTime() - this.#options.keepMs - marginMs;
+    const purgedAtMs = path === this.#options.purgedPath ? Number.POSITIVE_INFINITY : this.#purgedAtMs.get(repoId);
+    // A prune and the mark that follows it may have the same date.
+    const sinceMs = Math.max(this.#deps.storeTime() - this.#options.keepMs - marginMs, (purgedAtMs ?? Number.NEGATIVE_INFINITY) + 1);
     const { names, held, ancestors } = await readRetained(last, newest, sinceMs, this.#deps, signal);
     for (const name of names) this.needed.add(name);
+    this.#deps.onRetained?.(path, names);
     if (!isLive) return held ? { state: "retained", path, ancestors } : { state: "ended" };
     await this.#checkComplete(newest, signal);
     return { state: "live", path, repoId, n, gcEpoch, bumpGen, ancestors };

@@ -1,4 +1,4 @@
-import { ok, strictEqual } from "node:assert";
+import { deepStrictEqual, ok, strictEqual } from "node:assert";
 import { CodedError } from "../../../src/base/index.ts";
 import { ApiClient } from "../api-scene.ts";
 import { uploadLfs } from "./lfs.ts";
@@ -61,6 +61,11 @@ async function pushFiles(place: LivePlace, branch: string, files: () => Record<s
 async function collectGarbage({ client }: ModelNode, path: string, atOnce: boolean): Promise<void> {
   const { unaccountedFiles } = await client.cluster.collectGarbage({ repository: repositoryAt(path), atOnce });
   strictEqual(unaccountedFiles, 0, "the collector cannot account for files");
+}
+
+function notePrune(life: Life): void {
+  life.permitted = new Set(life.refs.values());
+  life.squashed = [];
 }
 
 function mayRefuseRestore(error: unknown, snapshot: Snapshot, current: Life | undefined): boolean {
@@ -198,10 +203,22 @@ export const operations = {
   /** `repo gc --now` */
   prune: onLive(async ({ path, life, node }) => {
     await collectGarbage(node, path, true);
-    life.permitted = new Set(life.refs.values());
-    life.squashed = [];
+    notePrune(life);
     return true;
   }),
+
+  /** `repo purge` of an object that never existed, which has all its side effects. */
+  purge: async ({ world, path, nodeName }: Place) => {
+    const snapshots = world.snapshots.get(path);
+    if (!snapshots) return false;
+    const { client } = await world.nodes.get(nodeName);
+    const { holders, problems } = await client.cluster.purgeObjects({ repository: repositoryAt(path), objects: ["1".repeat(40)] });
+    deepStrictEqual([...holders, ...problems], [], "the purge is incomplete");
+    for (const snapshot of snapshots) snapshot.mayBeCollected = true;
+    const life = world.lives.get(path);
+    if (life) notePrune(life);
+    return true;
+  },
 
   /** `repo gc`, also of a removed repository. */
   collect: async ({ world, path, nodeName }: Place) => {

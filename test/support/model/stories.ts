@@ -70,7 +70,7 @@ const stories: Readonly<Record<string, (dice: Dice) => readonly Action[]>> = {
     ["repack"],
     ...dice.maybe(["passTime"], ["repack"]),
   ],
-  upkeep: (dice) => [dice.pick<Action>([["repack"], ["prune"], ["collect"]])],
+  upkeep: (dice) => [dice.pick<Action>([["repack"], ["prune"], ["collect"], ["purge"]])],
   expire: (dice) => [["passTime"], dice.pick<Action>([["collect"], ["prune"]])],
   fork: (dice) => [["fork", dice.pick(paths), dice.pick(["", "", "", ...branches])]],
   remove: (dice) => [["remove"], ...dice.maybe(["collect"]), ["restore", dice.below(3)]],

@@ -38,6 +38,7 @@ export interface SharedFetchesDeps {
 
 interface Entry {
   readonly key: string;
+  readonly repoId: string;
   readonly answer: SharedAnswer;
   /** Whether the client had no objects. Others are likely to ask for the same, so a large answer is worth a file from the beginning. */
   readonly isClone: boolean;
@@ -94,6 +95,11 @@ export class SharedFetches implements Disposable {
     }
   }
 
+  /** Forgets the responses for these repositories. Those that are being read go on. */
+  forgetAllOf(repoIds: ReadonlySet<string>): void {
+    for (const entry of this.#entries.values()) if (repoIds.has(entry.repoId)) this.#forget(entry);
+  }
+
   /** Forgets all answers. Those that are being read go on. */
   [Symbol.dispose](): void {
     for (const entry of this.#entries.values()) this.#forget(entry);
@@ -115,7 +121,15 @@ export class SharedFetches implements Disposable {
         else if (this.#entries.get(key) === entry) this.#keep(entry);
       },
     });
-    const entry: Entry = { key, answer, isClone: command.isClone, reservedBytes: reservedStepBytes, writing: undefined, expiry: undefined };
+    const entry: Entry = {
+      key,
+      repoId: lease.generation.repoId,
+      answer,
+      isClone: command.isClone,
+      reservedBytes: reservedStepBytes,
+      writing: undefined,
+      expiry: undefined,
+    };
     this.#entries.set(key, entry);
     for (const oldest of this.#entries.values()) {
       if (this.#entries.size <= this.#options.maxAnswers && this.#usage.memoryBytes <= this.#options.maxMemoryBytes) break;

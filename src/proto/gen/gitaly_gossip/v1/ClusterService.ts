@@ -32,6 +32,10 @@ import type { PreviewRingRequest as _gitaly_gossip_v1_PreviewRingRequest, Previe
 import type { PreviewRingResponse as _gitaly_gossip_v1_PreviewRingResponse, PreviewRingResponse__Output as _gitaly_gossip_v1_PreviewRingResponse__Output } from '../../gitaly_gossip/v1/PreviewRingResponse.ts';
 import type { ProbeRequest as _gitaly_gossip_v1_ProbeRequest, ProbeRequest__Output as _gitaly_gossip_v1_ProbeRequest__Output } from '../../gitaly_gossip/v1/ProbeRequest.ts';
 import type { ProbeResponse as _gitaly_gossip_v1_ProbeResponse, ProbeResponse__Output as _gitaly_gossip_v1_ProbeResponse__Output } from '../../gitaly_gossip/v1/ProbeResponse.ts';
+import type { PurgeCacheRequest as _gitaly_gossip_v1_PurgeCacheRequest, PurgeCacheRequest__Output as _gitaly_gossip_v1_PurgeCacheRequest__Output } from '../../gitaly_gossip/v1/PurgeCacheRequest.ts';
+import type { PurgeCacheResponse as _gitaly_gossip_v1_PurgeCacheResponse, PurgeCacheResponse__Output as _gitaly_gossip_v1_PurgeCacheResponse__Output } from '../../gitaly_gossip/v1/PurgeCacheResponse.ts';
+import type { PurgeObjectsRequest as _gitaly_gossip_v1_PurgeObjectsRequest, PurgeObjectsRequest__Output as _gitaly_gossip_v1_PurgeObjectsRequest__Output } from '../../gitaly_gossip/v1/PurgeObjectsRequest.ts';
+import type { PurgeObjectsResponse as _gitaly_gossip_v1_PurgeObjectsResponse, PurgeObjectsResponse__Output as _gitaly_gossip_v1_PurgeObjectsResponse__Output } from '../../gitaly_gossip/v1/PurgeObjectsResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from '../../gitaly_gossip/v1/RestoreRepositoryResponse.ts';
 import type { RouteRequest as _gitaly_gossip_v1_RouteRequest, RouteRequest__Output as _gitaly_gossip_v1_RouteRequest__Output } from '../../gitaly_gossip/v1/RouteRequest.ts';
@@ -171,6 +175,24 @@ export interface ClusterServiceClient extends grpc.Client {
   probe(argument: _gitaly_gossip_v1_ProbeRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
   probe(argument: _gitaly_gossip_v1_ProbeRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_ProbeResponse__Output>): grpc.ClientUnaryCall;
   
+  PurgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  PurgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  PurgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  PurgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  purgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  purgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  purgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  purgeCache(argument: _gitaly_gossip_v1_PurgeCacheRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeCacheResponse__Output>): grpc.ClientUnaryCall;
+  
+  PurgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  PurgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  PurgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  PurgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
+  
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RestoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -277,6 +299,10 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   Probe: grpc.handleUnaryCall<_gitaly_gossip_v1_ProbeRequest__Output, _gitaly_gossip_v1_ProbeResponse>;
   
+  PurgeCache: grpc.handleUnaryCall<_gitaly_gossip_v1_PurgeCacheRequest__Output, _gitaly_gossip_v1_PurgeCacheResponse>;
+  
+  PurgeObjects: grpc.handleUnaryCall<_gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse>;
+  
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
   
   Route: grpc.handleUnaryCall<_gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse>;
@@ -313,6 +339,8 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   ListRepositories: MethodDefinition<_gitaly_gossip_v1_ListRepositoriesRequest, _gitaly_gossip_v1_ListRepositoriesResponse, _gitaly_gossip_v1_ListRepositoriesRequest__Output, _gitaly_gossip_v1_ListRepositoriesResponse__Output>
   PreviewRing: MethodDefinition<_gitaly_gossip_v1_PreviewRingRequest, _gitaly_gossip_v1_PreviewRingResponse, _gitaly_gossip_v1_PreviewRingRequest__Output, _gitaly_gossip_v1_PreviewRingResponse__Output>
   Probe: MethodDefinition<_gitaly_gossip_v1_ProbeRequest, _gitaly_gossip_v1_ProbeResponse, _gitaly_gossip_v1_ProbeRequest__Output, _gitaly_gossip_v1_ProbeResponse__Output>
+  PurgeCache: MethodDefinition<_gitaly_gossip_v1_PurgeCacheRequest, _gitaly_gossip_v1_PurgeCacheResponse, _gitaly_gossip_v1_PurgeCacheRequest__Output, _gitaly_gossip_v1_PurgeCacheResponse__Output>
+  PurgeObjects: MethodDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
   Route: MethodDefinition<_gitaly_gossip_v1_RouteRequest, _gitaly_gossip_v1_RouteResponse, _gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse__Output>
   SetDefaultBranch: MethodDefinition<_gitaly_gossip_v1_SetDefaultBranchRequest, _gitaly_gossip_v1_SetDefaultBranchResponse, _gitaly_gossip_v1_SetDefaultBranchRequest__Output, _gitaly_gossip_v1_SetDefaultBranchResponse__Output>

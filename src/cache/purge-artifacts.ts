@@ -1,0 +1,42 @@
+import { abortable, type Clock, startDeadline } from "../base/index.ts";
+import { parseArtifactName } from "../storage/index.ts";
+import type { ArtifactCache } from "./artifact-cache.ts";
+import { type ArtifactFile, findArtifacts } from "./find-artifacts.ts";
+import type { PinnedDirs } from "./pinned-dirs.ts";
+import type { CachePurge } from "./repository-cache.ts";
+import { statIfExists } from "./stat-if-exists.ts";
+import type { Trash } from "./trash.ts";
+
+export interface PurgeArtifactsDeps {
+  readonly artifacts: Pick<ArtifactCache, "drop" | "settled">;
+  readonly objectDirs: Pick<PinnedDirs, "retireAllOf">;
+  readonly trash: Trash;
+  readonly clock: Clock;
+}
+
+/** How long a purge waits for running downloads, and then for the requests that read a file. */
+const maxWaitMs = 60_000;
+const pollMs = 100;
+
+/** See `RepositoryCache.purge`. `dir` holds the artifacts. */
+export async function purgeArtifacts(dir: string, purge: CachePurge, deps: PurgeArtifactsDeps, signal: AbortSignal): Promise<number> {
+  const { artifacts, objectDirs, trash, clock } = deps;
+  {
+    // A download that began before its file was deleted may still complete.
+    using deadline = startDeadline(clock, maxWaitMs, signal);
+    await abortable(artifacts.settled(), deadline.signal);
+  }
+  // The cache is listed before the store: a file is uploaded before it is cached, so a new one never looks deleted.
+  const cached = (await findArtifacts(dir, () => {})).filter(({ name }) => purge.repoIds.has(parseArtifactName(name)?.repoId ?? ""));
+  const stored = await purge.storedNames(signal);
+  let left: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(name));
+  for (const untilMs = clock.monotonic() + maxWaitMs; left.length > 0 && clock.monotonic() < untilMs; ) {
+    artifacts.drop(left);
+    objectDirs.retireAllOf(purge.repoIds);
+    const stats = await Promise.all(left.map(({ path }) => statIfExists(path)));
+    left = left.filter((_, at) => stats[at] !== undefined);
+    if (left.length > 0) await clock.sleep(pollMs, signal);
+  }
+  await trash.settled();
+  return left.length;
+}

@@ -1,0 +1,16 @@
+// Original file: proto/gitaly_gossip/v1/cluster.proto
+
+
+export interface PurgeObjectsResponse {
+  'deletedFiles'?: (number);
+  'notFound'?: (string)[];
+  'holders'?: (string)[];
+  'problems'?: (string)[];
+}
+
+export interface PurgeObjectsResponse__Output {
+  'deletedFiles': (number);
+  'notFound': (string)[];
+  'holders': (string)[];
+  'problems': (string)[];
+}

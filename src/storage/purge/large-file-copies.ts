@@ -1,0 +1,43 @@
+import type { Member } from "../collect/pool-members.ts";
+import { forksOfAcceptedKey, parseLargeFileKey } from "../large-files/large-file-keys.ts";
+import type { ListedObject } from "../object-store.ts";
+
+/** The copies of some LFS objects in a pool. */
+export interface LargeFileCopies {
+  /** The objects of which there is any copy. */
+  readonly found: readonly string[];
+  /** Contents and unverified uploads that the purge deletes. */
+  readonly contentKeys: readonly string[];
+  readonly markKeys: readonly string[];
+  /** The other repositories that keep a copy. */
+  readonly holders: readonly string[];
+  /** Copies that stay although no repository is known to keep them. */
+  readonly strayKeys: readonly string[];
+}
+
+/** A purge deletes the copies of its own lives, and of those ancestors that have ended, which no other purge could reach. */
+export function sortCopies(
+  own: { readonly repoIds: ReadonlySet<string>; readonly ancestors: ReadonlySet<string> },
+  oids: readonly string[],
+  objects: readonly ListedObject[],
+  lives: ReadonlyMap<string, Member>,
+): LargeFileCopies {
+  const wanted = new Set(oids);
+  const present = new Map([...lives].flatMap(([repoId, member]) => ("path" in member ? [[repoId, member] as const] : [])));
+  const [found, contentKeys, markKeys, holders, strayKeys]: [string[], string[], string[], string[], string[]] = [[], [], [], [], []];
+  for (const { key } of objects) {
+    const oid = /\/(?:files\/[0-9a-f]{2}|uploads)\/([0-9a-f]{64})/.exec(key)?.[1];
+    const { repoId = "", kind } = parseLargeFileKey(key) ?? {};
+    if (oid === undefined || !wanted.has(oid)) continue;
+    const isMark = kind === "file" && forksOfAcceptedKey(key) !== undefined;
+    const owner = present.get(repoId);
+    if (!isMark) found.push(oid);
+    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && !owner)) (isMark ? markKeys : contentKeys).push(key);
+    else if (!isMark) {
+      const keepers = owner ? [owner] : [...present.values()].filter(({ ancestors }) => ancestors.includes(repoId));
+      for (const { path } of keepers) holders.push(path);
+      if (keepers.length === 0) strayKeys.push(key);
+    }
+  }
+  return { found, contentKeys, markKeys, holders, strayKeys };
+}
