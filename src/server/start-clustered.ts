@@ -98,7 +98,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog) };
-  const peers = {
+  const purging = {
     purgeOtherCaches: (path: string, limited: AbortSignal) => purgeOtherCaches(path, node.views.current, credentials, limited),
   };
   const meter = new ReadMeter(node);
@@ -107,7 +107,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     ...careOf(config, upkeep, takeover, meter),
     ...content,
     ...hooked,
-    ...peers,
+    ...purging,
   });
   closing.use("repositories", repositories, disposeAsync);
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
