@@ -185,6 +185,8 @@ export interface Config {
   };
   readonly hooks: {
     readonly customHooksDir: string | undefined;
+    /** Whether a cluster runs the hooks that `SetCustomHooks` stored. Default false. */
+    readonly runStored?: boolean | undefined;
     readonly timeoutMs: number;
     /** The webhooks, by the moment at which they are called. */
     readonly urls: Readonly<Record<"pre-receive" | "update" | "post-receive", string | undefined>>;

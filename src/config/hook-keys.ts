@@ -1,5 +1,5 @@
 import { hourMs, key } from "./key-spec.ts";
-import { duration, gitlabUrl, httpUrl, integer, sharedSecret, text } from "./values.ts";
+import { duration, flag, gitlabUrl, httpUrl, integer, sharedSecret, text } from "./values.ts";
 
 /** The keys of `[hooks]` and `[gitlab]`. */
 export const hookKeys = {
@@ -9,6 +9,12 @@ export const hookKeys = {
     "Directory of server hooks: `pre-receive.d/*`, `update.d/*` and `post-receive.d/*` for all repositories. In a cluster also those of single repositories, in `repositories/PATH/custom_hooks`.",
     undefined,
     { unset: "none; in standalone mode a repository can still have its own in `custom_hooks`" },
+  ),
+  "hooks.run_stored": key(
+    "boolean",
+    flag,
+    "Whether a cluster runs the hooks that `SetCustomHooks` stored. Whoever has `auth.token` can then run programs on the nodes. A standalone node always runs them.",
+    false,
   ),
   "hooks.timeout": key(
     "duration",

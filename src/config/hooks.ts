@@ -12,6 +12,7 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
   return {
     hooks: {
       customHooksDir: absolute(value("hooks.custom_hooks_dir")),
+      runStored: value("hooks.run_stored"),
       timeoutMs: value("hooks.timeout"),
       urls: {
         "pre-receive": value("hooks.pre_receive_url"),

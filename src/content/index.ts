@@ -2,6 +2,7 @@ export { ahead } from "./ahead.ts";
 export { type ArchiveOptions, archive } from "./archives/archive.ts";
 export type { LargeFile, OpenLargeFile } from "./archives/archived-files.ts";
 export { bundle } from "./archives/bundle.ts";
+export { hookArchive, readHookArchive } from "./archives/hook-archive.ts";
 export { snapshotArchive } from "./archives/snapshot-archive.ts";
 export { Attributes } from "./attributes/attributes.ts";
 export { maxLfsPointerBytes, parseLfsPointer } from "./blobs/lfs-pointer.ts";
@@ -33,6 +34,7 @@ export { type FileDifference, fileDifferences } from "./differences/file-differe
 export { fileSizes, type SizedFile } from "./differences/file-sizes.ts";
 export { type PatchSide, patchId } from "./differences/patch-id.ts";
 export { mailedPatches, rawDifferences } from "./differences/raw-differences.ts";
+export { generatedHeadBytes, isGenerated } from "./languages/generated-file.ts";
 export { TreeLanguages } from "./languages/languages-of-tree.ts";
 export { type FoundLicense, findLicense } from "./licenses/find-license.ts";
 export { type License, LicenseTexts } from "./licenses/license-texts.ts";

@@ -95,7 +95,7 @@ export class Draft implements AsyncDisposable {
   /** Adds a commit of another repository with its history, unless the repository has it. Errors: `git_failed`. */
   async fetch(source: RepositoryVersion, oid: string, signal: AbortSignal): Promise<void> {
     if (await this.base.describeObject(oid, {}, signal)) return;
-    const pack = missingHistory(source, this.base, oid, new Set(), signal);
+    const pack = missingHistory(source, this.base, [oid], new Set(), signal);
     await this.read({ command: "index-pack", flags: ["--stdin"], input: pack }, signal);
     this.#hasFetched = true;
   }

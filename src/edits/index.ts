@@ -12,5 +12,6 @@ export { type CommitsToMerge, mergeCommits } from "./merges/merge-commits.ts";
 export { MergeConflict } from "./merges/merge-conflict.ts";
 export { type CommitToPick, pickCommit, revertCommit } from "./merges/pick-commit.ts";
 export { type CommitsToRebase, RebaseConflict, rebaseCommits } from "./merges/rebase-commits.ts";
+export { missingHistory } from "./missing-history.ts";
 export { applyPatches, PatchRefused } from "./patches/apply-patches.ts";
 export { checkSignature, type Signature, signatureLine } from "./signature.ts";

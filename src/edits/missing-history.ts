@@ -2,15 +2,15 @@ import { readLines } from "../content/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
 import { knownTips } from "./known-tips.ts";
 
-/** Packs the objects of `commit` and its history in `source` that `target` may lack. Those in `own` are left out. Errors: `git_failed`. */
+/** Packs the objects of `tips` and their history in `source` that `target` may lack. Those in `own` are left out. Errors: `git_failed`. */
 export async function* missingHistory(
   source: RepositoryVersion,
   target: RepositoryVersion,
-  commit: string,
+  tips: readonly string[],
   own: ReadonlySet<string>,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const input = [commit, ...Array.from(knownTips(target), (oid) => `^${oid}`), ""].join("\n");
+  const input = [...tips, ...Array.from(knownTips(target), (oid) => `^${oid}`), ""].join("\n");
   // The source may lack some of these tips.
   const objects = source.output({ command: "rev-list", flags: ["--objects", "--ignore-missing", "--stdin"], input }, signal);
   const flags = ["--stdout", "--delta-base-offset", "--quiet"];

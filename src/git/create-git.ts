@@ -29,7 +29,7 @@ import { runHook } from "./processes/run-hook.ts";
 import type { Spawner } from "./processes/spawner.ts";
 import { advertiseRefs } from "./protocol/ref-advertisement.ts";
 import { checkTogether } from "./push/check-together.ts";
-import { checkSeverities, fsckFlags, type Severity } from "./push/fsck-flags.ts";
+import { checkSeverities, fsckFlags, type Severity, toleratedInImports } from "./push/fsck-flags.ts";
 import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
@@ -92,7 +92,9 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
     const uploadPack = new UploadPack(all, { gate, logger });
     await checkSeverities(gate, [all.fsck.pushedObjects, all.fsck.storedObjects], neverAborted);
-    const pushDeps = { clock, logger, gate, pool, fsckFlags: fsckFlags(all.fsck.pushedObjects, isAtLeast(version, [2, 44])) };
+    const flagsFor = (severities: typeof toleratedInImports) =>
+      fsckFlags({ ...severities, ...all.fsck.pushedObjects }, isAtLeast(version, [2, 44]));
+    const pushDeps = { clock, logger, gate, pool, fsckFlags: flagsFor({}), importFsckFlags: flagsFor(toleratedInImports) };
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
     const packer = new Packer(gate);

@@ -115,6 +115,8 @@ export interface ReceivePackOptions {
   readonly publish: PublishPush;
   /** Serves small pushes that wait at the same time. Default: each push is served alone. */
   readonly join?: JoinPushes;
+  /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
+  readonly isImport?: boolean;
   /** The largest pack that this client may push, if that is less than the node takes. */
   readonly maxPackBytes?: number | undefined;
   /** Default: nobody is asked. Pushes that `join` serves are not inspected. */
@@ -318,7 +320,7 @@ export interface Git extends AsyncDisposable {
    */
   packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
 
-  /** Packs a plain repository of git. No object is deleted. Errors: `git_failed`. */
+  /** Packs a plain repository of git. Errors: `git_failed`. */
   tidy(directories: RepositorySnapshot, options: TidyOptions, signal: AbortSignal): Promise<void>;
 
   /** Removes a value from the configuration file of a plain repository. Errors: `git_failed`. */

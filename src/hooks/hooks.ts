@@ -79,13 +79,13 @@ export class Hooks {
   }
 
   /**
-   * The hooks that pushes to a repository run now; undefined if there are none. `ownDir` has those of this repository alone. Errors:
+   * The hooks that pushes to a repository run now; undefined if there are none. `ownDirs` have those of this repository alone. Errors:
    * `failed_precondition` if it is not known which hooks there are.
    */
-  async of(ownDir: string | undefined): Promise<RepositoryHooks | undefined> {
+  async of(ownDirs: readonly string[]): Promise<RepositoryHooks | undefined> {
     const { customHooksDir, webhooks } = this.#options;
     const gitlab = this.#gitlab;
-    const files = await findScripts(ownDir, customHooksDir);
+    const files = await findScripts(ownDirs, customHooksDir);
     const inspectors = [
       ...(gitlab ? [gitlabAccess(gitlab)] : []),
       ...scriptInspectors(files, this.#deps),

@@ -19,8 +19,8 @@ import { type Announcer, type PushOrigin, PushThroughHooks } from "./push-throug
 export interface HookedRepositories {
   /** The name of this node; "" on a plain disk. */
   readonly node: string;
-  /** The directory with the hooks of one repository alone; undefined if there can be none. */
-  hooksDir(repository: RepositoryName): Promise<string | undefined>;
+  /** The directories with the hooks of one repository alone. They need not exist. */
+  hooksDirs(repository: RepositoryName): Promise<readonly string[]>;
   /** Runs `work` on the directories of a repository as it is now. Errors: `repository_not_found`, and those of `work`. */
   withDirectories(repository: RepositoryName): WithDirectories;
   readonly notices: NoticeShelf;
@@ -127,7 +127,7 @@ export class PushHooks implements Announcer, AsyncDisposable {
   }
 
   async #hooksOf(repository: RepositoryName): Promise<RepositoryHooks | undefined> {
-    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDir(repository));
+    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository));
   }
 
   /** A notice that cannot be told, because its repository is damaged for example, must not keep back the others. */

@@ -8,19 +8,20 @@ import type { Moment } from "./hooked-push.ts";
 export type ScriptFiles = Readonly<Record<Moment, readonly string[]>>;
 
 /**
- * Finds the hooks of one repository in `ownDir`, then those of all repositories in `commonDir`, as Gitaly does: `ownDir/<moment>`,
+ * Finds the hooks of one repository in each of `ownDirs`, then those of all repositories in `commonDir`, as Gitaly does: `ownDir/<moment>`,
  * `ownDir/<moment>.d/*`, `commonDir/<moment>.d/*`. Files that cannot be executed, or whose name ends in `~`, are no hooks. Errors:
  * `failed_precondition` if a directory cannot be read, so that no push slips past its hooks.
  */
-export async function findScripts(ownDir: string | undefined, commonDir: string | undefined): Promise<ScriptFiles> {
-  const own = ownDir === undefined ? [] : await list(ownDir);
+export async function findScripts(ownDirs: readonly string[], commonDir: string | undefined): Promise<ScriptFiles> {
+  const own = await Promise.all(ownDirs.map(async (dir) => ({ dir, names: await list(dir) })));
   const find = async (moment: Moment) => {
     const folder = `${moment}.d`;
-    const candidates = [
-      ...(ownDir !== undefined && own.includes(moment) ? [join(ownDir, moment)] : []),
-      ...(ownDir !== undefined && own.includes(folder) ? await filesIn(join(ownDir, folder)) : []),
-      ...(commonDir === undefined ? [] : await filesIn(join(commonDir, folder))),
-    ];
+    const candidates: string[] = [];
+    for (const { dir, names } of own) {
+      if (names.includes(moment)) candidates.push(join(dir, moment));
+      if (names.includes(folder)) candidates.push(...(await filesIn(join(dir, folder))));
+    }
+    if (commonDir !== undefined) candidates.push(...(await filesIn(join(commonDir, folder))));
     const areHooks = await Promise.all(candidates.map(isHook));
     return candidates.filter((_, i) => areHooks[i]);
   };

@@ -64,7 +64,8 @@ function optionOf(object: protobuf.ReflectionObject, name: string): unknown {
 function pathToTarget(type: protobuf.Type, above: readonly protobuf.Type[]): string[] | undefined {
   if (above.includes(type)) return undefined;
   for (const field of type.fieldsArray) {
-    if (optionOf(field, "target_repository") === true) return [field.name];
+    if (optionOf(field, "target_repository") !== true) continue;
+    return field.resolvedType?.name === "ObjectPool" ? [field.name, "repository"] : [field.name];
   }
   for (const field of type.fieldsArray) {
     if (field.repeated || !(field.resolvedType instanceof protobuf.Type)) continue;

@@ -10,7 +10,9 @@ import {
 } from "../base/index.ts";
 import type { CatalogCaller, CatalogToken } from "../catalog/index.ts";
 import { AuditedWrite } from "./audited-write.ts";
+import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
+import type { ObjectPools } from "./object-pools.ts";
 import type {
   CreateOptions,
   ForkOptions,
@@ -33,6 +35,8 @@ interface Change {
 /** Repositories whose changes are in the audit log, whoever asks for them and in whatever way. */
 export class AuditedRepositories implements Repositories {
   readonly generations: Generations | undefined;
+  readonly customHooks: CustomHooks;
+  readonly objectPools: ObjectPools;
   readonly #repositories: Repositories;
   readonly #audit: AuditLog;
 
@@ -40,6 +44,17 @@ export class AuditedRepositories implements Repositories {
     this.#repositories = repositories;
     this.#audit = audit;
     this.generations = repositories.generations && this.#audited(repositories.generations);
+    const { customHooks, objectPools } = repositories;
+    this.customHooks = {
+      get: (name, signal) => customHooks.get(name, signal),
+      set: (name, files, signal, caller) => this.#change({ name, caller }, () => customHooks.set(name, files, signal), signal),
+    };
+    this.objectPools = {
+      holdObjects: objectPools.holdObjects,
+      poolOf: (name, signal) => objectPools.poolOf(name, signal),
+      link: (name, pool, signal, caller) => this.#change({ name, caller }, () => objectPools.link(name, pool, signal), signal),
+      unlink: (name, signal, caller) => this.#change({ name, caller }, () => objectPools.unlink(name, signal), signal),
+    };
   }
 
   get storages(): readonly StorageStatus[] {
@@ -95,6 +110,10 @@ export class AuditedRepositories implements Repositories {
 
   optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
     return this.#repositories.optimize(name, options, signal);
+  }
+
+  async prune(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void> {
+    await this.#change({ name, caller }, () => this.#repositories.prune(name, signal), signal);
   }
 
   async remove(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void> {

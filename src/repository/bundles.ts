@@ -7,7 +7,7 @@ const branches = "refs/heads/";
 
 /**
  * Gives the refs of a repository the values that a git bundle has for them, whatever they were; the other refs stay. That is a push, with its
- * checks, limits and hooks, and it moves all refs or none. With `updatesHead`, HEAD names the branch that it names in the bundle, if that can be
+ * limits, hooks and all checks but those of metadata, and it moves all refs or none. With `updatesHead`, HEAD names the branch that it names in the bundle, if that can be
  * told. Errors: those of `Repositories.write`, `invalid_argument` if this is no bundle, `failed_precondition` if the repository lacks what the
  * bundle builds on or refuses a ref, `outcome_unknown`.
  */
@@ -70,7 +70,7 @@ async function push(write: RepositoryWrite, { refs, objectFormat, prerequisites,
   };
   // Clients expect that the whole bundle is read, even if it brings nothing new.
   if (updates.length === 0) for await (const _unread of pack) signal.throwIfAborted();
-  else for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack), signal, { onReport }));
+  else for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack), signal, { onReport, isImport: true }));
   if (report) checkReport(report);
 }
 

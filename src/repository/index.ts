@@ -13,7 +13,10 @@ export type { CopyHolder } from "./clustered/repair/copy-holders.ts";
 export { createRepositorySource } from "./clustered/repository-source.ts";
 export type { NoticeCluster } from "./clustered/stored-notices.ts";
 export { type Conversations, createConversations, type FetchRequest } from "./conversations.ts";
+export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
+export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
+export { isObjectPool } from "./object-pools.ts";
 export { openForCaller, writeForCaller } from "./open-for-caller.ts";
 export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";
 export type {

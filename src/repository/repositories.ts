@@ -17,7 +17,10 @@ import type {
 } from "../git/index.ts";
 import type { ToldRefusal } from "../hooks/index.ts";
 import type { ObjectFormat, RefResult, RefSnapshot } from "../refs/index.ts";
+import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
+import type { ObjectPools } from "./object-pools.ts";
+import type { RepositoryLayout } from "./repository-layout.ts";
 
 /** The facts that a listing shows about a repository. A repository on a plain disk has generation 0. */
 export type RepositoryInfo = CatalogEntry;
@@ -42,6 +45,11 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   readonly repoId?: string;
 
   info(signal: AbortSignal): Promise<RepositoryInfo>;
+
+  layout(signal: AbortSignal): Promise<RepositoryLayout>;
+
+  /** The text of its `config` file. */
+  config(signal: AbortSignal): Promise<ByteString>;
 
   /**
    * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`,
@@ -100,6 +108,8 @@ export interface PushOptions {
   readonly runsHooks?: boolean;
   /** Default true. Otherwise a program changes the repository for a user: hooks run, but what is forbidden to pushes is allowed, and HEAD stays. */
   readonly isPush?: boolean;
+  /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
+  readonly isImport?: boolean;
   /** What is known of the objects without a look. Default: nothing. */
   readonly known?: KnownObjects | undefined;
 }
@@ -194,6 +204,10 @@ export interface Repositories {
   /** Earlier generations of the repositories. Undefined if they are on a plain disk, which keeps none. */
   readonly generations: Generations | undefined;
 
+  readonly customHooks: CustomHooks;
+
+  readonly objectPools: ObjectPools;
+
   /** Begins a write on the newest version. Throws the errors of `open`. */
   write(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite>;
 
@@ -232,6 +246,9 @@ export interface Repositories {
    * Errors: `repository_not_found`, `store_refuses_writes`, `git_failed`, `limit_exceeded`.
    */
   optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void>;
+
+  /** Drops the objects that no ref reaches, except those of the last 30 minutes. Errors: those of `optimize`. */
+  prune(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void>;
 
   /**
    * Removes a repository. Its name can be used again at once. Errors: `repository_not_found`, `store_refuses_writes`,

@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { rootCertificates } from "node:tls";
 import { postJson } from "../access/index.ts";
@@ -23,6 +23,13 @@ export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitla
     },
     { ...deps, post: postJson },
   );
+}
+
+/** Empties the directory in which a cluster's node unpacks stored hooks, and returns it. Undefined if the node does not run them. */
+export async function storedHooksDir({ hooks }: Pick<Config, "hooks">, dataDir: string): Promise<string | undefined> {
+  const dir = join(dataDir, "stored-hooks");
+  await rm(dir, { recursive: true, force: true });
+  return hooks.runStored ? dir : undefined;
 }
 
 async function isDirectory(path: string): Promise<boolean> {

@@ -41,7 +41,7 @@ import { settleRing } from "./membership/settle-ring.ts";
 import { writableRecordFormat } from "./membership/shared-record-format.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
-import { openHooks } from "./open-hooks.ts";
+import { openHooks, storedHooksDir } from "./open-hooks.ts";
 import { openLargeFiles } from "./open-large-files.ts";
 import { purgeOtherCaches } from "./purge-other-caches.ts";
 import { Takeover } from "./takeover/takeover.ts";
@@ -97,7 +97,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const catalogConflict = () => databaseConflict(node.views.current);
   const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
-  const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog) };
+  const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog), storedHooksDir: await storedHooksDir(config, dataDir) };
   const purging = {
     purgeOtherCaches: (path: string, limited: AbortSignal) => purgeOtherCaches(path, node.views.current, credentials, limited),
   };

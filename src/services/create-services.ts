@@ -1,9 +1,12 @@
 import type { ServiceMap } from "../rpc/index.ts";
+import { checkBlobsGenerated } from "./analysis/check-blobs-generated.ts";
 import { blobService } from "./blob/blob-service.ts";
 import { clusterService } from "./cluster/cluster-service.ts";
 import { commitService } from "./commit/commit-service.ts";
 import { conflictsService } from "./conflicts/conflicts-service.ts";
 import { diffService } from "./diff/diff-service.ts";
+import { walkRepos } from "./internal/walk-repos.ts";
+import { objectPoolService } from "./object-pool/object-pool-service.ts";
 import { operationService } from "./operation/operation-service.ts";
 import { refService } from "./ref/ref-service.ts";
 import { repositoryService } from "./repository/repository-service.ts";
@@ -23,6 +26,9 @@ export function createServices(deps: ServicesDeps): ServiceMap {
     "gitaly.DiffService": diffService(deps),
     "gitaly.OperationService": operationService(deps),
     "gitaly.ConflictsService": conflictsService(deps),
+    "gitaly.ObjectPoolService": objectPoolService(deps),
+    "gitaly.AnalysisService": { CheckBlobsGenerated: checkBlobsGenerated(deps) },
+    "gitaly.InternalGitaly": { WalkRepos: walkRepos(deps) },
     "gitaly.SmartHTTPService": smartHttpService(deps),
     "gitaly.SSHService": sshService(deps),
     "gitaly_gossip.v1.ClusterService": clusterService(deps),

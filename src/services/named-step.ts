@@ -10,7 +10,7 @@ export function inStep<T>(step: string, check: () => T): T {
 }
 
 /** Waits for a new repository. If its name is taken, the message is Gitaly's. */
-export async function creating(what: "repository" | "fork", creation: Promise<unknown>): Promise<void> {
+export async function creating(what: "repository" | "fork" | "object pool", creation: Promise<unknown>): Promise<void> {
   try {
     await creation;
   } catch (cause) {

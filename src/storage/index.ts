@@ -1,3 +1,4 @@
+export { attachmentKey } from "./attachment-key.ts";
 export type { Collected } from "./collect/collected.ts";
 export {
   createRepositoryStorage,

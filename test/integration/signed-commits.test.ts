@@ -72,6 +72,16 @@ async function commitFiles(
   return branchUpdate.commitId;
 }
 
+test("ServerSignature has the public key of the current signing key", async () => {
+  const keyOf = async (settings: string) =>
+    String((await (await startNode(settings)).caller.call("gitaly.ServerService/ServerSignature", {})).publicKey);
+  const [type, encoded] = (await readFile(at("new.ssh.pub"), "utf8")).split(" ");
+  expect(await keyOf(`signing_key = "${at("new.ssh")}"\nrotated_signing_keys = ["${at("old.ssh")}"]`)).toBe(`${type} ${encoded}\n`);
+  const input = await keyOf(`signing_key = "${at("new.pgp")}"`);
+  expect(execFileSync(at("judge"), ["--dearmor"], { input })).toEqual(await readFile(at("new.pgp.pub")));
+  expect(await keyOf("")).toBe("");
+});
+
 test.each([
   ["ssh", "sha256"],
   ["pgp", "sha1"],

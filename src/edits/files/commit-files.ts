@@ -51,7 +51,7 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
     if (change.kind === "create directory") objects.set(objectIdOf(emptyBlob, objectFormat), emptyBlob);
     else if ("content" in change && change.content) objects.set(change.content.oid, change.content.object);
   }
-  const others = source && parent !== undefined ? missingHistory(source, write.base, parent, new Set(objects.keys()), signal) : undefined;
+  const others = source && parent !== undefined ? missingHistory(source, write.base, [parent], new Set(objects.keys()), signal) : undefined;
   // Whatever the new trees keep comes from the parent, whose history a ref proves.
   const known = parent === undefined || parent === write.base.refs.get(commit.ref)?.oid ? "history" : undefined;
   await pushRef(write, { ref: commit.ref, oldOid: commit.oldOid, newOid }, [...objects.values()], signal, { others, known });

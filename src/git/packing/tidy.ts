@@ -6,11 +6,18 @@ import type { RepositorySnapshot } from "../repository-view.ts";
 export interface TidyOptions {
   /** Everything, or only what is worth it: many loose objects, or many packs. */
   readonly all: boolean;
+  /** Whether unreachable objects that are older than 30 minutes are deleted. Default false: other repositories may borrow them. */
+  readonly prunes?: boolean;
 }
 
-/** Has git pack objects and refs, at low priority. No object is deleted: other repositories may borrow it. Errors: `git_failed`. */
-export async function tidy(gate: ProcessGate, directories: RepositorySnapshot, { all }: TidyOptions, signal: AbortSignal): Promise<void> {
-  const flags = ["--quiet", "--no-prune", ...(all ? [] : ["--auto"])];
+/** Has git pack objects and refs, at low priority. Errors: `git_failed`. */
+export async function tidy(
+  gate: ProcessGate,
+  directories: RepositorySnapshot,
+  { all, prunes }: TidyOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const flags = ["--quiet", prunes ? "--prune=30.minutes.ago" : "--no-prune", ...(all ? [] : ["--auto"])];
   const { exit } = await readOutput(gate, { command: "gc", flags, directories, background: true }, "", signal);
   if (exit.code !== 0) throw gitFailed("gc", exit);
 }

@@ -152,7 +152,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       "--stdin",
       "--fix-thin",
       "--fsck-objects",
-      /^--(?:strict|fsck-objects)=[A-Za-z]+=[a-z]+(?:,[A-Za-z]+=[a-z]+)*$/,
+      /^--(?:strict|fsck-objects)=[A-Za-z\d]+=[a-z]+(?:,[A-Za-z\d]+=[a-z]+)*$/,
       "--show-resolving-progress",
       "--no-rev-index",
       /^--object-format=sha(?:1|256)$/,
@@ -174,7 +174,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   },
   config: { flags: ["--file=-", "--null", "--list", "--file=config", "--unset-all", /^http\.[^\0]+\.extraheader$/] },
   gc: {
-    flags: ["--quiet", "--no-prune", "--auto"],
+    flags: ["--quiet", "--no-prune", "--prune=30.minutes.ago", "--auto"],
     config: { "gc.auto": "6700", "gc.autoDetach": "false", "gc.cruftPacks": "true" },
   },
   "patch-id": { flags: ["--verbatim"], isFilter: true },

@@ -12,6 +12,15 @@ const harmless: Readonly<Record<string, Severity>> = {
   zeroPaddedFilemode: "ignore",
 };
 
+/** Malformed metadata that old history may have. It cannot harm a client, unlike a tree with `.git` or a hostile `.gitmodules`. */
+export const toleratedInImports: Readonly<Record<string, Severity>> = Object.fromEntries(
+  [
+    ...["badDate", "badDateOverflow", "badEmail", "badName", "zeroPaddedDate", "multipleAuthors", "nulInCommit"],
+    ...["missingAuthor", "missingCommitter", "missingEmail", "missingNameBeforeEmail", "missingSpaceBeforeEmail"],
+    ...["badTagName", "missingTaggerEntry", "badFilemode", "nullSha1", "treeNotSorted"],
+  ].map((name) => [name, "ignore"]),
+);
+
 /** The flags with which `index-pack` checks objects. */
 export interface FsckFlags {
   /** Also follows the links between objects. */

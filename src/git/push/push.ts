@@ -36,6 +36,7 @@ export interface PushDeps {
   readonly gate: ProcessGate;
   readonly pool: CatfilePool;
   readonly fsckFlags: FsckFlags;
+  readonly importFsckFlags: FsckFlags;
 }
 
 /** The results of checking the objects that a push's commands need. */
@@ -72,7 +73,7 @@ export class Push {
   ) {
     const { maxPackBytes = limits.maxPackBytes } = push.options;
     this.#limits = { ...limits, maxPackBytes: Math.min(maxPackBytes, limits.maxPackBytes) };
-    this.#deps = deps;
+    this.#deps = push.options.isImport ? { ...deps, fsckFlags: deps.importFsckFlags } : deps;
     this.#view = push.view;
     this.#request = push.request;
     this.#outbox = push.outbox;
@@ -117,7 +118,7 @@ export class Push {
     const { join, signal, isPush = true } = this.#options;
     const live = this.#live;
     // Everything else needs a closer look, and is rare.
-    const isPlain = live.length === this.#changes.length && this.#request.shallowOids.length === 0;
+    const isPlain = live.length === this.#changes.length && this.#request.shallowOids.length === 0 && !this.#options.isImport;
     if (!join || !isPlain || live.length > maxJoinedCommands || live.every(({ isDelete }) => isDelete)) return undefined;
     // Of pushes that are served together, all or none may move HEAD, and the first push to a repository should.
     if (!isPush && (!this.#view.refs.get(this.#view.head) || live.some(({ isDelete }) => isDelete))) return undefined;

@@ -11,12 +11,14 @@ export async function openPgpKey(key: ByteString, { signing, checking }: KeyDire
       await outputOf(use, "gpg", flagsOf(use, "--import"), Buffer.from(key, "latin1"));
       return await work(use);
     });
-  const { publicKey, listing } = await withKey(opening, async (use) => ({
+  const { publicKey, armored, listing } = await withKey(opening, async (use) => ({
     publicKey: await outputOf(use, "gpg", flagsOf(use, "--export")),
+    armored: await outputOf(use, "gpg", flagsOf(use, "--armor", "--export")),
     listing: await outputOf(use, "gpg", flagsOf(use, "--with-colons", "--list-keys")),
   }));
   const ids = Array.from(listing.matchAll(/^[ps]ub:(?:[^:]*:){3}([0-9A-F]{16}):/gm), ([, id = ""]) => Buffer.from(id, "hex"));
   return {
+    publicKey: armored,
     sign: (text, signal) => withKey(signal, (use) => outputOf(use, "gpg", flagsOf(use, "--armor", "--detach-sign"), text)),
     hasSigned: async (text, signature, signal) => {
       if (!namesKey(signature, ids)) return false;

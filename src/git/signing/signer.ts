@@ -19,6 +19,8 @@ export interface SignerOptions {
 /** Signs commits for the node and recognises the node's signatures. */
 export interface Signer {
   readonly committer: { readonly name: ByteString; readonly email: ByteString } | undefined;
+  /** That of the current key; undefined if the node has none. */
+  readonly publicKey?: ByteString | undefined;
   /** Returns undefined if the node has no key. Errors: those of `SigningKey.sign`. */
   sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString | undefined>;
   /** Whether the current key or a rotated one made `signature` for `text`. Errors: those of `sign`. */
@@ -50,6 +52,7 @@ export async function openSigner(
   for (const path of rotatedSigningKeys) await add(path, "git.rotated_signing_keys");
   return {
     committer: name?.trim() && email?.trim() ? { name: toByteString(name), email: toByteString(email) } : undefined,
+    publicKey: current?.publicKey,
     sign: async (text, signal) => await current?.sign(text, signal),
     hasSigned: async (text, signature, signal) => {
       for (const key of keys) if (await key.hasSigned(text, signature, signal)) return true;

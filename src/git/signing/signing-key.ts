@@ -2,6 +2,8 @@ import type { ByteString } from "../../base/index.ts";
 
 /** A private key. Signatures are ASCII-armored. */
 export interface SigningKey {
+  /** As a line of `authorized_keys`, or ASCII-armored for OpenPGP. */
+  readonly publicKey: ByteString;
   /** Errors: `internal`, `limit_exceeded`, `deadline_exceeded`. */
   sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString>;
   /** Whether this key made `signature` for `text`. Errors: those of `sign`. */

@@ -11,6 +11,7 @@ export async function openSshKey(content: ByteString, { signing, checking }: Key
   const ids = [Buffer.from(encoded, "base64")];
   const signers = `node ${type} ${encoded}\n`;
   return {
+    publicKey: `${type} ${encoded}\n`,
     sign: (text, signal) =>
       signing.with({ key, "key.pub": publicKey }, signal, (use) =>
         outputOf(use, "ssh-keygen", ["-Ysign", "-ngit", `-f${use.dir}/key`], text),

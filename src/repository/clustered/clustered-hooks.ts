@@ -3,12 +3,14 @@ import type { RepositoryCache } from "../../cache/index.ts";
 import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { ShownPushes } from "../shown-pushes.ts";
+import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 import { StoredNotices, type StoredNoticesDeps } from "./stored-notices.ts";
 
 export interface ClusteredHooksDeps extends StoredNoticesDeps {
   readonly hooks: Hooks;
   readonly cache: Pick<RepositoryCache, "acquire">;
   readonly shown: ShownPushes;
+  readonly stored: Pick<StoredCustomHooks, "directoryToRun" | "warnIfSkipped">;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -16,7 +18,7 @@ export interface ClusteredHooksDeps extends StoredNoticesDeps {
 
 /** The hooks of repositories in an object store. They see copies of the repositories, in which they cannot move refs. */
 export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
-  const { hooks, cache, cluster, shown, logger } = deps;
+  const { hooks, cache, cluster, shown, stored, logger } = deps;
   const showObjects: HookedRepositories["showObjects"] = (repository, objectDir) => {
     const nodes = cluster.withoutRelay?.() ?? [];
     if (nodes.length === 0) return shown.show(repository, objectDir, cluster.self);
@@ -30,7 +32,11 @@ export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
       node: cluster.self,
       showObjects,
       notices: new StoredNotices(deps),
-      hooksDir: async ({ relativePath }) => hooks.dirOf(relativePath),
+      hooksDirs: async (repository) => {
+        // Stored hooks come from GitLab. Without it, no push pays for the lookup.
+        if (hooks.asksGitlab) await stored.warnIfSkipped(repository);
+        return [hooks.dirOf(repository.relativePath), await stored.directoryToRun(repository)].filter((dir) => dir !== undefined);
+      },
       withDirectories:
         ({ relativePath }) =>
         async (work, signal) => {

@@ -16,6 +16,7 @@ import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageUpkeep } from "../../storage/index.ts";
 import type { Generations } from "../generations.ts";
+import type { ObjectPools } from "../object-pools.ts";
 import type {
   CreateOptions,
   ForkOptions,
@@ -29,6 +30,7 @@ import type {
 } from "../repositories.ts";
 import { ShownPushes, withPush } from "../shown-pushes.ts";
 import { acquireToPush } from "./acquire-to-push.ts";
+import { Attachments } from "./attachments.ts";
 import { BackgroundNotes } from "./background-notes.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { ClonesFromStore } from "./clones-from-store.ts";
@@ -44,7 +46,9 @@ import type { PurgeDeps } from "./purge/purge-repository.ts";
 import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 import { type ReadLease, StaleReads } from "./stale-reads.ts";
+import { StoredCustomHooks } from "./stored-custom-hooks.ts";
 import type { NoticeCluster } from "./stored-notices.ts";
+import { storedObjectPools } from "./stored-object-pools.ts";
 
 export interface ClusteredRepositoriesOptions {
   /** The name of the cluster's only storage. */
@@ -64,6 +68,8 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly logger: Logger;
   readonly tracer?: Tracer | undefined;
   readonly hooks: Hooks;
+  /** Where stored custom hooks are unpacked to run. Default: this node does not run them. */
+  readonly storedHooksDir?: string | undefined;
   readonly random: Random;
   /** The store in which `storage` keeps the repositories. */
   readonly store: ObjectStore;
@@ -104,13 +110,18 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #clonesFromStore: ClonesFromStore | undefined;
   readonly #stop = sharedAbortController();
   readonly generations: Generations;
+  readonly customHooks: StoredCustomHooks;
+  readonly objectPools: ObjectPools;
 
   constructor(options: ClusteredRepositoriesOptions, deps: ClusteredRepositoriesDeps) {
     this.#options = options;
     this.#deps = deps;
     this.#notes = new BackgroundNotes(deps);
     this.#joint = new JointPushes({}, { ...deps, onCommitted: this.#onCommitted });
-    this.#pushHooks = clusteredHooks({ ...deps, shown: this.#shown });
+    const attachments = new Attachments(deps);
+    this.customHooks = new StoredCustomHooks({ ...deps, attachments });
+    this.objectPools = storedObjectPools(attachments, deps.storage);
+    this.#pushHooks = clusteredHooks({ ...deps, shown: this.#shown, stored: this.customHooks });
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
@@ -214,6 +225,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     await this.#deps.optimize(relativePath, options, signal);
   }
 
+  async prune({ relativePath }: RepositoryName, signal: AbortSignal): Promise<void> {
+    this.#checkWritable();
+    await this.#deps.prune(relativePath, signal);
+  }
+
   async remove({ relativePath }: RepositoryName, signal: AbortSignal): Promise<void> {
     const { repoId, n } = await this.#deps.storage.remove(relativePath, signal);
     this.#deps.catalog.recordRemoved(relativePath, repoId, n);
@@ -250,7 +266,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   /** Tells hooks of pushes that they have not heard of, until `signal` aborts. Never rejects. */
   async tellHooks(signal: AbortSignal): Promise<void> {
-    if (this.#deps.hooks.areConfigured) await this.#pushHooks.run(signal);
+    if (this.#deps.hooks.areConfigured || this.#deps.storedHooksDir !== undefined) await this.#pushHooks.run(signal);
   }
 
   /** Cancels the notes that still run. The reconciler later brings the catalog in line with the store. */

@@ -16,10 +16,12 @@ import type {
 import type { Logger } from "../../observability/index.ts";
 import type { ObjectFormat, RefView, SymbolicRefs } from "../../refs/index.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
+import { bareConfig, type RepositoryLayout } from "../repository-layout.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { type ClonesFromStore, packsByUriFeature } from "./clones-from-store.ts";
 import { DamageControl } from "./damage-control.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
+import { generationLayout } from "./generation-layout.ts";
 import { repairingUploadPack } from "./repairing-upload-pack.ts";
 
 export interface ClusteredVersionDeps {
@@ -73,6 +75,14 @@ export class ClusteredVersion implements RepositoryVersion {
 
   async info(): Promise<RepositoryInfo> {
     return catalogEntry(this.#lease.generation, this.#lease.refs.size);
+  }
+
+  async layout(): Promise<RepositoryLayout> {
+    return generationLayout(this.#lease.generation);
+  }
+
+  async config(): Promise<ByteString> {
+    return bareConfig(this.objectFormat);
   }
 
   async readObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {

@@ -1,7 +1,7 @@
 import { readdir, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type Clock, errnoOf, Semaphore } from "../../base/index.ts";
-import type { Git } from "../../git/index.ts";
+import type { Git, TidyOptions } from "../../git/index.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
 
@@ -24,20 +24,21 @@ export class DiskUpkeep {
     this.#deps = deps;
   }
 
-  /** Errors: those of `Repositories.optimize`. */
-  async optimize(repository: DiskRepository, { all }: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
+  /** Runs `work` when no other such work runs in the repository. Git refuses a second repack, and a repack drops borrowed objects. */
+  async exclusively({ gitDir }: DiskRepository, work: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    await this.#running.run(gitDir, work, signal);
+  }
+
+  /** Call this within `exclusively`. Errors: those of `Repositories.optimize`. */
+  async optimize(repository: DiskRepository, options: TidyOptions, signal: AbortSignal): Promise<void> {
     const { git } = this.#deps;
-    const work = async () => {
-      using _place = await this.#places.acquire(signal);
-      const view = await repository.look(signal);
-      const snapshot = await view.snapshot(signal);
-      const names = new Set(view.config.entries.map(({ name }) => name).filter((name) => credentials.test(name)));
-      for (const name of names) await git.unsetConfig(snapshot, name, signal);
-      await git.tidy(snapshot, { all }, signal);
-      for (const name of await readdir(join(snapshot.gitDir, "refs"))) await this.#removeEmpty(snapshot.gitDir, `refs/${name}`);
-    };
-    // Git refuses a second run in the same repository.
-    await this.#running.run(repository.gitDir, work, signal);
+    using _place = await this.#places.acquire(signal);
+    const view = await repository.look(signal);
+    const snapshot = await view.snapshot(signal);
+    const names = new Set(view.config.entries.map(({ name }) => name).filter((name) => credentials.test(name)));
+    for (const name of names) await git.unsetConfig(snapshot, name, signal);
+    await git.tidy(snapshot, options, signal);
+    for (const name of await readdir(join(snapshot.gitDir, "refs"))) await this.#removeEmpty(snapshot.gitDir, `refs/${name}`);
   }
 
   /** Deleted refs leave directories, in which git then looks for refs. */

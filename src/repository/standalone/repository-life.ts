@@ -2,12 +2,14 @@ import { chmod, lstat, mkdir, readdir, rename, rm, stat, writeFile } from "node:
 import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString } from "../../base/index.ts";
 import type { CreateOptions } from "../repositories.ts";
+import { bareConfig } from "../repository-layout.ts";
 import { markHeadChosen } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { sync } from "./migrate-pack.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
-const created = "create-";
+/** The start of the names of unfinished directories in a storage's temporary directory. */
+export const draftPrefix = "create-";
 const removed = "removed-";
 /** An unfinished repository that is older than this is deleted. */
 const abandonedAfterMs = 3_600_000;
@@ -24,7 +26,7 @@ export async function createRepository(
 ): Promise<void> {
   const target = await storage.locate(relativePath);
   await checkParents(storage, relativePath);
-  const draft = join(storage.tempDir, `${created}${randomHex(random, 8)}`);
+  const draft = join(storage.tempDir, `${draftPrefix}${randomHex(random, 8)}`);
   try {
     await writeRepository(draft, options);
     await makeDir(dirname(target));
@@ -61,7 +63,7 @@ export async function removeRepository(storage: StorageDirectory, relativePath: 
 export async function sweepDrafts(storage: StorageDirectory, clock: Clock): Promise<void> {
   for (const name of await readdir(storage.tempDir)) {
     const path = join(storage.tempDir, name);
-    const isAbandoned = name.startsWith(created) && clock.now() - (await stat(path)).mtimeMs > abandonedAfterMs;
+    const isAbandoned = name.startsWith(draftPrefix) && clock.now() - (await stat(path)).mtimeMs > abandonedAfterMs;
     if (isAbandoned || name.startsWith(removed)) await rm(path, { recursive: true, force: true });
   }
 }
@@ -76,8 +78,7 @@ async function writeRepository(dir: string, { objectFormat, head, headChosen }: 
   await makeDir(join(dir, "refs", "heads"));
   await mkdir(join(dir, "refs", "tags"));
   await writeFile(join(dir, "HEAD"), `ref: ${head}\n`, "latin1");
-  const [version, extensions] = objectFormat === "sha256" ? [1, "[extensions]\n\tobjectformat = sha256\n"] : [0, ""];
-  await writeFile(join(dir, "config"), `[core]\n\trepositoryformatversion = ${version}\n\tfilemode = true\n\tbare = true\n${extensions}`);
+  await writeFile(join(dir, "config"), bareConfig(objectFormat));
   if (headChosen) await markHeadChosen(dir);
   await chmod(dir, 0o755 & ~process.umask());
   for (const name of ["HEAD", "config", "."]) await sync(join(dir, name));

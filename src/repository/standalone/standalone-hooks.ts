@@ -34,7 +34,7 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
       node: "",
       showObjects: (repository, objectDir) => shown.show(repository, objectDir),
       notices: new DiskNotices({ storages, look }),
-      hooksDir: async (repository) => join((await find(repository)).gitDir, "custom_hooks"),
+      hooksDirs: async (repository) => [join((await find(repository)).gitDir, "custom_hooks")],
       withDirectories: (repository) => async (work) => await work({ gitDir: (await find(repository)).gitDir }),
     },
   });

@@ -20,6 +20,8 @@ import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { isRefName, type RefUpdate } from "../../refs/index.ts";
+import type { CustomHooks } from "../custom-hooks/custom-hooks.ts";
+import type { ObjectPools } from "../object-pools.ts";
 import type {
   CreateOptions,
   ForkOptions,
@@ -34,7 +36,10 @@ import type {
 } from "../repositories.ts";
 import { ShownPushes, withPush } from "../shown-pushes.ts";
 import { ConfigReader } from "./config-reader.ts";
+import type { DiskAccess } from "./disk-access.ts";
+import { diskCustomHooks } from "./disk-custom-hooks.ts";
 import { readFailure, writeFailure } from "./disk-error.ts";
+import { diskObjectPools } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
 import { DiskUpkeep } from "./disk-upkeep.ts";
 import { forkStandalone } from "./fork.ts";
@@ -74,6 +79,8 @@ const stopTimeoutMs = 5000;
 
 /** Bare repositories in directories on this machine's disks. Other programs may read and write them at any time. */
 export class StandaloneRepositories implements Repositories, AsyncDisposable {
+  readonly customHooks: CustomHooks;
+  readonly objectPools: ObjectPools;
   readonly #storages: readonly StorageDirectory[];
   readonly #deps: StandaloneRepositoriesDeps;
   readonly #configs: ConfigReader;
@@ -84,6 +91,18 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   readonly #upkeep: DiskUpkeep;
   readonly #background = new Set<Promise<void>>();
   readonly #stop = sharedAbortController();
+  readonly #disk: DiskAccess = {
+    find: async (name, signal) => {
+      const found = await this.#find(name);
+      await this.#look(found.storage, found.repository, signal);
+      return found;
+    },
+    change: async (name, work, signal) => {
+      const found = await this.#disk.find(name, signal);
+      found.storage.checkWriteable();
+      await this.#writing(name, () => this.#upkeep.exclusively(found.repository, () => work(found), signal));
+    },
+  };
 
   constructor(options: StandaloneRepositoriesOptions, deps: StandaloneRepositoriesDeps) {
     this.#storages = options.storages.map((storage) => new StorageDirectory(storage, deps.random));
@@ -92,6 +111,8 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     this.#upkeep = new DiskUpkeep(deps);
     const find = async (name: RepositoryName) => (await this.#find(name)).repository;
     this.#pushHooks = standaloneHooks({ ...this.#deps, storages: this.#storages, find, shown: this.#shown });
+    this.customHooks = diskCustomHooks(this.#disk, deps.random);
+    this.objectPools = diskObjectPools(this.#disk);
   }
 
   /** Checks the directories and cleans up after a node that died. Call this first. Errors: `bad_config`, the signal's reason. */
@@ -131,7 +152,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     if (options.toWrite) await this.#writing(name, () => access(join(repository.gitDir, "objects"), constants.W_OK));
     const { quarantine } = options;
     const seen = quarantine ? { ...view, ...withPush(view, this.#shown.find(name, quarantine)) } : view;
-    return new StandaloneVersion(name, seen, this.#deps.git);
+    return new StandaloneVersion(name, seen, this.#deps);
   }
 
   async write(name: RepositoryName, signal: AbortSignal, caller: Caller = unknownCaller): Promise<RepositoryWrite> {
@@ -139,7 +160,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     storage.checkWriteable();
     const view = await this.#look(storage, repository, signal);
     const quarantineDir = join(repository.gitDir, "objects", `tmp_objdir-incoming-${randomHex(this.#deps.random, 6)}`);
-    const version = new StandaloneVersion(name, view, this.#deps.git);
+    const version = new StandaloneVersion(name, view, this.#deps);
     const target = { ...name, caller, repository, view, version, quarantineDir, journalDir: storage.journalDir };
     return await this.#writing(name, () =>
       StandaloneWrite.begin(target, { ...this.#deps, pushHooks: this.#pushHooks, moving: this.#moving }),
@@ -199,10 +220,11 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   }
 
   async optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
-    const { storage, repository } = await this.#find(name);
-    storage.checkWriteable();
-    await this.#look(storage, repository, signal);
-    await this.#writing(name, () => this.#upkeep.optimize(repository, options, signal));
+    await this.#disk.change(name, ({ repository }) => this.#upkeep.optimize(repository, options, signal), signal);
+  }
+
+  async prune(name: RepositoryName, signal: AbortSignal): Promise<void> {
+    await this.#disk.change(name, ({ repository }) => this.#upkeep.optimize(repository, { all: true, prunes: true }, signal), signal);
   }
 
   async remove(name: RepositoryName, signal: AbortSignal): Promise<void> {

@@ -1,4 +1,6 @@
-import type { ByteString, RepositoryName } from "../../base/index.ts";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type ByteString, type Clock, CodedError, type RepositoryName } from "../../base/index.ts";
 import {
   type AdvertiseOptions,
   type Git,
@@ -15,7 +17,10 @@ import {
 } from "../../git/index.ts";
 import { type ObjectFormat, type RefView, type SymbolicRefs, visibleRefs } from "../../refs/index.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
+import type { RepositoryLayout } from "../repository-layout.ts";
+import { diskLayout } from "./disk-layout.ts";
 import type { DiskView } from "./disk-repository.ts";
+import { undefinedIfGone } from "./file-stamp.ts";
 import { hidingValues } from "./hidden-refs.ts";
 import { repositoryInfo } from "./repository-info.ts";
 
@@ -24,11 +29,13 @@ export class StandaloneVersion implements RepositoryVersion {
   readonly #name: RepositoryName;
   readonly #view: DiskView;
   readonly #git: Git;
+  readonly #clock: Clock;
 
-  constructor(name: RepositoryName, view: DiskView, git: Git) {
+  constructor(name: RepositoryName, view: DiskView, { git, clock }: { readonly git: Git; readonly clock: Clock }) {
     this.#name = name;
     this.#view = view;
     this.#git = git;
+    this.#clock = clock;
   }
 
   get objectFormat(): ObjectFormat {
@@ -49,6 +56,16 @@ export class StandaloneVersion implements RepositoryVersion {
 
   async info(signal: AbortSignal): Promise<RepositoryInfo> {
     return await repositoryInfo(this.#name.relativePath, this.#view, signal);
+  }
+
+  layout(signal: AbortSignal): Promise<RepositoryLayout> {
+    return diskLayout(this.#view, this.#clock.now(), signal);
+  }
+
+  async config(signal: AbortSignal): Promise<ByteString> {
+    const text = await readFile(join((await this.#view.snapshot(signal)).gitDir, "config"), "latin1").catch(undefinedIfGone);
+    if (text === undefined) throw new CodedError("not_found", "the repository has no config file");
+    return text;
   }
 
   async readObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {

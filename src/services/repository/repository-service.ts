@@ -1,5 +1,6 @@
 import type { ServiceHandlers } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { calculateChecksum } from "./calculate-checksum.ts";
 import { createBundle } from "./create-bundle.ts";
 import { createBundleFromRefList } from "./create-bundle-from-ref-list.ts";
 import { createFork } from "./create-fork.ts";
@@ -11,17 +12,24 @@ import { findLicense } from "./find-license.ts";
 import { findMergeBase } from "./find-merge-base.ts";
 import { fsck } from "./fsck.ts";
 import { getArchive } from "./get-archive.ts";
+import { getConfig } from "./get-config.ts";
+import { getCustomHooks } from "./get-custom-hooks.ts";
 import { getFileAttributes } from "./get-file-attributes.ts";
+import { getInfoAttributes } from "./get-info-attributes.ts";
+import { getObjectDirectorySize } from "./get-object-directory-size.ts";
 import { getRawChanges } from "./get-raw-changes.ts";
 import { getSnapshot } from "./get-snapshot.ts";
 import { hasLocalBranches } from "./has-local-branches.ts";
 import { objectFormat } from "./object-format.ts";
 import { optimizeRepository } from "./optimize-repository.ts";
+import { pruneUnreachableObjects } from "./prune-unreachable-objects.ts";
 import { removeRepository } from "./remove-repository.ts";
 import { repositoryExists } from "./repository-exists.ts";
+import { repositoryInfo } from "./repository-info.ts";
 import { repositorySize } from "./repository-size.ts";
 import { searchFilesByContent } from "./search-files-by-content.ts";
 import { searchFilesByName } from "./search-files-by-name.ts";
+import { setCustomHooks } from "./set-custom-hooks.ts";
 import { writeRef } from "./write-ref.ts";
 
 /** The calls of gitaly.RepositoryService. */
@@ -49,6 +57,14 @@ export function repositoryService(deps: ServicesDeps): ServiceHandlers {
     CreateBundleFromRefList: createBundleFromRefList(deps),
     FetchBundle: fetchBundle(deps),
     CreateRepositoryFromBundle: createRepositoryFromBundle(deps),
+    GetInfoAttributes: getInfoAttributes(deps),
+    RepositoryInfo: repositoryInfo(deps),
+    GetObjectDirectorySize: getObjectDirectorySize(deps),
+    CalculateChecksum: calculateChecksum(deps),
+    GetConfig: getConfig(deps),
+    GetCustomHooks: getCustomHooks(deps),
+    SetCustomHooks: setCustomHooks(deps),
+    PruneUnreachableObjects: pruneUnreachableObjects(deps),
     Fsck: fsck(deps),
   };
 }

@@ -35,7 +35,7 @@ test("a round does not read all notices while nobody hears, however many there a
     },
   );
   const repositories = {
-    ...{ node: "n1", notices, hooksDir: async () => undefined, showObjects: () => undefined },
+    ...{ node: "n1", notices, hooksDirs: async () => [], showObjects: () => undefined },
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
@@ -81,7 +81,7 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     },
   );
   const repositories = {
-    ...{ node: "n1", notices, hooksDir: async () => undefined, showObjects: () => undefined },
+    ...{ node: "n1", notices, hooksDirs: async () => [], showObjects: () => undefined },
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });

@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
@@ -62,6 +62,30 @@ onEachKindOfNode((node) => {
     const failure = await node.failure(method, await bundleOf(work, repository, "--all"));
     expect(failure).toMatchObject({ code: status.FAILED_PRECONDITION, message: expect.stringContaining("funny refname") });
     expect(await refsOf(work, repository)).toBe(before);
+  });
+
+  test("history with malformed metadata is restored, but neither pushed nor restored with a tree that endangers clients", async () => {
+    await using work = await TempRepo.create();
+    await work.commit("a", "1");
+    const literal = async (type: string, content: string | Buffer) => {
+      await writeFile(join(work.dir, "object"), content);
+      return await work.git("hash-object", "-w", "--literally", "-t", type, "object");
+    };
+    const tree = await work.git("rev-parse", "main^{tree}");
+    const withoutEmail = await literal("commit", `tree ${tree}\nauthor Ann 1 +0000\ncommitter Ann <a@b> 1 +0000\n\nold\n`);
+    await work.git("update-ref", "refs/heads/main", withoutEmail);
+    expect((await work.tryGit("push", node.urlOf(await node.create()), "main")).stderr).toContain("missingEmail");
+    const repository = await node.create();
+    await node.call(method, await bundleOf(work, repository, "main"));
+    expect(await refsOf(work, repository)).toContain(`${withoutEmail}\trefs/heads/main`);
+    const imported = { ...repository, relativePath: `imported/${repository.relativePath}` };
+    await node.call("gitaly.RepositoryService/CreateRepositoryFromBundle", await bundleOf(work, imported, "main"));
+    const { commit } = await node.call("gitaly.CommitService/FindCommit", { repository: imported, revision: Buffer.from("main") });
+    expect(commit.id).toBe(withoutEmail);
+
+    const hostile = await literal("tree", Buffer.concat([Buffer.from("40000 .git\0"), Buffer.from(tree, "hex")]));
+    await work.git("update-ref", "refs/heads/hostile", await work.git("commit-tree", "-m", "hostile", hostile));
+    expect((await node.failure(method, await bundleOf(work, repository, "hostile"))).code).toBe(status.FAILED_PRECONDITION);
   });
 
   test("errors", async () => {

@@ -32,7 +32,8 @@ test.each([
   const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true, withoutRelay: () => nodesWithoutRelay(view) };
   // The check uses neither the store nor the cache.
   const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "cache">;
-  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, shown: new ShownPushes() });
+  const stored = { directoryToRun: async () => undefined, warnIfSkipped: async () => {} };
+  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, shown: new ShownPushes() });
   const push = await pushHooks.begin({ repository: { storageName: "default", relativePath: "a.git" }, caller: pusher, base: 1 });
   const open = async () => ({ gitDir: "/view", objectDir: "/quarantine/0123" });
   await push?.inspect({ commands: [], pushOptions: [], atomic: false, pack: undefined, open }, neverAborted);

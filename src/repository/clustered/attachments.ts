@@ -1,0 +1,56 @@
+import { CodedError, type RepositoryName } from "../../base/index.ts";
+import { attachmentKey, digestOfBytes, type Generation, type ObjectStore, type RepositoryStorage } from "../../storage/index.ts";
+
+export interface AttachmentsDeps {
+  readonly store: Pick<ObjectStore, "get" | "put" | "delete">;
+  readonly storage: Pick<RepositoryStorage, "newest">;
+}
+
+/** What an attachment holds, with the RPC that replaces it. */
+const replacedBy = { "custom-hooks": "SetCustomHooks", "object-pool": "DisconnectGitAlternates" } as const;
+type Kind = keyof typeof replacedBy;
+
+const format = "1";
+const maxBytes = 128 * 1024 ** 2;
+
+/**
+ * JSON documents that belong to one life of a repository but to none of its generations. The last write wins. Each is stored as a line with
+ * the format and the SHA-256 of the JSON, then the JSON.
+ */
+export class Attachments {
+  readonly #deps: AttachmentsDeps;
+
+  constructor(deps: AttachmentsDeps) {
+    this.#deps = deps;
+  }
+
+  /** The newest generation of a repository. Errors: `repository_not_found`. */
+  async lifeOf({ relativePath }: RepositoryName, signal: AbortSignal): Promise<Generation> {
+    const newest = await this.#deps.storage.newest(relativePath, signal);
+    if (!newest) throw new CodedError("repository_not_found", "repository not found", { relativePath });
+    return newest;
+  }
+
+  /** Undefined if there is none. Errors: `corrupt`. */
+  async get<T>(life: Generation, kind: Kind, signal: AbortSignal): Promise<{ readonly value: T; readonly digest: string } | undefined> {
+    const key = attachmentKey(life, kind);
+    const stored = await this.#deps.store.get(key, maxBytes, signal);
+    if (!stored) return undefined;
+    const bytes = Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength);
+    const json = bytes.subarray(bytes.indexOf("\n") + 1);
+    const digest = digestOfBytes(json);
+    if (bytes.toString("latin1", 0, bytes.length - json.length) !== `${format} ${digest}\n`) {
+      throw new CodedError("corrupt", `the repository's ${kind} object is damaged; replace it with ${replacedBy[kind]}`, { key });
+    }
+    return { value: JSON.parse(json.toString()) as T, digest };
+  }
+
+  async put(life: Generation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
+    const json = Buffer.from(JSON.stringify(value));
+    await this.#deps.store.put(attachmentKey(life, kind), Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]), signal);
+  }
+
+  async remove(life: Generation, kind: Kind, signal: AbortSignal): Promise<void> {
+    await this.#deps.store.delete(attachmentKey(life, kind), signal);
+  }
+}

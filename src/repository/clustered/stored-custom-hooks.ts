@@ -1,0 +1,94 @@
+import { rename, rm, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { LRUCache } from "lru-cache";
+import { type Clock, errnoOf, type Random, type RepositoryName, randomHex, startDeadline } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
+import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
+import type { Attachments } from "./attachments.ts";
+
+export interface StoredCustomHooksDeps {
+  readonly attachments: Attachments;
+  /** Where stored hooks are unpacked to run. Undefined if this node does not run them. */
+  readonly storedHooksDir?: string | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+/** `content` is in base64. */
+type StoredFile = Omit<HookFile, "content"> & { readonly content: string };
+
+const readTimeoutMs = 60_000;
+const warnEveryMs = 3_600_000;
+
+/** The custom hooks of repositories in an object store. */
+export class StoredCustomHooks implements CustomHooks {
+  readonly #deps: StoredCustomHooksDeps;
+  /** When each repository was last checked for hooks that do not run. */
+  readonly #checkedAtMs = new LRUCache<string, number>({ max: 10_000 });
+
+  constructor(deps: StoredCustomHooksDeps) {
+    this.#deps = deps;
+  }
+
+  async get(name: RepositoryName, signal: AbortSignal): Promise<readonly HookFile[]> {
+    return decode((await this.#read(name, signal))?.value ?? []);
+  }
+
+  async set(name: RepositoryName, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
+    const { attachments, storedHooksDir } = this.#deps;
+    checkHookFiles(files);
+    const life = await attachments.lifeOf(name, signal);
+    if (files.length === 0) return await attachments.remove(life, "custom-hooks", signal);
+    const stored = files.map((file): StoredFile => ({ ...file, content: file.content.toString("base64") }));
+    await attachments.put(life, "custom-hooks", stored, signal);
+    if (storedHooksDir === undefined) this.#warn(name);
+  }
+
+  /** The directory with the hooks that a push must run; undefined if there are none, or if this node runs none. Errors: those of `get`. */
+  async directoryToRun(name: RepositoryName): Promise<string | undefined> {
+    const { storedHooksDir, clock, random } = this.#deps;
+    if (storedHooksDir === undefined) return undefined;
+    using deadline = startDeadline(clock, readTimeoutMs);
+    const stored = await this.#read(name, deadline.signal);
+    if (!stored) return undefined;
+    const dir = join(storedHooksDir, stored.digest);
+    if (await stat(dir).catch(() => undefined)) return dir;
+    const files = decode(stored.value);
+    checkHookFiles(files);
+    const draft = `${dir}.${randomHex(random, 8)}`;
+    try {
+      await writeHookDirectory(draft, files);
+      await rename(draft, dir);
+    } catch (error) {
+      await rm(draft, { recursive: true, force: true });
+      // Otherwise a concurrent push has unpacked the same hooks.
+      if (errnoOf(error) !== "ENOTEMPTY") throw error;
+    }
+    return dir;
+  }
+
+  /** Warns, at most once an hour for each repository, if it has stored hooks that this node does not run. Never rejects. */
+  async warnIfSkipped(name: RepositoryName): Promise<void> {
+    const { storedHooksDir, clock } = this.#deps;
+    const checkedAtMs = this.#checkedAtMs.get(name.relativePath) ?? Number.NEGATIVE_INFINITY;
+    if (storedHooksDir !== undefined || clock.monotonic() - checkedAtMs < warnEveryMs) return;
+    this.#checkedAtMs.set(name.relativePath, clock.monotonic());
+    using deadline = startDeadline(clock, readTimeoutMs);
+    if (await this.#read(name, deadline.signal).catch(() => undefined)) this.#warn(name);
+  }
+
+  async #read(name: RepositoryName, signal: AbortSignal): Promise<{ readonly value: StoredFile[]; readonly digest: string } | undefined> {
+    const { attachments } = this.#deps;
+    return await attachments.get<StoredFile[]>(await attachments.lifeOf(name, signal), "custom-hooks", signal);
+  }
+
+  #warn({ relativePath }: RepositoryName): void {
+    this.#deps.logger.warn("a repository has stored custom hooks that do not run; see hooks.run_stored", { relativePath });
+  }
+}
+
+function decode(files: readonly StoredFile[]): readonly HookFile[] {
+  return files.map((file) => ({ ...file, content: Buffer.from(file.content, "base64") }));
+}

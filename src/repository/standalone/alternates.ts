@@ -1,0 +1,83 @@
+import { link, open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { CodedError, errnoOf, makeDir } from "../../base/index.ts";
+import { undefinedIfGone } from "./file-stamp.ts";
+import { sync } from "./migrate-pack.ts";
+
+/** Git follows alternates of alternates no further. */
+const maxDepth = 5;
+/** A repack of the lender may replace files while they are linked. */
+const maxAttempts = 5;
+
+function fileOf(objectDir: string): string {
+  return join(objectDir, "info", "alternates");
+}
+
+/** The object directories that `objectDir` borrows from, as its `alternates` file names them. */
+export async function readAlternates(objectDir: string): Promise<readonly string[]> {
+  const text = (await readFile(fileOf(objectDir), "utf8").catch(undefinedIfGone)) ?? "";
+  return text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
+}
+
+/** Lets `objectDir` borrow from one other directory, which `path` names relative to it. */
+export async function writeAlternate(objectDir: string, path: string): Promise<void> {
+  const file = fileOf(objectDir);
+  await makeDir(dirname(file));
+  {
+    await using draft = await open(`${file}.new`, "w");
+    await draft.writeFile(path);
+    await draft.sync();
+  }
+  await rename(`${file}.new`, file);
+  await sync(dirname(file));
+}
+
+/**
+ * Hard-links all borrowed objects into `objectDir`, then removes its `alternates` file. The repository is complete at every step. Errors:
+ * `failed_precondition` if a lender is missing or on another file system.
+ */
+export async function dissociate(objectDir: string, signal: AbortSignal): Promise<void> {
+  const lenders = await lendersOf(objectDir, 0);
+  if (lenders.length === 0) return;
+  for (const lender of lenders) await linkObjects(lender, objectDir, signal);
+  await rm(fileOf(objectDir));
+  await sync(dirname(fileOf(objectDir)));
+  // A push may have used an object that a lender received in the meantime.
+  for (const lender of lenders) await linkObjects(lender, objectDir, signal);
+}
+
+async function lendersOf(objectDir: string, depth: number): Promise<readonly string[]> {
+  const direct = depth < maxDepth ? (await readAlternates(objectDir)).map((path) => resolve(objectDir, path)) : [];
+  return [...direct, ...(await Promise.all(direct.map((lender) => lendersOf(lender, depth + 1)))).flat()];
+}
+
+async function linkObjects(from: string, to: string, signal: AbortSignal): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      // Objects move from loose files into packs, so packs come last.
+      const looseDirs = (await readdir(from)).filter((name) => /^[0-9a-f]{2}$/.test(name));
+      for (const dir of looseDirs) await linkFiles(join(from, dir), join(to, dir), [/^[0-9a-f]{38,62}$/], signal);
+      // Git sees a pack once it has an index.
+      await linkFiles(join(from, "pack"), join(to, "pack"), [/^pack-.+\.(?:pack|rev|mtimes)$/, /^pack-.+\.idx$/], signal);
+      return await sync(to);
+    } catch (cause) {
+      const errno = errnoOf(cause);
+      if (errno !== "ENOENT" && errno !== "EXDEV") throw cause;
+      if (errno === "ENOENT" && attempt < maxAttempts) continue;
+      throw new CodedError("failed_precondition", "the objects of an alternate cannot be linked", { errno }, { cause });
+    }
+  }
+}
+
+/** Links the files whose names match, in the order of the patterns. */
+async function linkFiles(from: string, to: string, patterns: readonly RegExp[], signal: AbortSignal): Promise<void> {
+  const names = await readdir(from);
+  await makeDir(to);
+  for (const name of patterns.flatMap((pattern) => names.filter((one) => pattern.test(one)))) {
+    signal.throwIfAborted();
+    await link(join(from, name), join(to, name)).catch((error: unknown) => {
+      if (errnoOf(error) !== "EEXIST") throw error;
+    });
+  }
+  await sync(to);
+}

@@ -1,0 +1,35 @@
+import { dirname, join, relative, resolve } from "node:path";
+import { CodedError, toByteString } from "../../base/index.ts";
+import { isObjectPool, type ObjectPools } from "../object-pools.ts";
+import { dissociate, readAlternates, writeAlternate } from "./alternates.ts";
+import type { DiskAccess } from "./disk-access.ts";
+import { missingParts } from "./is-repository.ts";
+
+/** Object pools as Gitaly keeps them: a member's `alternates` file names the pool's object directory. */
+export function diskObjectPools(disk: DiskAccess): ObjectPools {
+  return {
+    holdObjects: true,
+    poolOf: async (member, signal) => {
+      const { storage, repository } = await disk.find(member, signal);
+      const objectDir = join(repository.gitDir, "objects");
+      const [alternate] = await readAlternates(objectDir);
+      if (alternate === undefined) return undefined;
+      const poolDir = dirname(resolve(objectDir, alternate));
+      const pool = { storageName: member.storageName, relativePath: relative(storage.path, poolDir) };
+      const isValid = !pool.relativePath.startsWith("../") && isObjectPool(pool);
+      return isValid && (await missingParts(toByteString(poolDir))).length === 0 ? pool : undefined;
+    },
+    link: async (member, pool, signal) => {
+      const poolObjects = join((await disk.find(pool, signal)).repository.gitDir, "objects");
+      const link = async (objectDir: string) => {
+        const alternates = await readAlternates(objectDir);
+        if (alternates.length === 0) await writeAlternate(objectDir, relative(objectDir, poolObjects));
+        else if (resolve(objectDir, alternates[0] as string) !== poolObjects) {
+          throw new CodedError("failed_precondition", "the repository borrows objects from another repository already");
+        }
+      };
+      await disk.change(member, ({ repository }) => link(join(repository.gitDir, "objects")), signal);
+    },
+    unlink: (member, signal) => disk.change(member, ({ repository }) => dissociate(join(repository.gitDir, "objects"), signal), signal),
+  };
+}

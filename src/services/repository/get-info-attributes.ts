@@ -1,0 +1,20 @@
+import { readBlob } from "../../content/index.ts";
+import type { GetInfoAttributesRequest__Output } from "../../proto/gen/gitaly/GetInfoAttributesRequest.ts";
+import type { GetInfoAttributesResponse } from "../../proto/gen/gitaly/GetInfoAttributesResponse.ts";
+import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { openForRead } from "../open-for-read.ts";
+import { pieces } from "../pieces.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** GetInfoAttributes: the `.gitattributes` file of HEAD, or one empty message. */
+export function getInfoAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: GetInfoAttributesRequest__Output, call: CallContext): AsyncGenerator<GetInfoAttributesResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    await using version = await openForRead(deps, name, call);
+    const file = await version.describeObject("HEAD", { path: ".gitattributes" }, call.signal);
+    if (file?.type !== "blob" || file.sizeBytes === 0) return yield {};
+    for await (const chunk of readBlob(version, file, file.sizeBytes, call.signal)) {
+      for (const attributes of pieces(chunk)) yield { attributes };
+    }
+  };
+}
