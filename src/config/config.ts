@@ -37,6 +37,8 @@ type BalancerOptions = Omit<GivenLoadBalancerOptions, "primary" | "replicas" | "
 
 /** Where GitLab's internal API is, and how to call it. */
 interface GitlabConfig {
+  /** The version that `ServerInfo` reports. Default: this software's. */
+  readonly gitalyVersion?: string | undefined;
   readonly url: string;
   readonly relativeUrlRoot: string;
   /** At least one of these two is set. */

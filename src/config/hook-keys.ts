@@ -47,6 +47,13 @@ export const hookKeys = {
   }),
   "gitlab.secret_file": key("string", text(), "File with the secret that GitLab shares with its components.", undefined, { unset: "none" }),
   "gitlab.secret": key("secret", sharedSecret, "That secret itself, instead of a file.", undefined, { unset: "read from the file" }),
+  "gitlab.gitaly_version": key(
+    "string",
+    text(),
+    "Version that `ServerInfo` reports. GitLab calls a server outdated unless this equals its file `GITALY_SERVER_VERSION`.",
+    undefined,
+    { unset: "this software's version" },
+  ),
   "gitlab.http-settings.read_timeout": key("integer", integer(1, 3600), "Timeout for GitLab's response, in seconds.", 300),
   "gitlab.http-settings.user": key("string", text(), "User name for a proxy in front of GitLab.", undefined, { unset: "none" }),
   "gitlab.http-settings.password": key("secret", sharedSecret, "Its password.", undefined, { unset: "none" }),

@@ -29,6 +29,7 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
             relativeUrlRoot: value("gitlab.relative_url_root") ?? "",
             secret: value("gitlab.secret"),
             secretFile: absolute(value("gitlab.secret_file")),
+            gitalyVersion: value("gitlab.gitaly_version"),
             readTimeoutMs: value("gitlab.http-settings.read_timeout") * 1000,
             user: value("gitlab.http-settings.user"),
             password: value("gitlab.http-settings.password"),

@@ -123,6 +123,8 @@ export interface ServicesDeps {
   readonly audit?: AuditLog | undefined;
   /** Default: the node signs no commits. */
   readonly signer?: Signer | undefined;
+  /** The version of Gitaly that GitLab expects. Default: the node reports its own. */
+  readonly gitalyVersion?: string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly node: NodeFacts;

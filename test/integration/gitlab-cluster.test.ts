@@ -30,7 +30,12 @@ const at = (index: number) => callerOf(nodes[index] as ServerNode);
 
 /** Starts a node and waits until all nodes list it as ready. */
 async function join(name: string): Promise<ServerNode> {
-  const env = { GITALY_GITLAB_URL: gitlab.url, GITALY_GITLAB_SECRET: secret, GITALY_AUTH_TOKEN: token };
+  const env = {
+    GITALY_GITLAB_URL: gitlab.url,
+    GITALY_GITLAB_SECRET: secret,
+    GITALY_GITLAB_GITALY_VERSION: "19.6.1",
+    GITALY_AUTH_TOKEN: token,
+  };
   const flags = { "node-name": name, ...(nodes[0] && { "join-addr": [`http://${nodes[0].server.info.grpc}`] }) };
   const node = await fixture.start(name, flags, { env });
   await node.server.whenReady(neverAborted);
@@ -111,6 +116,9 @@ test.each([0, 1, 2])("every node serves the callbacks about a push to node %d, i
     expect(await idOf(node, quarantined, tip)).toBe(tip);
     const blobs = await node.messages("gitaly.BlobService/ListAllBlobs", { repository: alone, bytesLimit: -1 });
     expect(blobs.flatMap((response) => response.blobs.map(({ data }: Message) => String(data)))).toEqual(["one\n"]);
+    // The pack and its index take a little over 1 KiB. The repository itself is empty.
+    const sizeOf = async (of: object) => (await node.call("gitaly.RepositoryService/GetObjectDirectorySize", { repository: of })).size;
+    expect([await sizeOf(quarantined), await sizeOf(repository)]).toEqual(["1", "0"]);
     const requests = [{ repository: quarantined, revisions: [bytes(tip)] }, { revisions: [bytes("1".repeat(40))] }];
     const found = await node.messages("gitaly.CommitService/CheckObjectsExist", requests);
     expect(found.flatMap(({ revisions }) => revisions.map(({ exists }: Message) => exists))).toEqual([true, false]);
@@ -195,6 +203,10 @@ test("a draining node serves callbacks until its pushes have ended", async () =>
   check.release();
   expect(await pushing).toContain("ok refs/heads/main");
   await draining;
+});
+
+test("ServerInfo reports the version that GitLab expects", async () => {
+  expect((await at(0).call("gitaly.ServerService/ServerInfo", {})).serverVersion).toBe("19.6.1");
 });
 
 test("GitLab gets the caller's context, address and correlation id", async () => {

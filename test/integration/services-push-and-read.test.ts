@@ -43,6 +43,7 @@ const refsOf = async ({ deps }: ServicesNode, patterns = ["refs/"], sortBy?: "CO
     paginationParams: null,
     ignoreCase: false,
     excludePatterns: [],
+    includeTaggerDate: false,
   };
   const messages = await collect(listRefs(deps)(request, call()));
   return messages.flatMap(({ references = [] }) => references).map(({ name, target }) => `${target} ${Buffer.from(name as Buffer)}`);

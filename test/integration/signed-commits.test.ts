@@ -12,6 +12,7 @@ import { jane as user } from "../support/operation-user.ts";
 import { type PartedRepo, partedRepo } from "../support/parted-repo.ts";
 import { readAll } from "../support/read-all.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
+import { TempRepo } from "../support/temp-repo.ts";
 
 let fixture: ServerFixture;
 let started = 0;
@@ -71,6 +72,31 @@ async function commitFiles(
   await work.git("pull", "-q", "--ff-only", caller.urlOf(repository), "main");
   return branchUpdate.commitId;
 }
+
+test("ResolveConflicts signs its merge on request", async () => {
+  const { caller } = await startNode(`signing_key = "${at("new.ssh")}"`);
+  await using work = await TempRepo.create();
+  await work.commit("a", "base\n");
+  await work.git("branch", "other");
+  const ourCommitOid = await work.commit("a", "ours\n");
+  await work.git("checkout", "-q", "other");
+  const theirCommitOid = await work.commit("a", "theirs\n");
+  const repository = await caller.publish(work);
+  const sides = {
+    repository,
+    targetRepository: repository,
+    ourCommitOid,
+    theirCommitOid,
+    sourceBranch: bytes("main"),
+    targetBranch: bytes("other"),
+  };
+  const header = { ...sides, user, commitMessage: bytes("Resolve"), sign: true };
+  await caller.call("gitaly.ConflictsService/ResolveConflicts", [{ header }, { filesJson: bytes('[{"new_path":"a","content":"both"}]') }]);
+  await work.git("fetch", "-q", caller.urlOf(repository), "main");
+  expect(await work.git("-c", `gpg.ssh.allowedSignersFile=${at("signers")}`, "log", "-1", "--format=%G? %s", "FETCH_HEAD")).toBe(
+    "G Resolve",
+  );
+});
 
 test("ServerSignature has the public key of the current signing key", async () => {
   const keyOf = async (settings: string) =>

@@ -15,6 +15,8 @@ export interface ContentQuery {
   readonly shownAs: ByteString;
   /** A Perl-compatible regular expression. The search ignores case. */
   readonly pattern: ByteString;
+  /** Pathspecs. Default: the whole tree. */
+  readonly paths?: readonly ByteString[];
 }
 
 /**
@@ -23,7 +25,7 @@ export interface ContentQuery {
  */
 export async function* searchContent(
   version: Pick<RepositoryVersion, "output">,
-  { oid, shownAs, pattern }: ContentQuery,
+  { oid, shownAs, pattern, paths = [] }: ContentQuery,
   signal: AbortSignal,
 ): AsyncGenerator<MatchPart> {
   const flags = [
@@ -37,7 +39,7 @@ export async function* searchContent(
     `-e${pattern}`,
   ];
   // Without a match, git exits with 1.
-  const output = version.output({ command: "grep", flags, revisions: [oid], goodExits: [0, 1] }, signal);
+  const output = version.output({ command: "grep", flags, revisions: [oid], paths, goodExits: [0, 1] }, signal);
   const written = Buffer.from(`${oid}:`);
   const shown = Buffer.from(`${shownAs}:`, "latin1");
   let open: Uint8Array[] = [];

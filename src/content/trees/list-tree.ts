@@ -5,7 +5,7 @@ import type { PathEntry } from "./path-entry.ts";
 import { walkTree } from "./walk-tree.ts";
 
 /** `trees first` leaves entries of one type in git's order; `by path` compares whole paths. */
-export type TreeOrder = "git" | "trees first" | "by path";
+export type TreeOrder = "git" | "trees first" | "by path" | "trees first, by path";
 
 export interface ListTreeOptions {
   /** Whether to list what is in the directories too. */
@@ -16,6 +16,11 @@ export interface ListTreeOptions {
 /** The most entries that are sorted or cut into pages. */
 const maxHeldEntries = 1_000_000;
 const places = { tree: 0, blob: 1, commit: 2 };
+const comparisons = {
+  "trees first": byType,
+  "by path": byPath,
+  "trees first, by path": (a: PathEntry, b: PathEntry) => byType(a, b) || byPath(a, b),
+};
 
 /** Lists the tree `treeOid`, many entries at a time. Errors: `limit_exceeded` if it has too many entries to sort. */
 export async function* listTree(
@@ -26,7 +31,7 @@ export async function* listTree(
 ): AsyncGenerator<readonly PathEntry[]> {
   const parts = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : [await readTree(version, treeOid, signal)];
   if (order === "git") yield* parts;
-  else yield (await allEntries(parts)).sort(order === "trees first" ? byType : byPath);
+  else yield (await allEntries(parts)).sort(comparisons[order]);
 }
 
 /** Collects the parts of a listing. Errors: `limit_exceeded`. */

@@ -1,12 +1,12 @@
 import { CodedError, displayText } from "../../base/index.ts";
-import { type CommitParts, commitObject } from "../commit-object.ts";
+import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import type { TreeDraft } from "../files/tree-draft.ts";
 import { type ConflictedFile, listConflicts, readMarkedFile, type Sides } from "./list-conflicts.ts";
 import { type Resolution, resolveText, Unresolved } from "./resolve-text.ts";
 
 /** A merge whose conflicts a person has resolved. */
-export interface ResolvedMerge extends Sides, Omit<CommitParts, "tree" | "parents"> {
+export interface ResolvedMerge extends Sides, Omit<SignableParts, "tree" | "parents"> {
   readonly resolutions: readonly Resolution[];
 }
 
@@ -28,7 +28,7 @@ export async function resolveConflicts(draft: Draft, merge: ResolvedMerge, signa
   if (missing !== undefined) throw new Unresolved(`Missing resolutions for the following files: ${displayText(missing)}`);
   const { oid, trees } = await tree.finish(signal);
   for (const one of trees.values()) await draft.add(one);
-  return await draft.add(commitObject({ ...merge, tree: oid, parents: [merge.ours, merge.theirs] }));
+  return await draft.add(await signedCommit({ ...merge, tree: oid, parents: [merge.ours, merge.theirs] }, draft.objectFormat, signal));
 }
 
 async function resolve(

@@ -13,6 +13,8 @@ export interface CommitsToRebase {
   readonly branch: string;
   /** The commit that they are to follow. */
   readonly upstream: string;
+  /** An ancestor of `branch` whose history is left out. Default: none. */
+  readonly base?: string | undefined;
   readonly committer: Signature;
 }
 
@@ -30,13 +32,14 @@ export class RebaseConflict extends MergeConflict {
  * Applies the commits that only `branch` has to `upstream`, and returns the last new one. Leaves out merges, commits whose changes `upstream` has,
  * and those that would change nothing any more. Errors: `RebaseConflict`, `failed_precondition` if the commits have no common history, `git_failed`.
  */
-export async function rebaseCommits(draft: Draft, { branch, upstream, committer }: CommitsToRebase, signal: AbortSignal): Promise<string> {
+export async function rebaseCommits(draft: Draft, rebase: CommitsToRebase, signal: AbortSignal): Promise<string> {
+  const { branch, upstream, committer } = rebase;
   const common = await mergeBase(draft, [upstream, branch], signal);
   if (common === undefined) throw new CodedError("failed_precondition", "the commits have no common history", { upstream, branch });
   if (common === upstream) return branch;
   if (common === branch) return upstream;
   let last = upstream;
-  for (const oid of await commitsOf(draft, upstream, branch, signal)) {
+  for (const oid of await commitsOf(draft, rebase, signal)) {
     const picked = (await draft.readCommit(oid, signal)) as DraftedCommit;
     const change = await applyChange(draft, picked, last, signal).catch((error: unknown) => {
       throw error instanceof MergeConflict ? new RebaseConflict(oid, error.files) : error;
@@ -49,10 +52,11 @@ export async function rebaseCommits(draft: Draft, { branch, upstream, committer 
 }
 
 /** The commits to apply, the first one first. */
-async function commitsOf(draft: Draft, upstream: string, branch: string, signal: AbortSignal): Promise<readonly string[]> {
+async function commitsOf(draft: Draft, { upstream, branch, base }: CommitsToRebase, signal: AbortSignal): Promise<readonly string[]> {
   const flags = ["--cherry-pick", "--right-only", "--no-merges", "--topo-order", "--reverse"];
+  const revisions = [`${upstream}...${branch}`, ...(base === undefined ? [] : [`^${base}`])];
   const oids: string[] = [];
-  for await (const lines of readLines(draft.output({ command: "rev-list", flags, revisions: [`${upstream}...${branch}`] }, signal))) {
+  for await (const lines of readLines(draft.output({ command: "rev-list", flags, revisions }, signal))) {
     oids.push(...lines);
   }
   return oids;

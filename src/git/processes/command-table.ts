@@ -143,7 +143,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       ...["--ignore-case", "-I", "--line-number", "--null", "--before-context=2", "--after-context=2", "--perl-regexp"],
       /^-e[^\0]+$/,
     ],
-    operands: "revisions",
+    operands: "revisions and paths",
     // Who reads the output relies on these.
     config: { "color.grep": "false", "grep.column": "false", "submodule.recurse": "false" },
   },

@@ -16,6 +16,7 @@ import type { GetLFSPointersResponse as _gitaly_GetLFSPointersResponse, GetLFSPo
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
 import type { LFSPointer as _gitaly_LFSPointer, LFSPointer__Output as _gitaly_LFSPointer__Output } from './gitaly/LFSPointer.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListAllBlobsRequest as _gitaly_ListAllBlobsRequest, ListAllBlobsRequest__Output as _gitaly_ListAllBlobsRequest__Output } from './gitaly/ListAllBlobsRequest.ts';
 import type { ListAllBlobsResponse as _gitaly_ListAllBlobsResponse, ListAllBlobsResponse__Output as _gitaly_ListAllBlobsResponse__Output } from './gitaly/ListAllBlobsResponse.ts';
 import type { ListAllLFSPointersRequest as _gitaly_ListAllLFSPointersRequest, ListAllLFSPointersRequest__Output as _gitaly_ListAllLFSPointersRequest__Output } from './gitaly/ListAllLFSPointersRequest.ts';
@@ -79,6 +80,7 @@ export interface ProtoGrpcType {
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
     LFSPointer: MessageTypeDefinition<_gitaly_LFSPointer, _gitaly_LFSPointer__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListAllBlobsRequest: MessageTypeDefinition<_gitaly_ListAllBlobsRequest, _gitaly_ListAllBlobsRequest__Output>
     ListAllBlobsResponse: MessageTypeDefinition<_gitaly_ListAllBlobsResponse, _gitaly_ListAllBlobsResponse__Output>
     ListAllLFSPointersRequest: MessageTypeDefinition<_gitaly_ListAllLFSPointersRequest, _gitaly_ListAllLFSPointersRequest__Output>

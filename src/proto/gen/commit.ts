@@ -50,6 +50,7 @@ import type { InvalidRevisionRange as _gitaly_InvalidRevisionRange, InvalidRevis
 import type { LastCommitForPathRequest as _gitaly_LastCommitForPathRequest, LastCommitForPathRequest__Output as _gitaly_LastCommitForPathRequest__Output } from './gitaly/LastCommitForPathRequest.ts';
 import type { LastCommitForPathResponse as _gitaly_LastCommitForPathResponse, LastCommitForPathResponse__Output as _gitaly_LastCommitForPathResponse__Output } from './gitaly/LastCommitForPathResponse.ts';
 import type { LimitError as _gitaly_LimitError, LimitError__Output as _gitaly_LimitError__Output } from './gitaly/LimitError.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListAllCommitsRequest as _gitaly_ListAllCommitsRequest, ListAllCommitsRequest__Output as _gitaly_ListAllCommitsRequest__Output } from './gitaly/ListAllCommitsRequest.ts';
 import type { ListAllCommitsResponse as _gitaly_ListAllCommitsResponse, ListAllCommitsResponse__Output as _gitaly_ListAllCommitsResponse__Output } from './gitaly/ListAllCommitsResponse.ts';
 import type { ListCommitsByOidRequest as _gitaly_ListCommitsByOidRequest, ListCommitsByOidRequest__Output as _gitaly_ListCommitsByOidRequest__Output } from './gitaly/ListCommitsByOidRequest.ts';
@@ -169,6 +170,7 @@ export interface ProtoGrpcType {
     LastCommitForPathRequest: MessageTypeDefinition<_gitaly_LastCommitForPathRequest, _gitaly_LastCommitForPathRequest__Output>
     LastCommitForPathResponse: MessageTypeDefinition<_gitaly_LastCommitForPathResponse, _gitaly_LastCommitForPathResponse__Output>
     LimitError: MessageTypeDefinition<_gitaly_LimitError, _gitaly_LimitError__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListAllCommitsRequest: MessageTypeDefinition<_gitaly_ListAllCommitsRequest, _gitaly_ListAllCommitsRequest__Output>
     ListAllCommitsResponse: MessageTypeDefinition<_gitaly_ListAllCommitsResponse, _gitaly_ListAllCommitsResponse__Output>
     ListCommitsByOidRequest: MessageTypeDefinition<_gitaly_ListCommitsByOidRequest, _gitaly_ListCommitsByOidRequest__Output>

@@ -11,6 +11,7 @@ import type { ConflictsServiceClient as _gitaly_ConflictsServiceClient, Conflict
 import type { ExitStatus as _gitaly_ExitStatus, ExitStatus__Output as _gitaly_ExitStatus__Output } from './gitaly/ExitStatus.ts';
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListConflictFilesRequest as _gitaly_ListConflictFilesRequest, ListConflictFilesRequest__Output as _gitaly_ListConflictFilesRequest__Output } from './gitaly/ListConflictFilesRequest.ts';
 import type { ListConflictFilesResponse as _gitaly_ListConflictFilesResponse, ListConflictFilesResponse__Output as _gitaly_ListConflictFilesResponse__Output } from './gitaly/ListConflictFilesResponse.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
@@ -66,6 +67,7 @@ export interface ProtoGrpcType {
     ExitStatus: MessageTypeDefinition<_gitaly_ExitStatus, _gitaly_ExitStatus__Output>
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListConflictFilesRequest: MessageTypeDefinition<_gitaly_ListConflictFilesRequest, _gitaly_ListConflictFilesRequest__Output>
     ListConflictFilesResponse: MessageTypeDefinition<_gitaly_ListConflictFilesResponse, _gitaly_ListConflictFilesResponse__Output>
     ObjectFormat: EnumTypeDefinition

@@ -9,6 +9,7 @@ import type { ExitStatus as _gitaly_ExitStatus, ExitStatus__Output as _gitaly_Ex
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
 import type { HookServiceClient as _gitaly_HookServiceClient, HookServiceDefinition as _gitaly_HookServiceDefinition } from './gitaly/HookService.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
 import type { OperationMsg as _gitaly_OperationMsg, OperationMsg__Output as _gitaly_OperationMsg__Output } from './gitaly/OperationMsg.ts';
 import type { PackObjectsHookWithSidechannelRequest as _gitaly_PackObjectsHookWithSidechannelRequest, PackObjectsHookWithSidechannelRequest__Output as _gitaly_PackObjectsHookWithSidechannelRequest__Output } from './gitaly/PackObjectsHookWithSidechannelRequest.ts';
@@ -69,6 +70,7 @@ export interface ProtoGrpcType {
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
     HookService: SubtypeConstructor<typeof grpc.Client, _gitaly_HookServiceClient> & { service: _gitaly_HookServiceDefinition }
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ObjectFormat: EnumTypeDefinition
     ObjectPool: MessageTypeDefinition<_gitaly_ObjectPool, _gitaly_ObjectPool__Output>
     ObjectType: EnumTypeDefinition

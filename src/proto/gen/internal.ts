@@ -9,6 +9,7 @@ import type { ExitStatus as _gitaly_ExitStatus, ExitStatus__Output as _gitaly_Ex
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
 import type { InternalGitalyClient as _gitaly_InternalGitalyClient, InternalGitalyDefinition as _gitaly_InternalGitalyDefinition } from './gitaly/InternalGitaly.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListPoolMetadataRequest as _gitaly_ListPoolMetadataRequest, ListPoolMetadataRequest__Output as _gitaly_ListPoolMetadataRequest__Output } from './gitaly/ListPoolMetadataRequest.ts';
 import type { ListPoolMetadataResponse as _gitaly_ListPoolMetadataResponse, ListPoolMetadataResponse__Output as _gitaly_ListPoolMetadataResponse__Output } from './gitaly/ListPoolMetadataResponse.ts';
 import type { ListPoolUpstreamsRequest as _gitaly_ListPoolUpstreamsRequest, ListPoolUpstreamsRequest__Output as _gitaly_ListPoolUpstreamsRequest__Output } from './gitaly/ListPoolUpstreamsRequest.ts';
@@ -67,6 +68,7 @@ export interface ProtoGrpcType {
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
     InternalGitaly: SubtypeConstructor<typeof grpc.Client, _gitaly_InternalGitalyClient> & { service: _gitaly_InternalGitalyDefinition }
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListPoolMetadataRequest: MessageTypeDefinition<_gitaly_ListPoolMetadataRequest, _gitaly_ListPoolMetadataRequest__Output>
     ListPoolMetadataResponse: MessageTypeDefinition<_gitaly_ListPoolMetadataResponse, _gitaly_ListPoolMetadataResponse__Output>
     ListPoolUpstreamsRequest: MessageTypeDefinition<_gitaly_ListPoolUpstreamsRequest, _gitaly_ListPoolUpstreamsRequest__Output>

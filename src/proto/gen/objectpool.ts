@@ -18,6 +18,7 @@ import type { GetObjectPoolRequest as _gitaly_GetObjectPoolRequest, GetObjectPoo
 import type { GetObjectPoolResponse as _gitaly_GetObjectPoolResponse, GetObjectPoolResponse__Output as _gitaly_GetObjectPoolResponse__Output } from './gitaly/GetObjectPoolResponse.ts';
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { LinkRepositoryToObjectPoolRequest as _gitaly_LinkRepositoryToObjectPoolRequest, LinkRepositoryToObjectPoolRequest__Output as _gitaly_LinkRepositoryToObjectPoolRequest__Output } from './gitaly/LinkRepositoryToObjectPoolRequest.ts';
 import type { LinkRepositoryToObjectPoolResponse as _gitaly_LinkRepositoryToObjectPoolResponse, LinkRepositoryToObjectPoolResponse__Output as _gitaly_LinkRepositoryToObjectPoolResponse__Output } from './gitaly/LinkRepositoryToObjectPoolResponse.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
@@ -78,6 +79,7 @@ export interface ProtoGrpcType {
     GetObjectPoolResponse: MessageTypeDefinition<_gitaly_GetObjectPoolResponse, _gitaly_GetObjectPoolResponse__Output>
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     LinkRepositoryToObjectPoolRequest: MessageTypeDefinition<_gitaly_LinkRepositoryToObjectPoolRequest, _gitaly_LinkRepositoryToObjectPoolRequest__Output>
     LinkRepositoryToObjectPoolResponse: MessageTypeDefinition<_gitaly_LinkRepositoryToObjectPoolResponse, _gitaly_LinkRepositoryToObjectPoolResponse__Output>
     ObjectFormat: EnumTypeDefinition

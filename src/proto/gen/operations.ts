@@ -17,6 +17,7 @@ import type { IndexError as _gitaly_IndexError, IndexError__Output as _gitaly_In
 import type { InvalidRefFormatError as _gitaly_InvalidRefFormatError, InvalidRefFormatError__Output as _gitaly_InvalidRefFormatError__Output } from './gitaly/InvalidRefFormatError.ts';
 import type { InvalidRevisionRange as _gitaly_InvalidRevisionRange, InvalidRevisionRange__Output as _gitaly_InvalidRevisionRange__Output } from './gitaly/InvalidRevisionRange.ts';
 import type { LimitError as _gitaly_LimitError, LimitError__Output as _gitaly_LimitError__Output } from './gitaly/LimitError.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { MergeConflictError as _gitaly_MergeConflictError, MergeConflictError__Output as _gitaly_MergeConflictError__Output } from './gitaly/MergeConflictError.ts';
 import type { NotAncestorError as _gitaly_NotAncestorError, NotAncestorError__Output as _gitaly_NotAncestorError__Output } from './gitaly/NotAncestorError.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
@@ -134,6 +135,7 @@ export interface ProtoGrpcType {
     InvalidRefFormatError: MessageTypeDefinition<_gitaly_InvalidRefFormatError, _gitaly_InvalidRefFormatError__Output>
     InvalidRevisionRange: MessageTypeDefinition<_gitaly_InvalidRevisionRange, _gitaly_InvalidRevisionRange__Output>
     LimitError: MessageTypeDefinition<_gitaly_LimitError, _gitaly_LimitError__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     MergeConflictError: MessageTypeDefinition<_gitaly_MergeConflictError, _gitaly_MergeConflictError__Output>
     NotAncestorError: MessageTypeDefinition<_gitaly_NotAncestorError, _gitaly_NotAncestorError__Output>
     ObjectFormat: EnumTypeDefinition

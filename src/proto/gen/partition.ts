@@ -10,6 +10,7 @@ import type { CommitTrailer as _gitaly_CommitTrailer, CommitTrailer__Output as _
 import type { ExitStatus as _gitaly_ExitStatus, ExitStatus__Output as _gitaly_ExitStatus__Output } from './gitaly/ExitStatus.ts';
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListPartitionsRequest as _gitaly_ListPartitionsRequest, ListPartitionsRequest__Output as _gitaly_ListPartitionsRequest__Output } from './gitaly/ListPartitionsRequest.ts';
 import type { ListPartitionsResponse as _gitaly_ListPartitionsResponse, ListPartitionsResponse__Output as _gitaly_ListPartitionsResponse__Output } from './gitaly/ListPartitionsResponse.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
@@ -62,6 +63,7 @@ export interface ProtoGrpcType {
     ExitStatus: MessageTypeDefinition<_gitaly_ExitStatus, _gitaly_ExitStatus__Output>
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListPartitionsRequest: MessageTypeDefinition<_gitaly_ListPartitionsRequest, _gitaly_ListPartitionsRequest__Output>
     ListPartitionsResponse: MessageTypeDefinition<_gitaly_ListPartitionsResponse, _gitaly_ListPartitionsResponse__Output>
     ObjectFormat: EnumTypeDefinition

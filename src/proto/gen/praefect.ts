@@ -12,6 +12,7 @@ import type { GetRepositoryMetadataRequest as _gitaly_GetRepositoryMetadataReque
 import type { GetRepositoryMetadataResponse as _gitaly_GetRepositoryMetadataResponse, GetRepositoryMetadataResponse__Output as _gitaly_GetRepositoryMetadataResponse__Output } from './gitaly/GetRepositoryMetadataResponse.ts';
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { MarkUnverifiedRequest as _gitaly_MarkUnverifiedRequest, MarkUnverifiedRequest__Output as _gitaly_MarkUnverifiedRequest__Output } from './gitaly/MarkUnverifiedRequest.ts';
 import type { MarkUnverifiedResponse as _gitaly_MarkUnverifiedResponse, MarkUnverifiedResponse__Output as _gitaly_MarkUnverifiedResponse__Output } from './gitaly/MarkUnverifiedResponse.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
@@ -72,6 +73,7 @@ export interface ProtoGrpcType {
     GetRepositoryMetadataResponse: MessageTypeDefinition<_gitaly_GetRepositoryMetadataResponse, _gitaly_GetRepositoryMetadataResponse__Output>
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     MarkUnverifiedRequest: MessageTypeDefinition<_gitaly_MarkUnverifiedRequest, _gitaly_MarkUnverifiedRequest__Output>
     MarkUnverifiedResponse: MessageTypeDefinition<_gitaly_MarkUnverifiedResponse, _gitaly_MarkUnverifiedResponse__Output>
     ObjectFormat: EnumTypeDefinition

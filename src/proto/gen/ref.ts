@@ -41,6 +41,7 @@ import type { IndexError as _gitaly_IndexError, IndexError__Output as _gitaly_In
 import type { InvalidRefFormatError as _gitaly_InvalidRefFormatError, InvalidRefFormatError__Output as _gitaly_InvalidRefFormatError__Output } from './gitaly/InvalidRefFormatError.ts';
 import type { InvalidRevisionRange as _gitaly_InvalidRevisionRange, InvalidRevisionRange__Output as _gitaly_InvalidRevisionRange__Output } from './gitaly/InvalidRevisionRange.ts';
 import type { LimitError as _gitaly_LimitError, LimitError__Output as _gitaly_LimitError__Output } from './gitaly/LimitError.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ListBranchNamesContainingCommitRequest as _gitaly_ListBranchNamesContainingCommitRequest, ListBranchNamesContainingCommitRequest__Output as _gitaly_ListBranchNamesContainingCommitRequest__Output } from './gitaly/ListBranchNamesContainingCommitRequest.ts';
 import type { ListBranchNamesContainingCommitResponse as _gitaly_ListBranchNamesContainingCommitResponse, ListBranchNamesContainingCommitResponse__Output as _gitaly_ListBranchNamesContainingCommitResponse__Output } from './gitaly/ListBranchNamesContainingCommitResponse.ts';
 import type { ListRefsRequest as _gitaly_ListRefsRequest, ListRefsRequest__Output as _gitaly_ListRefsRequest__Output } from './gitaly/ListRefsRequest.ts';
@@ -145,6 +146,7 @@ export interface ProtoGrpcType {
     InvalidRefFormatError: MessageTypeDefinition<_gitaly_InvalidRefFormatError, _gitaly_InvalidRefFormatError__Output>
     InvalidRevisionRange: MessageTypeDefinition<_gitaly_InvalidRevisionRange, _gitaly_InvalidRevisionRange__Output>
     LimitError: MessageTypeDefinition<_gitaly_LimitError, _gitaly_LimitError__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ListBranchNamesContainingCommitRequest: MessageTypeDefinition<_gitaly_ListBranchNamesContainingCommitRequest, _gitaly_ListBranchNamesContainingCommitRequest__Output>
     ListBranchNamesContainingCommitResponse: MessageTypeDefinition<_gitaly_ListBranchNamesContainingCommitResponse, _gitaly_ListBranchNamesContainingCommitResponse__Output>
     ListRefsRequest: MessageTypeDefinition<_gitaly_ListRefsRequest, _gitaly_ListRefsRequest__Output>

@@ -12,6 +12,7 @@ import type { FindRemoteRootRefRequest as _gitaly_FindRemoteRootRefRequest, Find
 import type { FindRemoteRootRefResponse as _gitaly_FindRemoteRootRefResponse, FindRemoteRootRefResponse__Output as _gitaly_FindRemoteRootRefResponse__Output } from './gitaly/FindRemoteRootRefResponse.ts';
 import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from './gitaly/GitCommit.ts';
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
 import type { OperationMsg as _gitaly_OperationMsg, OperationMsg__Output as _gitaly_OperationMsg__Output } from './gitaly/OperationMsg.ts';
 import type { PackfileNegotiationStatistics as _gitaly_PackfileNegotiationStatistics, PackfileNegotiationStatistics__Output as _gitaly_PackfileNegotiationStatistics__Output } from './gitaly/PackfileNegotiationStatistics.ts';
@@ -66,6 +67,7 @@ export interface ProtoGrpcType {
     FindRemoteRootRefResponse: MessageTypeDefinition<_gitaly_FindRemoteRootRefResponse, _gitaly_FindRemoteRootRefResponse__Output>
     GitCommit: MessageTypeDefinition<_gitaly_GitCommit, _gitaly_GitCommit__Output>
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ObjectFormat: EnumTypeDefinition
     ObjectPool: MessageTypeDefinition<_gitaly_ObjectPool, _gitaly_ObjectPool__Output>
     ObjectType: EnumTypeDefinition

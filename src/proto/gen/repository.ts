@@ -72,6 +72,7 @@ import type { IndexError as _gitaly_IndexError, IndexError__Output as _gitaly_In
 import type { InvalidRefFormatError as _gitaly_InvalidRefFormatError, InvalidRefFormatError__Output as _gitaly_InvalidRefFormatError__Output } from './gitaly/InvalidRefFormatError.ts';
 import type { InvalidRevisionRange as _gitaly_InvalidRevisionRange, InvalidRevisionRange__Output as _gitaly_InvalidRevisionRange__Output } from './gitaly/InvalidRevisionRange.ts';
 import type { LimitError as _gitaly_LimitError, LimitError__Output as _gitaly_LimitError__Output } from './gitaly/LimitError.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { MergeConflictError as _gitaly_MergeConflictError, MergeConflictError__Output as _gitaly_MergeConflictError__Output } from './gitaly/MergeConflictError.ts';
 import type { MigrateReferenceBackendRequest as _gitaly_MigrateReferenceBackendRequest, MigrateReferenceBackendRequest__Output as _gitaly_MigrateReferenceBackendRequest__Output } from './gitaly/MigrateReferenceBackendRequest.ts';
 import type { MigrateReferenceBackendResponse as _gitaly_MigrateReferenceBackendResponse, MigrateReferenceBackendResponse__Output as _gitaly_MigrateReferenceBackendResponse__Output } from './gitaly/MigrateReferenceBackendResponse.ts';
@@ -229,6 +230,7 @@ export interface ProtoGrpcType {
     InvalidRefFormatError: MessageTypeDefinition<_gitaly_InvalidRefFormatError, _gitaly_InvalidRefFormatError__Output>
     InvalidRevisionRange: MessageTypeDefinition<_gitaly_InvalidRevisionRange, _gitaly_InvalidRevisionRange__Output>
     LimitError: MessageTypeDefinition<_gitaly_LimitError, _gitaly_LimitError__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     MergeConflictError: MessageTypeDefinition<_gitaly_MergeConflictError, _gitaly_MergeConflictError__Output>
     MigrateReferenceBackendRequest: MessageTypeDefinition<_gitaly_MigrateReferenceBackendRequest, _gitaly_MigrateReferenceBackendRequest__Output>
     MigrateReferenceBackendResponse: MessageTypeDefinition<_gitaly_MigrateReferenceBackendResponse, _gitaly_MigrateReferenceBackendResponse__Output>

@@ -10,6 +10,7 @@ import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCo
 import type { GlobalOptions as _gitaly_GlobalOptions, GlobalOptions__Output as _gitaly_GlobalOptions__Output } from './gitaly/GlobalOptions.ts';
 import type { InfoRefsRequest as _gitaly_InfoRefsRequest, InfoRefsRequest__Output as _gitaly_InfoRefsRequest__Output } from './gitaly/InfoRefsRequest.ts';
 import type { InfoRefsResponse as _gitaly_InfoRefsResponse, InfoRefsResponse__Output as _gitaly_InfoRefsResponse__Output } from './gitaly/InfoRefsResponse.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from './gitaly/LineRange.ts';
 import type { ObjectPool as _gitaly_ObjectPool, ObjectPool__Output as _gitaly_ObjectPool__Output } from './gitaly/ObjectPool.ts';
 import type { OperationMsg as _gitaly_OperationMsg, OperationMsg__Output as _gitaly_OperationMsg__Output } from './gitaly/OperationMsg.ts';
 import type { PackfileNegotiationStatistics as _gitaly_PackfileNegotiationStatistics, PackfileNegotiationStatistics__Output as _gitaly_PackfileNegotiationStatistics__Output } from './gitaly/PackfileNegotiationStatistics.ts';
@@ -66,6 +67,7 @@ export interface ProtoGrpcType {
     GlobalOptions: MessageTypeDefinition<_gitaly_GlobalOptions, _gitaly_GlobalOptions__Output>
     InfoRefsRequest: MessageTypeDefinition<_gitaly_InfoRefsRequest, _gitaly_InfoRefsRequest__Output>
     InfoRefsResponse: MessageTypeDefinition<_gitaly_InfoRefsResponse, _gitaly_InfoRefsResponse__Output>
+    LineRange: MessageTypeDefinition<_gitaly_LineRange, _gitaly_LineRange__Output>
     ObjectFormat: EnumTypeDefinition
     ObjectPool: MessageTypeDefinition<_gitaly_ObjectPool, _gitaly_ObjectPool__Output>
     ObjectType: EnumTypeDefinition

@@ -5,8 +5,13 @@ import { chunkedParts } from "../chunked.ts";
 import { type CommitOptions, parseCommit } from "./parse-commit.ts";
 
 /** Reads the commits with these ids as Gitaly's messages, in groups that fit into one response. Leaves out ids that name no commit. */
-export function commitGroups(version: RepositoryVersion, oids: RevisionParts, signal: AbortSignal): AsyncGenerator<GitCommit[]> {
-  return chunkedParts(readGitCommits(version, oids, signal), commitBytes);
+export function commitGroups(
+  version: RepositoryVersion,
+  oids: RevisionParts,
+  signal: AbortSignal,
+  options: CommitOptions = {},
+): AsyncGenerator<GitCommit[]> {
+  return chunkedParts(readGitCommits(version, oids, signal, options), commitBytes);
 }
 
 /** Reads the same commits in the parts in which they come. */

@@ -1,5 +1,14 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { ahead, allEntries, flatPath, listTree, type PathEntry, TreeEntryFinder, type TreeOrder } from "../../content/index.ts";
+import {
+  ahead,
+  allEntries,
+  flatPath,
+  LastCommitsCache,
+  listTree,
+  type PathEntry,
+  TreeEntryFinder,
+  type TreeOrder,
+} from "../../content/index.ts";
 import type { GetTreeEntriesRequest__Output } from "../../proto/gen/gitaly/GetTreeEntriesRequest.ts";
 import type { GetTreeEntriesResponse } from "../../proto/gen/gitaly/GetTreeEntriesResponse.ts";
 import type { PaginationParameter__Output } from "../../proto/gen/gitaly/PaginationParameter.ts";
@@ -10,11 +19,18 @@ import { type CallContext, DetailedError, targetRepository } from "../../rpc/ind
 import { chunked } from "../chunked.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { commitBytes } from "./commit-groups.ts";
+import { lastCommitsOf } from "./entries-last-commits.ts";
 import { readTreePageToken, type TreePageToken, writeTreePageToken } from "./tree-page-token.ts";
 
 type Request = GetTreeEntriesRequest__Output;
 
-const orders: Readonly<Record<Request["sort"], TreeOrder>> = { DEFAULT: "git", TREES_FIRST: "trees first", FILESYSTEM: "by path" };
+/** The decoder keeps numbers that the .proto file does not define. */
+const orders: Readonly<Partial<Record<Request["sort"], TreeOrder>>> = {
+  TREES_FIRST: "trees first",
+  FILESYSTEM: "by path",
+  TREES_FIRST_FILESYSTEM: "trees first, by path",
+};
 const types = { blob: "BLOB", tree: "TREE", commit: "COMMIT" } as const;
 const overheadBytes = 32;
 
@@ -23,14 +39,12 @@ const overheadBytes = 32;
  * path to which a person goes on directly, past directories that hold only one other.
  */
 export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  const cache = new LastCommitsCache();
   return async function* (request: Request, call: CallContext): AsyncGenerator<GetTreeEntriesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);
-    if (request.path.length === 0) {
-      const detail = { type: "gitaly.GetTreeEntriesError", message: { path: { errorType: "ERROR_TYPE_EMPTY_PATH" } } };
-      throw new DetailedError("invalid_argument", "empty path", detail);
-    }
+    checkRequest(request);
     // "." is the root.
     const path = request.path.toString("latin1").replace(/^\.$|(?<=[^/])\/+$/, "");
     const { paginationParams: pagination, recursive } = request;
@@ -38,22 +52,36 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
 
     await using version = await openForRead(deps, name, call);
     const treeOid = token?.treeOid ?? (await findTree(version, revision, path, recursive, call.signal));
-    const listed = listTree(version, treeOid, { recursive, order: orders[request.sort] }, call.signal);
+    const listed = listTree(version, treeOid, { recursive, order: orders[request.sort] ?? "git" }, call.signal);
     const below = path === "" ? "" : `${path}/`;
     const { parts, nextCursor } = pagination
-      ? await cutPage(listed, pagination, token, { below, treeOid })
+      ? await cutPage(listed, { ...pagination, offset: request.offset }, token, { below, treeOid })
       : { parts: listed, nextCursor: "" };
 
     const commitOid = request.revision.toString("utf8");
+    const commit = request.withLastCommit ? await version.describeObject(revision, { as: "commit" }, call.signal) : undefined;
+    if (request.withLastCommit && !commit)
+      throw new CodedError("invalid_argument", "with_last_commit needs a revision that names a commit");
+    const history = commit && { version, repository: version.repoId ?? `${name.storageName}/${name.relativePath}`, commitOid: commit.oid };
     const withFlatPaths = !recursive && !request.skipFlatPaths;
     let paginationCursor: { nextCursor: string } | undefined = { nextCursor };
     for await (const part of parts) {
       const directories = withFlatPaths ? part.filter(({ type }) => type === "tree") : [];
+      const lastCommits =
+        history &&
+        (await lastCommitsOf(
+          cache,
+          history,
+          part.map((entry) => below + entry.path),
+          call.signal,
+        ));
       const flatPaths = ahead(directories, (entry) => flatPath(version, entry, call.signal));
       const messages: TreeEntry[] = [];
       for (const entry of part) {
         const flat = withFlatPaths && entry.type === "tree" ? (await flatPaths.next()).value : undefined;
-        messages.push(messageOf(entry, { below, commitOid, flat: flat ?? (withFlatPaths ? entry.path : undefined) }));
+        const message = messageOf(entry, { below, commitOid, flat: flat ?? (withFlatPaths ? entry.path : undefined) });
+        const lastCommit = lastCommits?.get(below + entry.path);
+        messages.push(lastCommit ? { ...message, lastCommit } : message);
       }
       for (const entries of chunked(messages, sizeOf)) {
         yield { entries, ...(paginationCursor && { paginationCursor }) };
@@ -61,6 +89,16 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
       }
     }
   };
+}
+
+function checkRequest({ path, offset, paginationParams }: Request): void {
+  if (path.length === 0) {
+    const detail = { type: "gitaly.GetTreeEntriesError", message: { path: { errorType: "ERROR_TYPE_EMPTY_PATH" } } };
+    throw new DetailedError("invalid_argument", "empty path", detail);
+  }
+  if (offset < 0) throw new CodedError("invalid_argument", "offset negative");
+  if (offset > 0 && !paginationParams) throw new CodedError("invalid_argument", "offset requires pagination_params");
+  if (offset > 0 && paginationParams?.pageToken) throw new CodedError("invalid_argument", "offset and page_token are mutually exclusive");
 }
 
 /** Finds the directory that the request names. Errors: as Gitaly's clients expect them. */
@@ -83,17 +121,16 @@ async function findTree(
 
 async function cutPage(
   listed: AsyncIterable<readonly PathEntry[]>,
-  { limit, pageToken }: PaginationParameter__Output,
+  { limit, pageToken, offset }: PaginationParameter__Output & Pick<Request, "offset">,
   token: TreePageToken | undefined,
   tree: { readonly below: ByteString; readonly treeOid: string },
 ): Promise<{ parts: readonly (readonly PathEntry[])[]; nextCursor: string }> {
   const entries = await allEntries(listed);
-  let start = 0;
+  let start = offset;
   if (token) {
     const { after } = token;
     start = entries.findIndex(({ oid, path }) => ("oid" in after ? oid === after.oid : tree.below + path === after.path)) + 1;
-    // Clients of Gitaly know this code.
-    if (start === 0) throw new CodedError("internal", `could not find starting OID: ${pageToken.slice(0, 200)}`);
+    if (start === 0) throw new CodedError("invalid_argument", `could not find starting OID: ${pageToken.slice(0, 200)}`);
   }
   if (limit === 0) return { parts: [], nextCursor: "" };
   const end = limit < 0 ? entries.length : start + limit;
@@ -111,6 +148,13 @@ function messageOf(
   return message;
 }
 
-function sizeOf({ oid = "", path, flatPath, commitOid = "" }: TreeEntry): number {
-  return oid.length + (path?.length ?? 0) + (flatPath?.length ?? 0) + 3 * commitOid.length + overheadBytes;
+function sizeOf({ oid = "", path, flatPath, commitOid = "", lastCommit }: TreeEntry): number {
+  return (
+    (lastCommit ? commitBytes(lastCommit) : 0) +
+    oid.length +
+    (path?.length ?? 0) +
+    (flatPath?.length ?? 0) +
+    3 * commitOid.length +
+    overheadBytes
+  );
 }

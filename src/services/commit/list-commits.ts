@@ -1,5 +1,5 @@
 import { CodedError, toByteString } from "../../base/index.ts";
-import { checkRevisions, walkCommits } from "../../content/index.ts";
+import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../content/index.ts";
 import type { ListCommitsRequest__Output } from "../../proto/gen/gitaly/ListCommitsRequest.ts";
 import type { ListCommitsResponse } from "../../proto/gen/gitaly/ListCommitsResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
@@ -16,6 +16,7 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const revisions = request.revisions.map(toByteString);
     if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
     inStep("invalid revision", () => checkRevisions(revisions));
+    if (request.follow) checkFollow(request);
     const latin1 = (bytes: Buffer) => bytes.toString("latin1");
     const filter = {
       ...timeLimits(request),
@@ -34,9 +35,13 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
     await using version = await openForRead(deps, name, call);
     const found = await findRevisions(version, revisions, call.signal);
     if (!found) throw new CodedError("failed_precondition", "a revision names no commit");
-    const page = new Page(walkCommits(version, found, filter, call.signal), request.paginationParams);
+    const mapAuthors = request.honorMailmap && filter.author !== undefined && (await readMailmap(version, call.signal)) !== undefined;
+    const page = new Page(
+      logCommits(version, found, { ...filter, follow: request.follow, mapAuthors }, call.signal),
+      request.paginationParams,
+    );
     let ready: ListCommitsResponse | undefined;
-    for await (const commits of commitGroups(version, page, call.signal)) {
+    for await (const commits of commitGroups(version, page, call.signal, { trailers: request.trailers })) {
       if (ready) yield ready;
       ready = { commits };
     }
@@ -44,16 +49,23 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
   };
 }
 
+/** Git loses track of a renamed path in a reversed walk, and if it skips the rename. */
+function checkFollow({ paths, reverse, skip }: ListCommitsRequest__Output): void {
+  if (paths.length !== 1) throw new CodedError("invalid_argument", "follow requires exactly one path");
+  if (reverse) throw new CodedError("invalid_argument", "follow is incompatible with reverse");
+  if (skip > 0) throw new CodedError("invalid_argument", "follow is incompatible with skip");
+}
+
 /** The ids after a page token, up to a limit, many at a time. */
 class Page implements AsyncIterable<readonly string[]> {
   /** The last id, and whether others follow it. They are right once all ids were read. */
   last = "";
   hasMore = false;
-  readonly #parts: AsyncIterable<readonly string[]>;
+  readonly #parts: AsyncIterable<readonly WalkedCommit[]>;
   readonly #token: string;
   readonly #limit: number;
 
-  constructor(parts: AsyncIterable<readonly string[]>, params: ListCommitsRequest__Output["paginationParams"]) {
+  constructor(parts: AsyncIterable<readonly WalkedCommit[]>, params: ListCommitsRequest__Output["paginationParams"]) {
     this.#parts = parts;
     this.#token = params?.pageToken ?? "";
     this.#limit = params && params.limit > 0 ? params.limit : Number.POSITIVE_INFINITY;
@@ -62,7 +74,8 @@ class Page implements AsyncIterable<readonly string[]> {
   async *[Symbol.asyncIterator](): AsyncGenerator<readonly string[]> {
     let isAfterToken = this.#token === "";
     let left = this.#limit;
-    for await (const part of this.#parts) {
+    for await (const commits of this.#parts) {
+      const part = commits.map(({ oid }) => oid);
       const start = isAfterToken ? 0 : part.indexOf(this.#token) + 1;
       isAfterToken ||= start > 0;
       const rest = isAfterToken ? part.slice(start) : [];

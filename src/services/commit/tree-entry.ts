@@ -1,5 +1,5 @@
 import { CodedError, withoutEnd } from "../../base/index.ts";
-import { openObject, TreeEntryFinder } from "../../content/index.ts";
+import { TreeEntryFinder } from "../../content/index.ts";
 import { typeOfMode } from "../../git/index.ts";
 import type { TreeEntryRequest__Output } from "../../proto/gen/gitaly/TreeEntryRequest.ts";
 import type { TreeEntryResponse } from "../../proto/gen/gitaly/TreeEntryResponse.ts";
@@ -7,6 +7,7 @@ import { checkRevision } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { blobMessages } from "../blob-messages.ts";
 import { openForRead } from "../open-for-read.ts";
+import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** TreeEntry: what a revision has at a path. Files come with their content, a symbolic link with its target, submodules without a size. */
@@ -20,6 +21,7 @@ export function treeEntry(deps: Pick<ServicesDeps, "repositories" | "storageName
     const [limit, maxSize] = [Number(request.limit), Number(request.maxSize)];
     if (limit < 0) throw new CodedError("invalid_argument", "negative Limit");
     if (maxSize < 0) throw new CodedError("invalid_argument", "negative MaxSize");
+    const range = lineRangeOf(request.lineRange);
 
     await using version = await openForRead(deps, name, call);
     const entry = await new TreeEntryFinder(version).find(revision, path, call.signal);
@@ -30,7 +32,7 @@ export function treeEntry(deps: Pick<ServicesDeps, "repositories" | "storageName
       yield { type: "COMMIT", oid, mode };
       return;
     }
-    const object = await openObject(version, oid, limit || -1, call.signal);
+    const object = await openLines(version, oid, { range, limitBytes: limit || -1 }, call.signal);
     if (object?.type !== type) throw new CodedError("corrupt", "git does not find the object that a tree names", { oid });
     const size = String(object.sizeBytes);
     if (type === "tree") {

@@ -15,7 +15,7 @@ import { signatureOf } from "../operation/signature.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
 
 const maxJsonBytes = 64 * 1024 * 1024;
 
@@ -44,7 +44,8 @@ export function resolveConflicts(deps: Deps) {
     await fetchTarget(deps, draft, header, signal);
     let newOid: string;
     try {
-      newOid = await resolve(draft, { ours, theirs, resolutions, message, author: committer, committer }, signal);
+      const signer = header.sign ? deps.signer : undefined;
+      newOid = await resolve(draft, { ours, theirs, resolutions, message, author: committer, committer, signer }, signal);
     } catch (error) {
       if (error instanceof Unresolved) return { resolutionError: error.message };
       throw explain(error);

@@ -1,4 +1,5 @@
 import { CodedError, toByteString } from "../../base/index.ts";
+import { mergeBase } from "../../content/index.ts";
 import { Draft, RebaseConflict, rebaseCommits } from "../../edits/index.ts";
 import type { UserRebaseConfirmableRequest__Output } from "../../proto/gen/gitaly/UserRebaseConfirmableRequest.ts";
 import type { UserRebaseConfirmableResponse } from "../../proto/gen/gitaly/UserRebaseConfirmableResponse.ts";
@@ -40,8 +41,10 @@ export function userRebaseConfirmable(deps: Deps) {
     await using draft = await Draft.begin(write.base);
     const upstream = await fetchStart(deps, draft, { repository: header.remoteRepository, name: remoteBranch }, signal);
     if (!(await draft.readCommit(branchSha, signal))) throw new CodedError("not_found", "reference not found", { branchSha });
+    const base = header.baseCommitId || undefined;
+    if (base !== undefined) await checkBase(draft, base, branchSha, signal);
     const committer = signatureOf(user, header.timestamp, deps.clock);
-    const rebaseSha = await rebaseCommits(draft, { branch: branchSha, upstream, committer }, signal).catch((error: unknown) => {
+    const rebaseSha = await rebaseCommits(draft, { branch: branchSha, upstream, base, committer }, signal).catch((error: unknown) => {
       throw explainRebase(error, [upstream, branchSha]);
     });
     yield { rebaseSha };
@@ -58,6 +61,16 @@ export function userRebaseConfirmable(deps: Deps) {
     await new CallerConsistency(deps, call).changed(name);
     yield { rebaseApplied: true };
   };
+}
+
+async function checkBase(draft: Draft, base: string, branch: string, signal: AbortSignal): Promise<void> {
+  const problem = objectIdProblem(base, draft.objectFormat);
+  if (problem !== undefined) throw new CodedError("invalid_argument", `invalid BaseCommitId: ${problem}`);
+  if (!(await draft.readCommit(base, signal)))
+    throw new CodedError("invalid_argument", "rebasing commits: resolving base commit: reference not found");
+  if ((await mergeBase(draft, [base, branch], signal)) !== base) {
+    throw new CodedError("failed_precondition", "rebasing commits: base commit is not an ancestor of branch");
+  }
 }
 
 function branchName(bytes: Buffer): string {

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { compileRefPattern, type RefOrder, selectRefs, sortRefs } from "../../content/index.ts";
+import { compileRefPattern, objectDates, type RefOrder, selectRefs, sortRefs } from "../../content/index.ts";
 import type { ListRefsRequest__Output, _gitaly_ListRefsRequest_SortBy__Output as SortBy } from "../../proto/gen/gitaly/ListRefsRequest.ts";
 import type { ListRefsResponse, _gitaly_ListRefsResponse_Reference as Reference } from "../../proto/gen/gitaly/ListRefsResponse.ts";
 import { oidLength, type RefEntry } from "../../refs/index.ts";
@@ -23,7 +23,7 @@ const orders: Readonly<Record<SortBy["key"], RefOrder["by"]>> = {
 };
 
 /** Upper bound for the encoded size of a reference's tags and lengths. */
-const referenceOverheadBytes = 32;
+const referenceOverheadBytes = 48;
 
 /**
  * ListRefs: the refs of one generation that match any pattern, in messages below 1 MiB. If the request asks for HEAD
@@ -49,8 +49,11 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const head = request.head && (page.length > 0 || !request.paginationParams) ? version.refs.get(version.head) : undefined;
     const listed = head ? [{ ...head, name: "HEAD" }, ...page] : page;
 
+    const tags = request.includeTaggerDate ? page.filter(({ peeled }) => peeled !== undefined).map(({ oid }) => oid) : [];
+    const taggedAt = tags.length > 0 ? await objectDates(version, new Set(tags), "creator", call.signal) : undefined;
+
     let remaining = listed.length;
-    const toReference = (ref: RefEntry) => referenceOf(ref, request.peelTags);
+    const toReference = (ref: RefEntry) => referenceOf(ref, request.peelTags, taggedAt?.get(ref.oid));
     for (const references of chunked(listed.map(toReference), sizeOf)) {
       remaining -= references.length;
       yield { references, ...(remaining === 0 && nextCursor !== "" ? { paginationCursor: { nextCursor } } : {}) };
@@ -100,8 +103,11 @@ function checkOids(oids: readonly Buffer[], hexLength: number): ReadonlySet<stri
   return new Set(checked);
 }
 
-function referenceOf({ name, oid, peeled }: RefEntry, peelTags: boolean): Reference & { name: Buffer } {
-  return { name: Buffer.from(name, "latin1"), target: oid, ...(peelTags && peeled !== undefined ? { peeledTarget: peeled } : {}) };
+function referenceOf({ name, oid, peeled }: RefEntry, peelTags: boolean, taggedAtSeconds?: number): Reference & { name: Buffer } {
+  const reference: Reference & { name: Buffer } = { name: Buffer.from(name, "latin1"), target: oid };
+  if (peelTags && peeled !== undefined) reference.peeledTarget = peeled;
+  if (taggedAtSeconds) reference.taggerDate = { seconds: taggedAtSeconds };
+  return reference;
 }
 
 function sizeOf(reference: Reference & { name: Buffer }): number {

@@ -1,12 +1,16 @@
 import { toByteString } from "../../base/index.ts";
-import { searchContent } from "../../content/index.ts";
+import { limitMatches, searchContent } from "../../content/index.ts";
 import type { SearchFilesByContentRequest__Output } from "../../proto/gen/gitaly/SearchFilesByContentRequest.ts";
 import type { SearchFilesByContentResponse } from "../../proto/gen/gitaly/SearchFilesByContentResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
+import { checkPathspecs } from "./check-pathspecs.ts";
 import { checkSearch } from "./check-search.ts";
+
+/** A match with a limit is held in memory, so larger limits count as this one. */
+const maxHeldBytes = 64 * 1024 ** 2;
 
 /** SearchFilesByContent: the lines of a revision that match a regular expression, with two lines around them. */
 export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -14,10 +18,15 @@ export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "
     const name = targetRepository(request.repository, deps.storageNames);
     const shownAs = checkSearch(request);
     const pattern = toByteString(request.query);
+    const paths = checkPathspecs(request.pathspecs);
     await using version = await openForRead(deps, name, call);
     const tree = await version.describeObject(shownAs, { as: "tree" }, call.signal);
     if (!tree) return;
-    for await (const part of searchContent(version, { oid: tree.oid, shownAs, pattern }, call.signal)) {
+    const parts = searchContent(version, { oid: tree.oid, shownAs, pattern, paths }, call.signal);
+    for await (const part of limitMatches(parts, {
+      maxMatches: request.limit,
+      maxMatchBytes: Math.min(request.maxMatchBytes, maxHeldBytes),
+    })) {
       if (part === "end") yield { endOfMatch: true };
       else for await (const { data } of dataMessages([part.data])) yield { matchData: data };
     }

@@ -2,7 +2,7 @@ import type { ServerInfoResponse } from "../../proto/gen/gitaly/ServerInfoRespon
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** ServerInfo: versions, and whether each storage is readable and writable. */
-export function serverInfo(deps: Pick<ServicesDeps, "node" | "repositories" | "storageNames" | "view">) {
+export function serverInfo(deps: Pick<ServicesDeps, "node" | "repositories" | "storageNames" | "view" | "gitalyVersion">) {
   return async (): Promise<ServerInfoResponse> => {
     const storages = deps.repositories.ifSet?.storages ?? [];
     const statuses = deps.storageNames.map((storageName) => {
@@ -16,6 +16,6 @@ export function serverInfo(deps: Pick<ServicesDeps, "node" | "repositories" | "s
         replicationFactor: deps.view().ring.replicas,
       };
     });
-    return { serverVersion: deps.node.version, gitVersion: deps.node.gitVersion, storageStatuses: statuses };
+    return { serverVersion: deps.gitalyVersion ?? deps.node.version, gitVersion: deps.node.gitVersion, storageStatuses: statuses };
   };
 }

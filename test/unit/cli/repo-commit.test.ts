@@ -42,7 +42,10 @@ test.each(["docs", "docs/", "docs/a"])("repo commit puts a new file in the place
   const connect = fakeConnect({
     ref: {
       listRefs: async function* () {
-        yield { references: [{ name: Buffer.from("refs/heads/main"), target: "1".repeat(40), peeledTarget: "" }], paginationCursor: null };
+        yield {
+          references: [{ name: Buffer.from("refs/heads/main"), target: "1".repeat(40), peeledTarget: "", taggerDate: null }],
+          paginationCursor: null,
+        };
       },
     },
     commit: {

@@ -9,6 +9,7 @@ export const _gitaly_GetTreeEntriesRequest_SortBy = {
   DEFAULT: 'DEFAULT',
   TREES_FIRST: 'TREES_FIRST',
   FILESYSTEM: 'FILESYSTEM',
+  TREES_FIRST_FILESYSTEM: 'TREES_FIRST_FILESYSTEM',
 } as const;
 
 export type _gitaly_GetTreeEntriesRequest_SortBy =
@@ -18,6 +19,8 @@ export type _gitaly_GetTreeEntriesRequest_SortBy =
   | 1
   | 'FILESYSTEM'
   | 2
+  | 'TREES_FIRST_FILESYSTEM'
+  | 3
 
 export type _gitaly_GetTreeEntriesRequest_SortBy__Output = typeof _gitaly_GetTreeEntriesRequest_SortBy[keyof typeof _gitaly_GetTreeEntriesRequest_SortBy]
 
@@ -29,6 +32,8 @@ export interface GetTreeEntriesRequest {
   'sort'?: (_gitaly_GetTreeEntriesRequest_SortBy);
   'paginationParams'?: (_gitaly_PaginationParameter | null);
   'skipFlatPaths'?: (boolean);
+  'withLastCommit'?: (boolean);
+  'offset'?: (number);
 }
 
 export interface GetTreeEntriesRequest__Output {
@@ -39,4 +44,6 @@ export interface GetTreeEntriesRequest__Output {
   'sort': (_gitaly_GetTreeEntriesRequest_SortBy__Output);
   'paginationParams': (_gitaly_PaginationParameter__Output | null);
   'skipFlatPaths': (boolean);
+  'withLastCommit': (boolean);
+  'offset': (number);
 }

@@ -40,6 +40,9 @@ export interface ListCommitsRequest {
   'skip'?: (number);
   'paths'?: (Buffer | Uint8Array | string)[];
   'globalOptions'?: (_gitaly_GlobalOptions | null);
+  'trailers'?: (boolean);
+  'follow'?: (boolean);
+  'honorMailmap'?: (boolean);
 }
 
 export interface ListCommitsRequest__Output {
@@ -59,4 +62,7 @@ export interface ListCommitsRequest__Output {
   'skip': (number);
   'paths': (Buffer)[];
   'globalOptions': (_gitaly_GlobalOptions__Output | null);
+  'trailers': (boolean);
+  'follow': (boolean);
+  'honorMailmap': (boolean);
 }

@@ -45,6 +45,7 @@ export interface ListRefsRequest {
   'paginationParams'?: (_gitaly_PaginationParameter | null);
   'ignoreCase'?: (boolean);
   'excludePatterns'?: (Buffer | Uint8Array | string)[];
+  'includeTaggerDate'?: (boolean);
 }
 
 export interface ListRefsRequest__Output {
@@ -57,4 +58,5 @@ export interface ListRefsRequest__Output {
   'paginationParams': (_gitaly_PaginationParameter__Output | null);
   'ignoreCase': (boolean);
   'excludePatterns': (Buffer)[];
+  'includeTaggerDate': (boolean);
 }

@@ -14,6 +14,7 @@ export interface ResolveConflictsRequestHeader {
   'commitMessage'?: (Buffer | Uint8Array | string);
   'user'?: (_gitaly_User | null);
   'timestamp'?: (_google_protobuf_Timestamp | null);
+  'sign'?: (boolean);
 }
 
 export interface ResolveConflictsRequestHeader__Output {
@@ -26,4 +27,5 @@ export interface ResolveConflictsRequestHeader__Output {
   'commitMessage': (Buffer);
   'user': (_gitaly_User__Output | null);
   'timestamp': (_google_protobuf_Timestamp__Output | null);
+  'sign': (boolean);
 }

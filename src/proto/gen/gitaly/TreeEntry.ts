@@ -1,5 +1,6 @@
 // Original file: proto/commit.proto
 
+import type { GitCommit as _gitaly_GitCommit, GitCommit__Output as _gitaly_GitCommit__Output } from '../gitaly/GitCommit.ts';
 
 // Original file: proto/commit.proto
 
@@ -26,6 +27,7 @@ export interface TreeEntry {
   'mode'?: (number);
   'commitOid'?: (string);
   'flatPath'?: (Buffer | Uint8Array | string);
+  'lastCommit'?: (_gitaly_GitCommit | null);
 }
 
 export interface TreeEntry__Output {
@@ -35,4 +37,5 @@ export interface TreeEntry__Output {
   'mode': (number);
   'commitOid': (string);
   'flatPath': (Buffer);
+  'lastCommit': (_gitaly_GitCommit__Output | null);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/commit.proto
 
 import type { Repository as _gitaly_Repository, Repository__Output as _gitaly_Repository__Output } from '../gitaly/Repository.ts';
+import type { LineRange as _gitaly_LineRange, LineRange__Output as _gitaly_LineRange__Output } from '../gitaly/LineRange.ts';
 import type { Long } from '@grpc/proto-loader';
 
 export interface TreeEntryRequest {
@@ -9,6 +10,7 @@ export interface TreeEntryRequest {
   'path'?: (Buffer | Uint8Array | string);
   'limit'?: (number | string | Long);
   'maxSize'?: (number | string | Long);
+  'lineRange'?: (_gitaly_LineRange | null);
 }
 
 export interface TreeEntryRequest__Output {
@@ -17,4 +19,5 @@ export interface TreeEntryRequest__Output {
   'path': (Buffer);
   'limit': (string);
   'maxSize': (string);
+  'lineRange': (_gitaly_LineRange__Output | null);
 }

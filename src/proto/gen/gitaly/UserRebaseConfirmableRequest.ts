@@ -14,6 +14,7 @@ export interface _gitaly_UserRebaseConfirmableRequest_Header {
   'remoteBranch'?: (Buffer | Uint8Array | string);
   'gitPushOptions'?: (string)[];
   'timestamp'?: (_google_protobuf_Timestamp | null);
+  'baseCommitId'?: (string);
 }
 
 export interface _gitaly_UserRebaseConfirmableRequest_Header__Output {
@@ -26,6 +27,7 @@ export interface _gitaly_UserRebaseConfirmableRequest_Header__Output {
   'remoteBranch': (Buffer);
   'gitPushOptions': (string)[];
   'timestamp': (_google_protobuf_Timestamp__Output | null);
+  'baseCommitId': (string);
 }
 
 export interface UserRebaseConfirmableRequest {

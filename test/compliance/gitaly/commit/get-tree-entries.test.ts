@@ -74,7 +74,7 @@ onEachKindOfNode((node) => {
     expect(paths(await list(".", { paginationParams: { limit: 0 } }))).toEqual([]);
     expect(paths(await list(".", { paginationParams: { limit: -1 } }))).toEqual(paths(await list(".")));
     const bad = ask(".", { paginationParams: { limit: 1, pageToken: "none" } });
-    expect(await node.failure(method, bad)).toMatchObject({ code: status.INTERNAL, message: "could not find starting OID: none" });
+    expect(await node.failure(method, bad)).toMatchObject({ code: status.INVALID_ARGUMENT, message: "could not find starting OID: none" });
   });
 
   test("errors say what is wrong", async () => {

@@ -30,6 +30,7 @@ function request(content: Partial<ListRefsRequest__Output> & { like?: string[] }
     paginationParams: null,
     ignoreCase: false,
     excludePatterns: [],
+    includeTaggerDate: false,
     ...content,
   };
 }
