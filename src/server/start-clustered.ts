@@ -97,7 +97,11 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const catalogConflict = () => databaseConflict(node.views.current);
   const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
-  const hooked = { hooks: await openHooks(config, { ...parts, git }), cluster: noticeCluster(node, catalog), storedHooksDir: await storedHooksDir(config, dataDir) };
+  const hooked = {
+    hooks: await openHooks(config, { ...parts, git }),
+    cluster: noticeCluster(node, catalog),
+    storedHooksDir: await storedHooksDir(config, dataDir),
+  };
   const purging = {
     purgeOtherCaches: (path: string, limited: AbortSignal) => purgeOtherCaches(path, node.views.current, credentials, limited),
   };
@@ -188,7 +192,7 @@ function careOf(
       upkeep.used(generation);
       takeover.used(generation.path);
     },
-    prune: (path, signal) => upkeep.prune(path, signal),
+    prune: (path, signal, which) => upkeep.prune(path, signal, which),
     optimize: (path, wish, signal) => upkeep.optimize(path, wish, signal),
   };
 }

@@ -5,7 +5,7 @@ import { clusterService } from "./cluster/cluster-service.ts";
 import { commitService } from "./commit/commit-service.ts";
 import { conflictsService } from "./conflicts/conflicts-service.ts";
 import { diffService } from "./diff/diff-service.ts";
-import { walkRepos } from "./internal/walk-repos.ts";
+import { walkRepos } from "./internal-gitaly/walk-repos.ts";
 import { objectPoolService } from "./object-pool/object-pool-service.ts";
 import { operationService } from "./operation/operation-service.ts";
 import { refService } from "./ref/ref-service.ts";

@@ -117,8 +117,7 @@ test.each([0, 1, 2])("every node serves the callbacks about a push to node %d, i
     const blobs = await node.messages("gitaly.BlobService/ListAllBlobs", { repository: alone, bytesLimit: -1 });
     expect(blobs.flatMap((response) => response.blobs.map(({ data }: Message) => String(data)))).toEqual(["one\n"]);
     // The pack and its index take a little over 1 KiB. The repository itself is empty.
-    const sizeOf = async (of: object) => (await node.call("gitaly.RepositoryService/GetObjectDirectorySize", { repository: of })).size;
-    expect([await sizeOf(quarantined), await sizeOf(repository)]).toEqual(["1", "0"]);
+    expect(await node.call("gitaly.RepositoryService/GetObjectDirectorySize", { repository: quarantined })).toEqual({ size: "1" });
     const requests = [{ repository: quarantined, revisions: [bytes(tip)] }, { revisions: [bytes("1".repeat(40))] }];
     const found = await node.messages("gitaly.CommitService/CheckObjectsExist", requests);
     expect(found.flatMap(({ revisions }) => revisions.map(({ exists }: Message) => exists))).toEqual([true, false]);

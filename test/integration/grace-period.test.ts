@@ -26,6 +26,7 @@ async function openScene() {
       const request = { repository: repositoryAt("a.git"), user, author: user, commitMessage: Buffer.from("squash"), startSha, endSha };
       return (await client.operation.userSquash(request)).squashSha;
     },
+    pruneUnreachable: () => client.repository.pruneUnreachableObjects({ repository: repositoryAt("a.git") }),
     /** Whether a fetch by id gets the commit with its whole history. */
     isServed: async (oid: string) => {
       const dir = `${nodes.root}/fetch-${fetches++}`;
@@ -68,4 +69,18 @@ test("a repository without refs keeps its objects for a day, and then ends up wi
   expect(await isServed(tip)).toBe(false);
   await run(["push", "main", 0, 0]);
   expect(await isServed(tip)).toBe(true);
+});
+
+test("PruneUnreachableObjects drops small garbage too, but nothing of the last 30 minutes", async () => {
+  await using scene = await openScene();
+  const { nodes, run, tipOf, squash, isServed, pruneUnreachable } = scene;
+  await run(["push", "old", 1, 1], ["push", "topic", 2, 1]);
+  const old = tipOf("old");
+  await run(["deleteRef", "refs/heads/old"]);
+  await pruneUnreachable();
+  expect(await isServed(old)).toBe(true);
+  await nodes.ageStore(hour);
+  const recent = await squash(tipOf("main"), tipOf("topic"));
+  await pruneUnreachable();
+  expect([await isServed(old), await isServed(recent), await isServed(tipOf("topic"))]).toEqual([false, true, true]);
 });

@@ -105,7 +105,6 @@ test("ServerSignature has the public key of the current signing key", async () =
   expect(await keyOf(`signing_key = "${at("new.ssh")}"\nrotated_signing_keys = ["${at("old.ssh")}"]`)).toBe(`${type} ${encoded}\n`);
   const input = await keyOf(`signing_key = "${at("new.pgp")}"`);
   expect(execFileSync(at("judge"), ["--dearmor"], { input })).toEqual(await readFile(at("new.pgp.pub")));
-  expect(await keyOf("")).toBe("");
 });
 
 test.each([

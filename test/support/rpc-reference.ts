@@ -15,6 +15,11 @@ Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid st
 \`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (retry), or a [redirect](../design/routing.md).
 `;
 
+const calledByGitlab: ReadonlySet<string> = new Set([
+  ...["CreateRepositoryFromURL", "FetchRemote", "UpdateRemoteMirror", "FindRemoteRepository", "FindRemoteRootRef", "ReplicateRepository"],
+  ...["RewriteHistory", "ApplyBfgObjectMapStream", "BackupRepository", "RestoreRepository", "WriteBackupID", "ReadLatestBackupID"],
+]);
+
 const kinds = ["unary", "server streaming", "client streaming", "bidirectional streaming"];
 
 /** The text of docs/reference/rpc.md. `served` has names such as `gitaly.RefService/ListRefs`. */
@@ -27,11 +32,31 @@ export function rpcReference(served: readonly string[]): string {
     const rows = service.methodsArray.filter(({ name }) => isServed(service, name)).map(row);
     return rows.length === 0 ? [] : [[`## ${service.fullName.slice(1)}`, "", header, ...rows, ""].join("\n")];
   });
-  const others = services.flatMap((service) => {
-    const names = service.methodsArray.filter(({ name }) => !isServed(service, name)).map(({ name }) => `\`${name}\``);
-    return names.length === 0 ? [] : [`- ${service.name}: ${names.join(", ")}`];
-  });
-  const rest = ["## Not built yet", "", "These return `UNIMPLEMENTED` with their name:", "", ...others, ""].join("\n");
+  const missing = (isWanted: boolean) =>
+    services.flatMap((service) => {
+      const names = service.methodsArray
+        .map(({ name }) => name)
+        .filter((name) => !isServed(service, name) && calledByGitlab.has(name) === isWanted);
+      return names.length === 0 ? [] : [`- ${service.name}: ${names.map((name) => `\`${name}\``).join(", ")}`];
+    });
+  const rest = [
+    ...[
+      "## Not built yet",
+      "",
+      "GitLab or `gitaly-backup` calls these. They return `UNIMPLEMENTED` with their name:",
+      "",
+      ...missing(true),
+      "",
+    ],
+    ...[
+      "## Not planned",
+      "",
+      "These also return `UNIMPLEMENTED`. They serve only Gitaly's or Praefect's internals, or have no known caller:",
+      "",
+      ...missing(false),
+      "",
+    ],
+  ].join("\n");
   return [intro, ...sections, rest].join("\n");
 }
 

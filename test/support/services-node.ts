@@ -88,7 +88,7 @@ export async function startServicesNode(
       store,
       cluster: { self: name, nodes: () => change.nodes ?? new Map([[name, true]]), isMine: () => true },
       onUsed: (generation) => upkeep.used(generation),
-      prune: (path, signal) => upkeep.prune(path, signal),
+      prune: (path, signal, which) => upkeep.prune(path, signal, which),
       optimize: (path, wish, signal) => upkeep.optimize(path, wish, signal),
     },
   );

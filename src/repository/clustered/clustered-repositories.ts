@@ -86,8 +86,8 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly onUsed: (generation: Generation) => void;
   /** Called when a call begins to read a repository. The result is disposed at its end. Default: nobody wants to know. */
   readonly onRead?: (relativePath: string) => Disposable;
-  /** Drops the objects of a repository that no ref reaches. */
-  readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
+  /** Drops the objects of a repository that no ref reaches: by default all, with "old" all but recent ones. */
+  readonly prune: (relativePath: string, signal: AbortSignal, which?: "always" | "old") => Promise<void>;
   /** See `Repositories.optimize`. */
   readonly optimize: (relativePath: string, options: { readonly all: boolean }, signal: AbortSignal) => Promise<void>;
 }
@@ -227,7 +227,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   async prune({ relativePath }: RepositoryName, signal: AbortSignal): Promise<void> {
     this.#checkWritable();
-    await this.#deps.prune(relativePath, signal);
+    await this.#deps.prune(relativePath, signal, "old");
   }
 
   async remove({ relativePath }: RepositoryName, signal: AbortSignal): Promise<void> {

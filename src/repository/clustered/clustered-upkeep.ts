@@ -16,7 +16,7 @@ import {
 import type { RepackOptions, RepositoryUpkeep, StoredVersion } from "../upkeep.ts";
 import { DamageControl } from "./damage-control.ts";
 import { generationSizeBytes } from "./generation-size.ts";
-import { isPastGrace, type KeptObjects, keptObjects } from "./grace-period.ts";
+import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
 import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
@@ -127,13 +127,17 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
     return replaced?.version ?? postponed;
   }
 
-  async prune(relativePath: string, signal: AbortSignal): Promise<void> {
+  /** With "old", the objects of recent packs stay. */
+  async prune(relativePath: string, signal: AbortSignal, which: "always" | "old" = "always"): Promise<void> {
+    const newest = which === "old" ? await this.#deps.storage.newest(relativePath, signal) : undefined;
+    // A repack would drop nothing, and make the packs younger still.
+    if (newest && (await recentPacks(newest, this.#deps, signal)).length === newest.packs.length) return;
     for (let attempt = 0; !(await this.#isPruned(relativePath, signal)); attempt++) {
       if (attempt === maxPrunes) {
         const message = "unreachable objects were not pruned, because other changes kept getting in the way; try again";
         throw new CodedError("conflict", message, { relativePath, attempts: maxPrunes });
       }
-      const replaced = await this.#replace(relativePath, allPacks, signal, (lease, _, dir) => this.#packAll(lease, "always", dir, signal));
+      const replaced = await this.#replace(relativePath, allPacks, signal, (lease, _, dir) => this.#packAll(lease, which, dir, signal));
       if (replaced?.hasPruned) return;
     }
   }
@@ -148,19 +152,19 @@ export class ClusteredUpkeep implements RepositoryUpkeep {
     return await this.#repairing(lease, signal, () => holdExactly(lease.generation, lease, tips, this.#deps, signal));
   }
 
-  async #packAll(lease: RepositoryLease, prune: RepackOptions["prune"], dir: string, signal: AbortSignal): Promise<WrittenPacks> {
+  async #packAll(lease: RepositoryLease, prune: RepackOptions["prune"] | "old", dir: string, signal: AbortSignal): Promise<WrittenPacks> {
     const { generation } = lease;
     const source = await packsToReplace(lease, generation.packs, await lease.snapshot(signal, { withRefs: true }), dir);
     const repacked = await this.#deps.git.repack(source, dir, signal);
     const { reachable, unreachable, commitGraphFile } = repacked;
-    const kept: KeptObjects =
-      prune === "large" && reachable
-        ? await keptObjects(generation, { source, repacked, dir }, this.#deps, signal)
-        : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
+    const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable ? keptObjects : undefined;
+    const kept: KeptObjects = chooseKept
+      ? await chooseKept(generation, { source, repacked, dir }, this.#deps, signal)
+      : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
     const packs = [kept.pack, reachable].filter((pack) => pack !== undefined);
     const written = { packs, reachable, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
     if (!unreachable || !kept.prunes) return { ...written, prunes: false };
-    const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(lease, packs, newest, prune === "large", limited);
+    const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(lease, packs, newest, prune !== "always", limited);
     return { ...written, prunes: true, unreachable: { pack: unreachable, isNeeded } };
   }
 

@@ -9,6 +9,9 @@ import { generationSizeBytes } from "./generation-size.ts";
 /** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
 const graceMs = 24 * 3_600_000;
 
+/** A prune that a client asks for keeps what was written within this time, as in Gitaly. */
+const requestedGraceMs = 30 * 60_000;
+
 /** Unreachable objects stay until they take this many bytes, and this part of the repository: clients may still ask for them by id. */
 const minPrunedBytes = 10 * 1024 ** 2;
 const minPrunedShare = 0.2;
@@ -61,4 +64,26 @@ export async function keptObjects(
     throw error;
   }
   return (await isPastGrace(generation, [oldest], deps, signal)) ? { pack, prunes: true } : { pack, aging: oldest, prunes: false };
+}
+
+/** The packs whose unreachable objects a requested prune keeps. */
+export async function recentPacks({ poolId, packs }: Generation, { storage }: GraceDeps, signal: AbortSignal): Promise<readonly Pack[]> {
+  const recent: Pack[] = [];
+  for (const one of packs) if (!(await storage.areOlderThan(poolId, [one.pack], requestedGraceMs, signal))) recent.push(one);
+  return recent;
+}
+
+/** Decides what a requested prune keeps: the unreachable objects of recent packs, with everything that they reach. Errors: `git_failed`. */
+export async function keptRecentObjects(
+  generation: Generation,
+  { source, repacked, dir }: { readonly source: PacksToReplace; readonly repacked: Repacked; readonly dir: string },
+  deps: GraceDeps,
+  signal: AbortSignal,
+): Promise<KeptObjects> {
+  const { reachable, unreachable } = repacked;
+  if (!unreachable) return { pack: undefined, prunes: false };
+  const recentIndexes = (await recentPacks(generation, deps, signal)).map(
+    (pack) => `${packBaseIn(source.objectDir, generation, pack)}.idx`,
+  );
+  return { pack: await deps.git.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal), prunes: true };
 }

@@ -8,7 +8,7 @@ const socket = "http+unix://%2Fvar%2Fopt%2Fgitlab%2Fgitlab-workhorse%2Fsockets%2
 
 test("hooks have a minute, and none are set by default", () => {
   const urls = { "pre-receive": undefined, update: undefined, "post-receive": undefined };
-  expect(load("").hooks).toEqual({ customHooksDir: undefined, timeoutMs: 60_000, urls, webhookSecret: undefined });
+  expect(load("").hooks).toEqual({ customHooksDir: undefined, runStored: false, timeoutMs: 60_000, urls, webhookSecret: undefined });
   const toml = `
 [hooks]
 custom_hooks_dir = "hooks"
@@ -18,7 +18,7 @@ update_url = "http://h/b"
 post_receive_url = "http://h/c"
 webhook_secret = "known to few"`;
   expect(load(toml).hooks).toEqual({
-    ...{ customHooksDir: "/home/u/hooks", timeoutMs: 90_000, webhookSecret: "known to few" },
+    ...{ customHooksDir: "/home/u/hooks", runStored: false, timeoutMs: 90_000, webhookSecret: "known to few" },
     urls: { "pre-receive": "http://h/a", update: "http://h/b", "post-receive": "http://h/c" },
   });
   expect(showConfig(configInput({ toml })).toml).not.toContain("known to few");

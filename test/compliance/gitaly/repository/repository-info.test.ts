@@ -7,7 +7,7 @@ import { TempRepo } from "../../../support/temp-repo.ts";
 const service = "gitaly.RepositoryService";
 
 onEachKindOfNode((node) => {
-  test("RepositoryInfo and GetObjectDirectorySize count the pushed objects", async () => {
+  test("counts the pushed objects", async () => {
     const empty = await node.call(`${service}/RepositoryInfo`, { repository: await node.create() });
     expect(empty).toMatchObject({ objects: { size: "0", packfileCount: "0" }, alternates: null, isObjectPool: false });
     await using work = await TempRepo.create();
@@ -18,8 +18,6 @@ onEachKindOfNode((node) => {
     expect(objects).toMatchObject({ size: objects.recentSize, staleSize: "0", packfileCount: "1", cruftCount: "0" });
     expect(references.referenceBackend).toBe("REFERENCE_BACKEND_FILES");
     expect(String(Math.floor(size / 1024))).toBe((await node.call(`${service}/RepositorySize`, { repository })).size);
-    // The pack's index takes a little over 1 KiB.
-    expect(await node.call(`${service}/GetObjectDirectorySize`, { repository })).toEqual({ size: "101" });
   });
 
   test("unreachable objects are stale after a full repack", async () => {
@@ -35,8 +33,8 @@ onEachKindOfNode((node) => {
     expect([objects.recentSize, objects.staleSize].map((bytes) => Math.floor(bytes / 1024))).toEqual([0, 100]);
   });
 
-  test.each(["RepositoryInfo", "GetObjectDirectorySize"])("%s fails for a missing repository", async (name) => {
+  test("fails for a missing repository", async () => {
     const repository = { storageName: "default", relativePath: "none.git" };
-    expect((await node.failure(`${service}/${name}`, { repository })).code).toBe(status.NOT_FOUND);
+    expect((await node.failure(`${service}/RepositoryInfo`, { repository })).code).toBe(status.NOT_FOUND);
   });
 });

@@ -3,19 +3,15 @@ import { readFile, readlink, stat, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { paxHeader } from "../../../../src/content/archives/tar-header.ts";
 import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
 import { writeHook } from "../../../support/hook-scenes.ts";
 import { TempRepo } from "../../../support/temp-repo.ts";
 
 const [get, set] = ["gitaly.RepositoryService/GetCustomHooks", "gitaly.RepositoryService/SetCustomHooks"];
-const entry = (path: string, linkTarget?: string) => paxHeader({ path, sizeBytes: 0, modifiedSeconds: 0, mode: 0o755, linkTarget });
-const archiveOf = (...entries: Buffer[]) => Buffer.concat([...entries, Buffer.alloc(1024)]);
+const namesIn = (input: Buffer) => execFileSync("tar", ["-t"], { input, encoding: "utf8" }).trim().split("\n");
 
 onEachKindOfNode((node) => {
-  const stored = async (repository: object) => Buffer.concat((await node.messages(get, { repository })).map(({ data }) => data));
-  const namesIn = (input: Buffer) => execFileSync("tar", ["-t"], { input, encoding: "utf8" }).trim().split("\n");
-
   test("hooks come back with their content, modes and links, and a later archive replaces them", async () => {
     await using from = await TempRepo.create({ init: false });
     await using to = await TempRepo.create({ init: false });
@@ -28,7 +24,7 @@ onEachKindOfNode((node) => {
     const repository = await node.create();
     expect(await node.messages(get, { repository })).toEqual([]);
     await node.call(set, [{ repository, data: data.subarray(0, 700) }, { data: data.subarray(700) }]);
-    execFileSync("tar", ["-xp"], { cwd: to.dir, input: await stored(repository) });
+    execFileSync("tar", ["-xp"], { cwd: to.dir, input: await storedHooks(node, repository) });
     for (const path of ["custom_hooks/pre-receive", long]) {
       const read = async (dir: string) => [await readFile(join(dir, path), "utf8"), (await stat(join(dir, path))).mode];
       expect(await read(to.dir)).toEqual(await read(from.dir));
@@ -37,7 +33,7 @@ onEachKindOfNode((node) => {
     await expect(stat(join(to.dir, "elsewhere"))).rejects.toThrow("ENOENT");
 
     await node.call(set, [{ repository, data: archiveOf(entry("custom_hooks/post-receive")) }]);
-    expect(namesIn(await stored(repository))).toEqual(["custom_hooks/", "custom_hooks/post-receive"]);
+    expect(namesIn(await storedHooks(node, repository))).toEqual(["custom_hooks/", "custom_hooks/post-receive"]);
     await node.call(set, [{ repository }]);
     expect(await node.messages(get, { repository })).toEqual([]);
   });
@@ -54,17 +50,6 @@ onEachKindOfNode((node) => {
     ]) {
       expect((await node.failure(set, [{ repository, data }])).code).toBe(status.INVALID_ARGUMENT);
     }
-    expect(namesIn(await stored(repository))).toEqual(["custom_hooks/", "custom_hooks/kept"]);
-  });
-
-  test("hooks end with their repository", async () => {
-    const repository = await node.create();
-    const request = [{ repository, data: archiveOf(entry("custom_hooks/update")) }];
-    await node.call(set, request);
-    await node.call("gitaly.RepositoryService/RemoveRepository", { repository });
-    expect((await node.failure(set, request)).code).toBe(status.NOT_FOUND);
-    expect((await node.failure(get, { repository })).code).toBe(status.NOT_FOUND);
-    await node.call("gitaly.RepositoryService/CreateRepository", { repository });
-    expect(await node.messages(get, { repository })).toEqual([]);
+    expect(namesIn(await storedHooks(node, repository))).toEqual(["custom_hooks/", "custom_hooks/kept"]);
   });
 });
