@@ -1,19 +1,15 @@
 import { expect, test } from "vitest";
-import type { Action, Step } from "../support/model/operations.ts";
-import { runSequence, shrink } from "../support/model/run.ts";
-import { runSeeds } from "../support/model/run-seeds.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { type Action, operations, type Step } from "../support/model/operations.ts";
+import { runSeed, runSequence, shrink } from "../support/model/run.ts";
 
-const range = sized({
-  ci: { firstSeed: 1, sequences: 3, minutes: Infinity },
-  soak: { firstSeed: testSeed(), sequences: Infinity, minutes: 10 },
-});
+/** Together they apply every operation. A change of the stories changes their sequences, and may need other seeds. */
+const seeds = [983, 1307, 1779];
 
-test("random sequences of operations leave whole nodes equal to the model", {
-  timeout: sized({ ci: 300_000, soak: 1_800_000 }),
-}, async () => {
-  const report = sized({ ci: (_line: string) => {}, soak: (line: string) => void process.stdout.write(`${line}\n`) });
-  expect(await runSeeds(range, report)).toBeGreaterThan(30);
+test("random sequences of every operation leave whole nodes equal to the model", { timeout: 300_000 }, async () => {
+  const outcomes = [];
+  for (const seed of seeds) outcomes.push(await runSeed(seed));
+  expect(new Set(outcomes.flatMap(({ applied }) => applied))).toEqual(new Set(Object.keys(operations)));
+  expect(outcomes.some(({ uriDownloads }) => uriDownloads > 0)).toBe(true);
 });
 
 // Shrunk sequences that once failed. Each follows the creation of the repository and a first push.
