@@ -24,7 +24,7 @@ export { quarantineHolder, quarantinePath } from "./quarantine-path.ts";
 export { type Random, randomHex, shuffle, systemRandom } from "./random.ts";
 export { readMessages } from "./read-messages.ts";
 export { checkRelativePath } from "./relative-path.ts";
-export type { QuarantineName, RepositoryName, RequestedRepository } from "./repository-name.ts";
+export { defaultStorageName, type QuarantineName, type RepositoryName, type RequestedRepository } from "./repository-name.ts";
 export { Running } from "./running.ts";
 export { Semaphore } from "./semaphore.ts";
 export { shellWord } from "./shell-word.ts";

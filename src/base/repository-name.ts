@@ -17,3 +17,6 @@ export interface RequestedRepository extends RepositoryName {
   /** Undefined unless the request is about a push that is not through yet. */
   readonly quarantine?: QuarantineName;
 }
+
+/** The name of a cluster's storage unless it is configured. Version 0.1.0 knows no other. */
+export const defaultStorageName = "default";

@@ -98,6 +98,7 @@ export interface Config {
     readonly zone: string;
     /** Undefined means the value of the cluster; 0 for its first node. */
     readonly hashSeed: bigint | undefined;
+    readonly storageName: string;
     readonly label: string;
     /** Keys in base64. The first one encrypts gossip, and each of them can decrypt it. Without keys, gossip is plaintext. */
     readonly encryptionKeys: readonly string[];

@@ -18,7 +18,7 @@ const http: Guard = {
   advice: () => "give http.auth",
 };
 
-/** The guards by listener. Nothing guards the other listeners yet. */
+/** The guards by listener. That for metrics needs none: as in Gitaly it exists only if the operator names it, and serves nothing else. */
 export const guards: Readonly<Record<string, Guard>> = {
   gRPC: token,
   "gRPC over TLS": { ...token, isUp: (merged) => token.isUp(merged) || merged.settings.has("tls.client_ca_path") },

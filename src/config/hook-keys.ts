@@ -35,6 +35,13 @@ export const hookKeys = {
     { unset: "requests are not signed" },
   ),
 
+  "gitlab-shell.dir": key(
+    "string",
+    text(),
+    "As in Gitaly, the directory that has the defaults of `gitlab.secret_file` (`.gitlab_shell_secret`) and `hooks.custom_hooks_dir` (`hooks`).",
+    undefined,
+    { unset: "none" },
+  ),
   "gitlab.url": key(
     "url",
     gitlabUrl,

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { Config } from "./config.ts";
 import type { KeyName, Values } from "./keys.ts";
 import type { Merged } from "./merge.ts";
@@ -8,10 +9,13 @@ type ValueOf = <K extends KeyName>(key: K) => Values[K];
 /** The settings of hooks. `resolvePath` makes a path absolute. */
 export function hooksConfig(value: ValueOf, resolvePath: (path: string) => string): Pick<Config, "hooks" | "gitlab"> {
   const absolute = (path: string | undefined) => (path === undefined ? undefined : resolvePath(path));
+  const shellDir = value("gitlab-shell.dir");
+  const inShellDir = (name: string) => (shellDir === undefined ? undefined : join(shellDir, name));
+  const secret = value("gitlab.secret");
   const url = value("gitlab.url");
   return {
     hooks: {
-      customHooksDir: absolute(value("hooks.custom_hooks_dir")),
+      customHooksDir: absolute(value("hooks.custom_hooks_dir") ?? inShellDir("hooks")),
       runStored: value("hooks.run_stored"),
       timeoutMs: value("hooks.timeout"),
       urls: {
@@ -27,8 +31,8 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
         : {
             url,
             relativeUrlRoot: value("gitlab.relative_url_root") ?? "",
-            secret: value("gitlab.secret"),
-            secretFile: absolute(value("gitlab.secret_file")),
+            secret,
+            secretFile: absolute(value("gitlab.secret_file") ?? (secret === undefined ? inShellDir(".gitlab_shell_secret") : undefined)),
             gitalyVersion: value("gitlab.gitaly_version"),
             readTimeoutMs: value("gitlab.http-settings.read_timeout") * 1000,
             user: value("gitlab.http-settings.user"),
@@ -43,7 +47,7 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
 export function gitlabProblems({ settings }: Merged, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
   const isSet = (key: KeyName) => settings.has(key) && settings.get(key)?.source !== "default";
   if (isSet("gitlab.url")) {
-    const hasSecret = isSet("gitlab.secret") || isSet("gitlab.secret_file");
+    const hasSecret = isSet("gitlab.secret") || isSet("gitlab.secret_file") || isSet("gitlab-shell.dir");
     return hasSecret ? [] : [problemAt("gitlab.url", "needs gitlab.secret_file")];
   }
   const secrets = (["gitlab.secret_file", "gitlab.secret"] as const).filter(isSet);

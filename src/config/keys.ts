@@ -1,3 +1,4 @@
+import { defaultStorageName } from "../base/index.ts";
 import { advertiseKeys } from "./advertise-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
@@ -119,6 +120,7 @@ export const keys = {
     undefined,
     { flag: "token-file", unset: "gRPC is unauthenticated" },
   ),
+  "auth.token_file": key("string", text(), "File that contains `auth.token`.", undefined, { unset: "none" }),
   "auth.transitioning": key("boolean", flag, "Requests that fail authentication are counted but allowed.", false),
 
   ...tlsKeys,
@@ -203,6 +205,12 @@ export const keys = {
   "cluster.hash_seed": key("integer", uint64, "Seed of the ring's hash; the same on every node.", undefined, {
     unset: "what the cluster uses, 0 for a first node",
   }),
+  "cluster.storage_name": key(
+    "string",
+    text(64).regex(/^\w[\w.-]*$/, "must consist of letters, digits, `_`, `-` and `.`"),
+    "The name of the cluster's storage in gRPC requests, as in GitLab's settings; set it on every node.",
+    defaultStorageName,
+  ),
   "cluster.label": key("string", text(255), "Label that gossip packets of this cluster carry; the same on every node.", undefined, {
     unset: "none",
   }),

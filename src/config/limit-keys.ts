@@ -11,6 +11,7 @@ const noAdaptation = z.literal(false, "is not built yet; give a fixed limit");
 const concurrency = z
   .strictObject({
     rpc,
+    max_concurrency: count.default(0),
     max_per_repo: count.default(0),
     max_queue_size: count.default(0),
     max_queue_wait: wait.default(0),
@@ -22,7 +23,7 @@ const concurrency = z
   })
   .transform((limit) => ({
     method: methodOf(limit.rpc),
-    limit: limit.max_per_repo,
+    limit: limit.max_concurrency || limit.max_per_repo,
     maxQueueLength: limit.max_queue_size,
     maxQueueWaitMs: limit.max_queue_wait,
   }));
@@ -50,7 +51,7 @@ export const limitKeys = {
   concurrency: key(
     "tables",
     z.array(concurrency, "must be [[concurrency]] tables in the file"),
-    "Concurrency limits per RPC and repository: each a table with `rpc`, `max_per_repo`, `max_queue_size` and `max_queue_wait`. Only in the file.",
+    "Concurrency limits per RPC and repository: each a table with `rpc`, `max_concurrency` (or `max_per_repo`), `max_queue_size` and `max_queue_wait`. Only in the file.",
     [],
   ),
   rate_limiting: key(

@@ -118,6 +118,7 @@ function clusterConfig(value: <K extends KeyName>(key: K) => Values[K]): Config[
     adaptWeight: value("cluster.adapt_weight"),
     zone: value("cluster.zone") ?? "",
     hashSeed: value("cluster.hash_seed"),
+    storageName: value("cluster.storage_name"),
     label: value("cluster.label") ?? "",
     encryptionKeys: value("cluster.encryption_keys"),
     encryption: value("cluster.encryption"),
@@ -207,9 +208,8 @@ export function checkListeners(merged: Merged): Problem[] {
   for (const [what, key, address] of listeners) {
     const shown = formatHostPort(address);
     const guard = guards[what];
-    if (!insecure && !isLoopback(address.host) && !guard?.isUp(merged)) {
-      const advice = guard ? `; ${guard.advice(merged)}, ` : "; ";
-      const message = `the ${what} listener on ${shown} is open beyond loopback without authentication${advice}listen on loopback, or give --insecure inside a network you trust`;
+    if (!insecure && !isLoopback(address.host) && guard && !guard.isUp(merged)) {
+      const message = `the ${what} listener on ${shown} is open beyond loopback without authentication; ${guard.advice(merged)}, listen on loopback, or give --insecure inside a network you trust`;
       problems.push(problemAt(merged, key, message));
     }
     const other = address.port === 0 ? undefined : taken.get(shown);

@@ -65,8 +65,8 @@ export function mergeSources(input: ConfigInput): Merged {
   const settings = new Map<KeyName, Setting>();
   const candidates = [
     ...defaults(),
-    ...fromFile(input, problems, ignored),
-    ...fromEnv(input, problems, ignored),
+    ...withTokenFileRead(fromFile(input, problems, ignored), input, problems),
+    ...withTokenFileRead(fromEnv(input, problems, ignored), input, problems),
     ...fromFlags(input, problems),
   ];
   for (const candidate of candidates) {
@@ -131,6 +131,19 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
       };
     };
     return { key: name as KeyName, source: "file", from, where: from, name, raw: value, placeOf };
+  });
+}
+
+/** Replaces `auth.token_file` of one source by the `auth.token` in that file. */
+function withTokenFileRead(candidates: readonly Candidate[], input: ConfigInput, problems: Problem[]): Candidate[] {
+  return candidates.flatMap((candidate): Candidate[] => {
+    const { key, where, name, raw } = candidate;
+    if (key !== "auth.token_file" || typeof raw !== "string") return [candidate];
+    if (candidates.some((other) => other.key === "auth.token")) {
+      problems.push({ code: "bad_config", where, name, message: "contradicts auth.token; give one of them" });
+    }
+    const text = readNamed(input, { where, name }, raw, problems);
+    return text === undefined ? [] : [{ ...candidate, key: "auth.token", raw: secretInFile(text) }];
   });
 }
 

@@ -142,6 +142,9 @@ const storage = z.strictObject(
   {
     name: text(255).refine((name) => !name.includes("/") && name !== "." && name !== "..", 'must not contain "/" nor be "." or ".."'),
     path: text(),
+    // Gitaly's example files have these lines below a table that is commented out, so they end up in the last storage.
+    dir: z.string().optional(),
+    sentry_environment: z.string().optional(),
   },
   {
     error: (issue) =>

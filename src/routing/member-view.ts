@@ -39,7 +39,7 @@ export interface MemberInfo {
 
 /** A setting that must be the same on every node, with a member's value and this node's. */
 export interface SettingConflict {
-  readonly setting: "cluster.replicas" | "cluster.hash_seed" | "database";
+  readonly setting: "cluster.replicas" | "cluster.hash_seed" | "cluster.storage_name" | "database";
   readonly theirs: string;
   readonly ours: string;
 }

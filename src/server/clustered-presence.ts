@@ -19,6 +19,7 @@ import type { Takeover } from "./takeover/takeover.ts";
 export interface ClusteredPresenceOptions {
   readonly node: string;
   readonly clusterId: string;
+  readonly storageName: string;
   readonly place: ClusterPlace;
   readonly database: DatabasePlace;
 }
@@ -79,12 +80,13 @@ export class ClusteredPresence implements NodePresence {
   }
 
   bootstrap(): BootstrapResponse {
-    const { node, clusterId, place, database } = this.#options;
+    const { node, clusterId, storageName, place, database } = this.#options;
     const { replicas, seed } = this.#deps.views.current.ring;
     const decided = this.#deps.membership.ring;
     return {
       clusterId,
       node,
+      storageName,
       objectStorageUrl: redactStoreUrl(place.storeUrl),
       objectStorageEmbedded: place.storeEmbedded,
       databaseDirectory: database.kind === "embedded" ? database.directory : "",

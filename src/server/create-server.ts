@@ -45,7 +45,7 @@ import { forkNode } from "./processes/node-process.ts";
 import { firstProcessConfig, furtherProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
 import { RunningNode } from "./running-node.ts";
-import { clusterStorageName, startClustered } from "./start-clustered.ts";
+import { startClustered } from "./start-clustered.ts";
 import { startStandalone } from "./start-standalone.ts";
 
 /** Parts that tests and programs that embed a node may replace. */
@@ -154,7 +154,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const limits = new CallLimits(config.limits, parts);
   const audit = openAuditLog(config, name, { ...parts, closing });
   const standalone = config.storages.length > 0;
-  const storageNames = standalone ? config.storages.map((storage) => storage.name) : [clusterStorageName];
+  const storageNames = standalone ? config.storages.map((storage) => storage.name) : [config.cluster.storageName];
   // The services ask the node about itself, and the node, which is created below, needs the services.
   let node: RunningNode | undefined;
   const disks = new DiskWatch(disksOf(config, lock.dir), { ...parts, cacheBytes: () => node?.presence?.cacheBytes ?? 0 });

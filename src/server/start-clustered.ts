@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
+import type { RepositoryName } from "../base/index.ts";
 import { createRepositoryCache } from "../cache/index.ts";
 import { type Catalog, createCatalog } from "../catalog/index.ts";
 import type { Config } from "../config/index.ts";
@@ -36,7 +37,7 @@ import { peerCalls } from "./joining/peer-calls.ts";
 import { watchLoad } from "./load/watch-load.ts";
 import { liveNodes, livenessOf } from "./membership/live-nodes.ts";
 import { nodesWithoutRelay } from "./membership/relay-support.ts";
-import { databaseConflict } from "./membership/setting-conflicts.ts";
+import { checkStorageName, databaseConflict } from "./membership/setting-conflicts.ts";
 import { settleRing } from "./membership/settle-ring.ts";
 import { writableRecordFormat } from "./membership/shared-record-format.ts";
 import type { NodeParts } from "./node-parts.ts";
@@ -48,8 +49,6 @@ import { Takeover } from "./takeover/takeover.ts";
 import { tendStore } from "./tend-store.ts";
 
 /** The one storage that a cluster shows. */
-export const clusterStorageName = "default";
-
 /**
  * Finds the cluster and opens the parts of a node in it, in this order: object store, storage, cache, gossip, database, catalog, repositories.
  * Errors: `cluster_mismatch`, `failed_precondition`, `bad_config`, the signal's reason.
@@ -57,6 +56,7 @@ export const clusterStorageName = "default";
 export async function startClustered(config: Config, node: NodeParts, signal: AbortSignal): Promise<NodePresence> {
   const { clock, random, logger, metrics, tracer, closing, dataDir, name, targets, git } = node;
   const parts = { clock, random, logger, metrics, tracer };
+  const { storageName } = config.cluster;
   const onWaiting = (reason: string) => {
     node.status.waitingFor = reason;
   };
@@ -74,6 +74,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
 
   onWaiting("the other members");
   const contact = await askOnce(targets, clusterId, calls, signal);
+  if (contact.answer) checkStorageName(storageName, contact.answer);
   const cacheWatch = new CacheWatch({ ...node, trouble: () => cache.trouble() });
   await cacheWatch.check(signal);
   const storeWatch = new StoreWatch({ clock, probe: async (maxAgeMs, limited) => await store.probe?.(maxAgeMs, limited) });
@@ -85,8 +86,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const databasePlace = placeOfDatabase(config, dataDir, place, contact.answer);
   const servers = closing.use("database", new CloseStack(logger), (stack) => stack.close());
   const catalog = closing.use("catalog", await createCatalog({ startTimeoutMs: 0 }, { ...parts, database: node.database }), disposeAsync);
-  const options = { storageName: clusterStorageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
-  const takeover = new Takeover({ ...config, storageName: clusterStorageName }, { node, cache, catalog, store, membership });
+  const options = { storageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
+  const takeover = new Takeover({ ...config, storageName }, { node, cache, catalog, store, membership });
   const linkedPacks = new LinkedPacks();
   const upkeep = new ClusteredUpkeep({ ...parts, storage, cache, git, linkedPacks });
   const fetches = new SharedFetches({ maxDiskBytes: maxAnswerBytes }, { ...parts, cache, git });
@@ -95,11 +96,11 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { ...parts, store });
   if (publicObjects) node.publicObjects.set(publicObjects);
   const catalogConflict = () => databaseConflict(node.views.current);
-  const peers = () => copyHolders(node.views.current, clusterStorageName, credentials);
+  const peers = () => copyHolders(node.views.current, storageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = {
     hooks: await openHooks(config, { ...parts, git }),
-    cluster: noticeCluster(node, catalog),
+    cluster: noticeCluster(node, storageName, catalog),
     storedHooksDir: await storedHooksDir(config, dataDir),
   };
   const purging = {
@@ -117,15 +118,20 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
   const compactor = new Compactor(
     { maxRunning: config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4)) },
-    { ...parts, upkeep, rankOf: (path) => rankOf(node, path, catalog), isBusy: () => git.running >= availableParallelism() },
+    {
+      ...parts,
+      upkeep,
+      rankOf: (path) => rankOf(node, { storageName, relativePath: path }, catalog),
+      isBusy: () => git.running >= availableParallelism(),
+    },
   );
   closing.use("compaction", compactor, disposeAsync);
   node.largeFiles.set(openLargeFiles(config, poolShelves({ direct: config.lfs.signedUrls }, { ...parts, storage, store }), node));
 
-  const sweeps = createSweeps(config.storage.gcIntervalMs, { node, storage, catalog, repositories });
+  const sweeps = createSweeps({ gcIntervalMs: config.storage.gcIntervalMs, storageName }, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId, liveNodes: () => liveNodes(node.views.current) };
-  const warmCalls = { ...credentials, storageName: clusterStorageName };
+  const warmCalls = { ...credentials, storageName };
   const background = [
     openDatabase(databasePlace, { ...parts, closing: servers, database: node.database, settings }, signal),
     reconcileCatalog({ node: name, clusterId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
@@ -145,7 +151,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     tendStore({ ...parts, store, storage }, signal),
     keepPeers(dataDir, clusterId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
   ];
-  const presence = { node: name, clusterId, place, database: databasePlace };
+  const presence = { node: name, clusterId, storageName, place, database: databasePlace };
   return new ClusteredPresence(presence, {
     ...gossip,
     clock,
@@ -199,7 +205,7 @@ function careOf(
 
 /** What deletes garbage and expired repositories. One node at a time does each part of that. */
 function createSweeps(
-  gcIntervalMs: number,
+  { gcIntervalMs, storageName }: { readonly gcIntervalMs: number; readonly storageName: string },
   deps: {
     readonly node: NodeParts;
     readonly storage: ProbedRepositoryStorage;
@@ -215,7 +221,7 @@ function createSweeps(
     expired: (nowMs, signal) => catalog.expired(nowMs, signal),
     remove: async (path, signal) => {
       const id = await repositories.removeExpired(path, signal);
-      const repository = { storageName: clusterStorageName, relativePath: path, id };
+      const repository = { storageName, relativePath: path, id };
       if (id !== undefined) node.audit?.write({ access: "write", caller: { user: "", action: "expiry" }, repository });
     },
     isMine: () => isMine("expired repositories"),
@@ -224,18 +230,18 @@ function createSweeps(
 }
 
 /** What says whose pushes this node tells hooks of. */
-function noticeCluster(node: NodeParts, catalog: Catalog): NoticeCluster {
+function noticeCluster(node: NodeParts, storageName: string, catalog: Catalog): NoticeCluster {
   return {
     self: node.name,
     nodes: () => livenessOf(node.views.current),
-    isMine: (path) => rankOf(node, path, catalog) === 0,
+    isMine: (path) => rankOf(node, { storageName, relativePath: path }, catalog) === 0,
     withoutRelay: () => nodesWithoutRelay(node.views.current),
   };
 }
 
 /** This node's place among the owners of a repository. */
-function rankOf({ name, views }: NodeParts, path: string, catalog: Catalog): number | undefined {
-  const owners = ownersOf(views.current.ring, { storageName: clusterStorageName, relativePath: path }, catalog.placementOf(path));
+function rankOf({ name, views }: NodeParts, repository: RepositoryName, catalog: Catalog): number | undefined {
+  const owners = ownersOf(views.current.ring, repository, catalog.placementOf(repository.relativePath));
   const rank = owners.findIndex((owner) => owner.name === name);
   return rank < 0 ? undefined : rank;
 }

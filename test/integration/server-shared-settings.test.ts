@@ -2,7 +2,9 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { freePort } from "../support/free-port.ts";
+import { gitaly } from "../support/gitaly-process.ts";
 import { ServerFixture, type ServerNode } from "../support/server-fixture.ts";
+import { git } from "../support/stock-git.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -82,4 +84,37 @@ test("a node whose record format is pinned refuses what needs a newer one, and n
   await client.repository.createRepository({ repository: named("a.git") });
   const fork = client.repository.createFork({ repository: named("b.git"), sourceRepository: named("a.git") });
   await expect(fork).rejects.toThrow("storage.max_record_format");
+});
+
+const named = { GITALY_CLUSTER_STORAGE_NAME: "gossip" };
+
+test("a cluster serves and routes its storage under the configured name, for clients and commands", async () => {
+  const first = await start("a", {}, named);
+  await start("b", { "join-addr": `http://${first.server.info.grpc}` }, named);
+  await expect.poll(() => viewOf(first)).toMatchObject({ siteCount: 2, membership: { ok: true } });
+  const at = ["--addr", `http://${first.server.info.grpc}`];
+  for (const command of [["repo", "create"], ["repo", "warm"], ["route"]]) {
+    expect(await gitaly([...command, "a.git", ...at])).toMatchObject({ code: 0 });
+  }
+  await using client = new GitalyClient({ addresses: `http://${first.server.info.grpc}` });
+  const exists = (storageName: string) => client.repository.repositoryExists({ repository: { storageName, relativePath: "a.git" } });
+  expect(await exists("gossip")).toEqual({ exists: true });
+  await expect(exists("default")).rejects.toThrow(/storage/);
+  expect(await git("ls-remote", `http://${first.server.info.http}/a.git`)).toBe("");
+});
+
+test("a node with another storage name refuses to join", async () => {
+  const first = await start("a", {}, named);
+  await expect(start("b", { "join-addr": `http://${first.server.info.grpc}` })).rejects.toMatchObject({
+    code: "cluster_mismatch",
+    message: "cluster.storage_name is gossip on a and default here; set the same on every node",
+  });
+});
+
+test("nodes that meet later report that their storage names differ", async () => {
+  const address = `127.0.0.1:${await freePort()}`;
+  const second = await start("b", { "join-addr": `http://${address}` });
+  await start("a", { "listen-addr": address }, named);
+  const membership = { ok: false, message: expect.stringContaining("cluster.storage_name is gossip on a and default here") };
+  await expect.poll(() => viewOf(second)).toMatchObject({ membership });
 });

@@ -1,3 +1,4 @@
+import { defaultStorageName } from "../../base/index.ts";
 import type { CliClient } from "../client.ts";
 import type { AddrOptions } from "../with-client.ts";
 
@@ -16,10 +17,10 @@ interface Storage {
 }
 
 /** Returns the storage that the options name, or the node's default one. */
-export async function askStorage({ storage }: RepoOptions, client: CliClient, signal: AbortSignal): Promise<Storage> {
+export async function askStorage({ storage }: Partial<RepoOptions>, client: CliClient, signal: AbortSignal): Promise<Storage> {
   const { storages, clusterId, node } = await client.cluster.status({}, { signal });
   // An older node does not list its only storage.
-  const name = storage ?? storages[0]?.name ?? "default";
+  const name = storage ?? storages[0]?.name ?? defaultStorageName;
   const httpUrl = storages.find((each) => each.name === name)?.httpUrl ?? "";
   return { name, httpUrl, place: clusterId || `${node}/${name}` };
 }

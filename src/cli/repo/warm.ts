@@ -5,9 +5,7 @@ import { formatBytes, formatJson, formatTable } from "../output.ts";
 import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { type AddrOptions, longCommandTimeoutMs, withClient } from "../with-client.ts";
-
-/** A cluster has one storage. */
-const storageName = "default";
+import { askStorage } from "./storage.ts";
 
 /** One repository on one of its owners. */
 interface Row {
@@ -23,11 +21,12 @@ export async function runRepoWarm(repos: readonly string[], options: AddrOptions
   const work = async (client: CliClient, signal: AbortSignal, connect: (address: string) => CliClient) => {
     const rows: Row[] = [];
     const progress = new Progress(context);
-    const owners = await ownersOf(paths, client, signal);
+    const { name: storageName } = await askStorage({}, client, signal);
+    const owners = await ownersOf(storageName, paths, client, signal);
     const total = [...owners.values()].reduce((sum, { paths: owned }) => sum + owned.length, 0);
     await Promise.all(
       [...owners].map(async ([node, { address, paths: owned }]) => {
-        for await (const row of warmOn(node, connect(address), owned, signal)) {
+        for await (const row of warmOn(node, connect(address), storageName, owned, signal)) {
           rows.push(row);
           progress.show(() => ({ share: rows.length / total, text: `${rows.length} of ${total} repositories fetched` }));
         }
@@ -49,6 +48,7 @@ export async function runRepoWarm(repos: readonly string[], options: AddrOptions
 
 /** The repositories of each owner, in the given order. Errors: `node_unavailable` if a repository has no owner. */
 async function ownersOf(
+  storageName: string,
   paths: readonly string[],
   client: CliClient,
   signal: AbortSignal,
@@ -68,7 +68,13 @@ async function ownersOf(
   return owners;
 }
 
-async function* warmOn(node: string, owner: CliClient, paths: readonly string[], signal: AbortSignal): AsyncGenerator<Row> {
+async function* warmOn(
+  node: string,
+  owner: CliClient,
+  storageName: string,
+  paths: readonly string[],
+  signal: AbortSignal,
+): AsyncGenerator<Row> {
   await using client = owner;
   const repositories = paths.map((relativePath) => ({ storageName, relativePath }));
   for await (const { relativePath, fetchedBytes, problem } of client.cluster.warmRepositories({ repositories }, { signal })) {

@@ -1,15 +1,16 @@
 import type { CliContext } from "../context.ts";
 import { askFingerprints } from "../fingerprints.ts";
 import { formatJson, formatTable, plain } from "../output.ts";
+import { askStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { shownAddress } from "../shown-address.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
 /** Prints the owners of a repository in order, and the fingerprint of every node's view of the ring. */
 export async function runRoute(repo: string, options: AddrOptions, context: CliContext): Promise<number> {
-  // A cluster has one storage.
-  const repository = { storageName: "default", relativePath: checkRepositoryPath(repo) };
+  const relativePath = checkRepositoryPath(repo);
   const { owners, route, views } = await withClient(options, context, async (client, signal, connect) => {
+    const repository = { storageName: (await askStorage({}, client, signal)).name, relativePath };
     const [route, { members }] = await Promise.all([
       client.cluster.route({ repository }, { signal }),
       client.cluster.listMembers({}, { signal }),

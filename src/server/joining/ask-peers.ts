@@ -9,6 +9,7 @@ import type { Endpoints } from "../reachability/paths.ts";
 /** A member's response to a node that wants to join. */
 export interface PeerAnswer extends ClusterFacts {
   readonly node: string;
+  readonly storageName: string;
   /** HOST:PORT of live gossip members, the responding one first. */
   readonly gossipAddresses: readonly string[];
   /** Those of its ring settings that are more than a provisional default. */

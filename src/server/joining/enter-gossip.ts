@@ -108,7 +108,7 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
   const { name, dataDir, listeners, keptPorts, avoidPorts, closing } = parts;
   const { advertisement } = listeners;
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
-  const { weight, zone, requireId } = config.cluster;
+  const { weight, zone, requireId, storageName } = config.cluster;
   const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
   const facts = { ...addresses, weight, zone, version: packageVersion, clusterId, httpOnLoopback: advertisement.httpOnLoopback };
   // What is announced later must fit as well.
@@ -121,7 +121,11 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
     { ...parts, guard, ownHost: advertisement.host, resolve: calls.resolve },
   );
   const { ring, onInherited } = initialRing(enter);
-  const membership = closing.use("gossip", new Membership({ ring, facts }, { ...parts, member: gossip.member, onInherited }), disposeAsync);
+  const membership = closing.use(
+    "gossip",
+    new Membership({ ring, storageName, facts }, { ...parts, member: gossip.member, onInherited }),
+    disposeAsync,
+  );
   const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
     membership.setEndpoints(endpoints);
     persist("the advertised address", parts, () => keepHost(dataDir, advertisement.host.chosen));

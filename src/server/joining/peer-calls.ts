@@ -1,5 +1,5 @@
 import dns from "node:dns/promises";
-import { type Clock, CodedError, hostPort, type Random, randomHex } from "../../base/index.ts";
+import { type Clock, CodedError, defaultStorageName, hostPort, type Random, randomHex } from "../../base/index.ts";
 import { type Config, isLoopback } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -82,6 +82,7 @@ function answerOf(response: BootstrapResponse__Output, via: GrpcPeer): PeerAnswe
   return {
     ...facts,
     node,
+    storageName: response.storageName || defaultStorageName,
     gossipAddresses,
     decidedRing: {
       replicas: replicasUndecided ? undefined : facts.replicas,

@@ -23,6 +23,8 @@ interface MembershipDeps {
 
 export interface MembershipOptions {
   readonly ring: DecidedRing;
+  /** Default: "default". */
+  readonly storageName?: string;
   /** What the node announces about itself, without its state. */
   readonly facts: Omit<NodeFacts, "state" | "settings">;
 }
@@ -43,6 +45,7 @@ export class Membership implements AsyncDisposable {
   readonly #deps: MembershipDeps;
   readonly #member: LocalMember;
   readonly #shares: ShareWarnings;
+  readonly #storageName: string | undefined;
   #facts: MembershipOptions["facts"];
   #ring: DecidedRing;
   #databaseId: string | undefined;
@@ -52,10 +55,11 @@ export class Membership implements AsyncDisposable {
   #load: NodeLoad = { percent: 0, weightShare: 1 };
 
   /** The node starts in the state `warming`. */
-  constructor({ ring, facts }: MembershipOptions, deps: MembershipDeps) {
+  constructor({ ring, storageName, facts }: MembershipOptions, deps: MembershipDeps) {
     this.#deps = deps;
     this.#member = deps.member;
     this.#shares = new ShareWarnings(deps.logger);
+    this.#storageName = storageName;
     this.#facts = facts;
     this.#ring = ring;
     deps.member.subscribe((event) => {
@@ -186,7 +190,7 @@ export class Membership implements AsyncDisposable {
     const { percent: loadPercent, weightShare } = this.#load;
     const weight = this.#isOwner ? this.#facts.weight * weightShare : 0;
     const warmedPercent = this.#state === "warming" ? this.#warmedPercent : 0;
-    const settings = { ...this.#ring, databaseId: this.#databaseId };
+    const settings = { ...this.#ring, databaseId: this.#databaseId, storageName: this.#storageName };
     this.#member.setMeta(encodeNodeMeta({ ...this.#facts, weight, state: this.#state, warmedPercent, loadPercent, settings }));
     this.#publish();
   }

@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, defaultStorageName } from "../../base/index.ts";
 import { type ClusterIdCodec, maxMetaBytes } from "../../gossip/index.ts";
 import type { NodeMeta, NodeMeta__Output } from "../../proto/gen/gitaly_gossip/v1/NodeMeta.ts";
 import type { PushPullState, PushPullState__Output } from "../../proto/gen/gitaly_gossip/v1/PushPullState.ts";
@@ -69,19 +69,21 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
   throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
 }
 
-function settingsMessage({ replicas, hashSeed, databaseId = "" }: SharedSettings): NonNullable<NodeMeta["settings"]> {
+function settingsMessage({ replicas, hashSeed, databaseId = "", storageName }: SharedSettings): NonNullable<NodeMeta["settings"]> {
   return {
     ...(replicas !== undefined && { replicas }),
     ...(hashSeed !== undefined && { hashSeed: String(hashSeed) }),
     databaseId: Buffer.from(databaseId, "hex"),
+    ...(storageName !== undefined && storageName !== defaultStorageName && { storageName }),
   };
 }
 
-function settingsOf({ replicas, hashSeed, databaseId }: NonNullable<NodeMeta__Output["settings"]>): SharedSettings {
+function settingsOf({ replicas, hashSeed, databaseId, storageName }: NonNullable<NodeMeta__Output["settings"]>): SharedSettings {
   return {
     replicas: replicas !== undefined && replicas >= 1 && replicas <= maxReplicas ? replicas : undefined,
     hashSeed: hashSeed === undefined ? undefined : BigInt(hashSeed),
     databaseId: databaseId.toString("hex") || undefined,
+    storageName: storageName || defaultStorageName,
   };
 }
 

@@ -1,3 +1,4 @@
+import { CodedError } from "../../base/index.ts";
 import type { MemberView, SettingConflict } from "../../routing/index.ts";
 import type { DecidedRing } from "./ring-settings.ts";
 
@@ -5,6 +6,7 @@ import type { DecidedRing } from "./ring-settings.ts";
 export interface SharedSettings extends DecidedRing {
   /** The id in its database, or {@link noDatabase}. */
   readonly databaseId?: string | undefined;
+  readonly storageName?: string | undefined;
 }
 
 /** The database id of a node that knows no database. */
@@ -18,6 +20,7 @@ export function conflictsBetween(own: SharedSettings, theirs: SharedSettings): S
   const pairs = [
     ["cluster.replicas", theirs.replicas, own.replicas],
     ["cluster.hash_seed", theirs.hashSeed, own.hashSeed],
+    ["cluster.storage_name", theirs.storageName, own.storageName],
     ["database", database(theirs.databaseId), database(own.databaseId)],
   ] as const;
   return pairs
@@ -43,4 +46,10 @@ export function databaseConflict({ members }: MemberView): string {
   if (names.length === 0) return "";
   const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : "";
   return `this node does not share its database with ${names.slice(0, shownNames).join(", ")}${more}; set database.url to the same PostgreSQL database on every node`;
+}
+
+/** Errors: `cluster_mismatch` if a member serves the storage under another name, so that each would refuse the other's calls. */
+export function checkStorageName(own: string, { node, storageName }: { readonly node: string; readonly storageName: string }): void {
+  if (storageName === own) return;
+  throw new CodedError("cluster_mismatch", `cluster.storage_name is ${storageName} on ${node} and ${own} here; set the same on every node`);
 }

@@ -13,8 +13,6 @@ test("keys of Gitaly's without an effect are accepted and listed", () => {
     [[git.config]]
     key = "a"
     value = "b"
-    [gitlab-shell]
-    dir = "/x"
     [prometheus]
     grpc_latency_buckets = [1.0]
     [cgroups.repositories]
@@ -30,7 +28,6 @@ test("keys of Gitaly's without an effect are accepted and listed", () => {
       "cgroups",
       "git.config",
       "git.use_bundled_binaries",
-      "gitlab-shell",
       "logging.sentry_dsn",
       "prometheus",
     ].sort(),
@@ -133,7 +130,6 @@ const guarded: readonly [toml: string, what: string][] = [
   ['listen_addr = ":1"', "the gRPC listener on 0.0.0.0:1"],
   ['http_addr = "192.0.2.1:1"', "the HTTP listener on 192.0.2.1:1"],
   ['cluster.gossip_addr = "[::]:1"', "the gossip listener on [::]:1"],
-  ['prometheus_listen_addr = "node.example:1"', "the metrics listener on node.example:1"],
 ];
 
 test.each(guarded)("%s needs --insecure", (toml, what) => {

@@ -30,6 +30,5 @@ test("gossip beyond loopback is guarded by a key that is required, and the other
     expect.stringContaining("give cluster.encryption_keys, listen on loopback, or give --insecure"),
   ]);
   expect(problems({ flags: open, env: { ...env, GITALY_CLUSTER_ENCRYPTION: "preferred" } })).toHaveLength(1);
-  const metrics = { ...env, GITALY_PROMETHEUS_LISTEN_ADDR: "0.0.0.0:1" };
-  expect(problems({ env: metrics })).toEqual([expect.stringContaining("without authentication; listen on")]);
+  expect(problems({ env: { ...env, GITALY_LISTEN_ADDR: "0.0.0.0:1" } })).toEqual([expect.stringContaining("give auth.token")]);
 });

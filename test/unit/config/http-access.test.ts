@@ -13,7 +13,6 @@ test("the HTTP listener may leave loopback if it asks for passwords, and no othe
     expect.stringContaining("give http.auth, listen on loopback, or give --insecure"),
   ]);
   expect(problems({ ...guarded, GITALY_LISTEN_ADDR: "0.0.0.0:80" })).toHaveLength(1);
-  expect(problems({ ...guarded, GITALY_PROMETHEUS_LISTEN_ADDR: "0.0.0.0:80" })).toHaveLength(1);
 });
 
 test("passwords and tokens do nothing without http.auth, and so are refused", () => {

@@ -33,6 +33,7 @@ test("nothing given, the defaults are a node on loopback", () => {
       encryptionKeys: [],
       encryption: "required",
       requireId: false,
+      storageName: "default",
       gossipPreset: "lan",
       suspicionMultiplier: undefined,
       suspicionMaxMultiplier: undefined,
@@ -110,6 +111,7 @@ const settings: readonly [key: string, toml: string, env: string, path: string, 
   ["cluster.zone", '"eu-1"', "eu-1", "cluster.zone", "eu-1"],
   ["cluster.hash_seed", "42", "42", "cluster.hashSeed", 42n],
   ["cluster.hash_seed", "18446744073709551615", "18446744073709551615", "cluster.hashSeed", 2n ** 64n - 1n],
+  ["cluster.storage_name", '"gossip"', "gossip", "cluster.storageName", "gossip"],
   ["cluster.label", '"blue"', "blue", "cluster.label", "blue"],
   ["cluster.encryption_keys", `["${key32}", "${key16}"]`, `${key32}, ${key16}`, "cluster.encryptionKeys", [key32, key16]],
   ["cluster.encryption", '"preferred"', "preferred", "cluster.encryption", "preferred"],
@@ -186,7 +188,7 @@ test.each(settings)("%s = %s is read from the file and from the environment", (k
 
 test("the table above names every key but tables and those of the parts that have tests of their own", () => {
   const others =
-    /^(audit|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^gitlab|^hooks|^git\.(?!bin)/;
+    /^(audit|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^auth\.token_file|^gitlab|^hooks|^git\.(?!bin)/;
   const named = Object.entries(keys).flatMap(([key, { kind }]) => (kind === "tables" || others.test(key) ? [] : [key]));
   expect(new Set(settings.map(([key]) => key))).toEqual(new Set(named));
 });

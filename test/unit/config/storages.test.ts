@@ -60,7 +60,7 @@ test("a configuration file of Gitaly's gives a node with its storages, its socke
     git: { binPath: "git" },
     logging: { level: "warn" },
   });
-  expect([...config.ignored].sort()).toEqual(["bin_dir", "git.catfile_cache_size", "gitlab-shell", "runtime_dir", "transactions.enabled"]);
+  expect([...config.ignored].sort()).toEqual(["bin_dir", "git.catfile_cache_size", "runtime_dir", "transactions.enabled"]);
 });
 
 test("gRPC listens on TCP beside the socket where listen_addr is given, and in a cluster always", () => {

@@ -12,6 +12,7 @@ const clusterId = "00112233445566778899aabbccddeeff";
 const answer: PeerAnswer = {
   clusterId,
   node: "founder",
+  storageName: "default",
   objectStorageUrl: "file:///store",
   objectStorageEmbedded: true,
   databaseDirectory: "",

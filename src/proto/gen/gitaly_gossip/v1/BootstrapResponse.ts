@@ -16,6 +16,7 @@ export interface BootstrapResponse {
   'replicasUndecided'?: (boolean);
   'hashSeedUndecided'?: (boolean);
   'endpoints'?: (_gitaly_gossip_v1_Endpoints | null);
+  'storageName'?: (string);
 }
 
 export interface BootstrapResponse__Output {
@@ -31,4 +32,5 @@ export interface BootstrapResponse__Output {
   'replicasUndecided': (boolean);
   'hashSeedUndecided': (boolean);
   'endpoints': (_gitaly_gossip_v1_Endpoints__Output | null);
+  'storageName': (string);
 }

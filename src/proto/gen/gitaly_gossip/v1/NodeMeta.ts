@@ -6,6 +6,7 @@ export interface _gitaly_gossip_v1_NodeMeta_Settings {
   'replicas'?: (number);
   'hashSeed'?: (number | string | Long);
   'databaseId'?: (Buffer | Uint8Array | string);
+  'storageName'?: (string);
   '_replicas'?: "replicas";
   '_hashSeed'?: "hashSeed";
 }
@@ -14,6 +15,7 @@ export interface _gitaly_gossip_v1_NodeMeta_Settings__Output {
   'replicas'?: (number);
   'hashSeed'?: (string);
   'databaseId': (Buffer);
+  'storageName': (string);
   '_replicas'?: "replicas";
   '_hashSeed'?: "hashSeed";
 }
