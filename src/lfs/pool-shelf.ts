@@ -68,8 +68,6 @@ function directShelf(life: Generation, files: LargeFiles, store: ObjectStore): D
       const copied = await direct.copy(upload.key, largeFileKey(life, oid), upload.sizeBytes, signal);
       if (!copied) throw new CodedError("not_found", "the upload is no longer in the object store; push again", { oid });
       await files.accept(life, oid, signal);
-      // If this fails, the collection of garbage deletes it later.
-      await store.delete(upload.key, signal).catch(() => {});
     },
   };
 }

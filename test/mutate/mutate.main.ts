@@ -26,15 +26,25 @@ function filesUnder(paths: readonly string[], wanted: (path: string) => boolean)
   return writtenTypeScript.filter((path) => wanted(path) && folders.some((folder) => path === folder || path.startsWith(`${folder}/`)));
 }
 
+/** The starts of the names of integration tests that cover a part, besides the part's own name. */
+const integrationTests: Readonly<Record<string, readonly string[]>> = {
+  edits: ["api-writes", "merge", "changes-through-hooks", "new-objects"],
+  hooks: ["gitlab-", "push-webhooks", "changes-through-hooks"],
+  lfs: ["large-file"],
+  maintenance: ["compaction"],
+  repository: ["standalone-", "compaction", "life-cycle", "linked-packs", "joint-pushes", "shared-fetches", "clones-from-store"],
+};
+
 /**
- * Finds the tests for the parts that contain `sources`: unit tests, integration tests named after a part, and
- * compliance tests that import it.
+ * Finds the tests for the parts that contain `sources`: unit tests, integration tests, and compliance tests that are named after the part or
+ * import it. Those of Gitaly's API are left out, because their nodes run in another process.
  */
 function testsOfParts(sources: readonly string[]): string[] {
   const parts = [...new Set(sources.map((path) => path.split("/")[1] as string))];
   const concerns = (path: string, part: string) =>
     path.startsWith(`test/unit/${part}/`) ||
-    path.startsWith(`test/integration/${part}-`) ||
+    [`${part}-`, ...(integrationTests[part] ?? [])].some((name) => path.startsWith(`test/integration/${name}`)) ||
+    path === `test/compliance/${part}.test.ts` ||
     (path.startsWith("test/compliance/") && readFileSync(join(packageRoot, path), "utf8").includes(`/src/${part}/`));
   return writtenTypeScript.filter((path) => path.endsWith(".test.ts") && parts.some((part) => concerns(path, part)));
 }

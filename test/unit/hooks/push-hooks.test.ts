@@ -5,7 +5,10 @@ import { silentLogger } from "../../../src/observability/index.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 
-test("a round does not read all notices while nobody hears, however many there are", async () => {
+test.each([
+  ["stops early while the listener fails", 503, 10],
+  ["delivers all notices while the listener accepts them", 200, 50],
+])("a round %s", async (_, status, expected) => {
   let reads = 0;
   const notice: Notice = {
     ...{ id: "1", node: "n1", base: 1, writtenAtMs: Date.now() - 1000, listeners: ["webhook"], moved: true },
@@ -16,7 +19,7 @@ test("a round does not read all notices while nobody hears, however many there a
     remove: async () => {},
     moved: async () => undefined,
     async *left() {
-      for (let i = 0; i < 5000; i++) {
+      for (let i = 0; i < 50; i++) {
         yield async () => {
           reads++;
           return notice;
@@ -31,7 +34,7 @@ test("a round does not read all notices while nobody hears, however many there a
     {
       ...shared,
       git: { runHook: () => Promise.reject(new Error("not needed")) },
-      post: async () => ({ status: 503, body: "" }),
+      post: async () => ({ status, body: "" }),
     },
   );
   const repositories = {
@@ -40,7 +43,7 @@ test("a round does not read all notices while nobody hears, however many there a
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
   await pushHooks.tellLeft(neverAborted);
-  expect(reads).toBe(10);
+  expect(reads).toBe(expected);
 });
 
 test("a repeated delivery goes only to the listener that failed, with the caller's context", async () => {
@@ -94,4 +97,10 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     headers: { "X-Forwarded-For": "192.0.2.7", "X-Request-Id": "request-1" },
   });
   expect(stored).toBeUndefined();
+});
+
+test.each(["commands", "listeners", "pushOptions", "id", "node", "repository", "caller"])("a notice without %s is damaged", (field) => {
+  const notice = { id: "1", node: "n1", repository, caller: unknownCaller, commands: [], listeners: [], pushOptions: [] };
+  expect(parseNotice(JSON.stringify(notice))).toEqual(notice);
+  expect(parseNotice(JSON.stringify({ ...notice, [field]: undefined }))).toBeUndefined();
 });
