@@ -107,7 +107,7 @@ test("a node with another storage name refuses to join", async () => {
   const first = await start("a", {}, named);
   await expect(start("b", { "join-addr": `http://${first.server.info.grpc}` })).rejects.toMatchObject({
     code: "cluster_mismatch",
-    message: "cluster.storage_name is gossip on a and default here; set the same on every node",
+    fields: { node: "a", theirs: "gossip", ours: "default" },
   });
 });
 

@@ -51,5 +51,6 @@ export function databaseConflict({ members }: MemberView): string {
 /** Errors: `cluster_mismatch` if a member serves the storage under another name, so that each would refuse the other's calls. */
 export function checkStorageName(own: string, { node, storageName }: { readonly node: string; readonly storageName: string }): void {
   if (storageName === own) return;
-  throw new CodedError("cluster_mismatch", `cluster.storage_name is ${storageName} on ${node} and ${own} here; set the same on every node`);
+  const fields = { node, theirs: storageName, ours: own };
+  throw new CodedError("cluster_mismatch", "cluster.storage_name differs from that of a member; set the same on every node", fields);
 }

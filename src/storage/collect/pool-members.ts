@@ -190,7 +190,7 @@ export class PoolMembers {
       // A later generation may have dropped the file, and another collector deleted it.
       const current = await reader.newest(newest.path, signal);
       if (current && !artifactsOf(current).some((artifact) => artifact.name === name)) continue;
-      throw damageError(`nothing was collected, because the store lost or truncated a file of ${newest.path}`, {
+      throw damageError("nothing was collected, because the store lost or truncated a file of a repository", {
         relativePath: newest.path,
         key,
       });
