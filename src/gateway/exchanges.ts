@@ -32,6 +32,8 @@ export interface Exchange {
   about: { readonly route: string; readonly relativePath?: string };
   /** Undefined until the request is let in. */
   visitor?: Visitor;
+  /** The status to count for a server error that was sent inside a 200 response, so that git shows it. */
+  failedWith?: number;
 }
 
 /** Runs the requests of git and of git-lfs: watches their clients, and counts and logs them. */
@@ -156,7 +158,7 @@ export class Exchanges {
     await serve(exchange);
     discardBody(request, { maxBytes: maxDiscardedBytes, timeoutMs: this.#options.idleTimeoutMs }, clock);
     const { route, relativePath } = exchange.about;
-    const status = response.writableEnded ? response.statusCode : 0;
+    const status = response.writableEnded ? (exchange.failedWith ?? response.statusCode) : 0;
     const seconds = (clock.monotonic() - startedMs) / 1000;
     this.metrics.inFlight.add(-1);
     this.metrics.requests.add(1, { route, status });

@@ -143,8 +143,10 @@ export class GitHandler {
     }
     const { status, message, headers } = httpError(error, url?.path ?? "", url?.storageName, exchange.visitor);
     if (status === 500) this.#deps.logger.error("git request over HTTP failed", fields);
-    // Git shows no text beside this status once it has the refs.
-    if (status === 429 && exchange.visitor && isGitService(url?.route)) {
+    // Git shows no text beside an error status once it has the refs, and these messages say what to do.
+    const isDamage = CodedError.is(error, "corrupt") || CodedError.is(error, "artifact_missing");
+    if ((status === 429 || isDamage) && exchange.visitor && isGitService(url?.route)) {
+      if (isDamage) exchange.failedWith = status;
       response.writeHead(200, { ...exchange.headers, ...headers, "Content-Type": `application/x-${url?.route}-result` });
       response.end(refusal(url.route, message));
     } else sendText(exchange, status, message, headers);

@@ -10,7 +10,7 @@ export async function traceRequest(tracer: Tracer, target: string, exchange: Exc
   await tracer.serve({ name: method, traceparent }, async (span) => {
     await serve();
     const { about, response } = exchange;
-    const status = response.writableEnded ? response.statusCode : 0;
+    const status = response.writableEnded ? (exchange.failedWith ?? response.statusCode) : 0;
     span.rename(`${method} ${about.route}`);
     span.set({ "gitaly.repository": about.relativePath, "http.response.status_code": status });
     // Status 0 was cut off. That is how people leave a page that waits for news.

@@ -69,6 +69,14 @@ test("a repository whose removal record is damaged can be restored", async () =>
   expect(await refs(cold())).toEqual(["main 3"]);
 });
 
+test("a life that a collector has ended does not go on past its damaged removal record", async () => {
+  const { poolId, repoId } = await writer.remove("a", neverAborted);
+  await provenStorage(store, { keepMs: -60_000 }).collect(poolId, { atOnce: true }, neverAborted);
+  await truncate(5);
+  expect((await restore(cold(), 3)).repoId).not.toBe(repoId);
+  expect(await refs(cold())).toEqual(["main 3"]);
+});
+
 test.each([lose, truncate])(
   "the node that knows the newest record notices its loss, and writes the same bytes again (%#)",
   async (damage) => {
