@@ -3,6 +3,7 @@ import { type Clock, CodedError, Mutex, Running, Semaphore, SingleFlight } from 
 import type { Logger, Tracer } from "../observability/index.ts";
 import type { Artifact, Generation, RepositoryStorage } from "../storage/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
+import { type Entry, newEntry, recheckAfterMs } from "./artifact-entry.ts";
 import { ArtifactUsers } from "./artifact-users.ts";
 import type { CacheDisk } from "./cache-disk.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
@@ -36,25 +37,8 @@ export interface ArtifactCacheDeps {
   readonly retire: (dir: PinnedDir) => void;
 }
 
-interface Entry {
-  readonly name: string;
-  readonly path: string;
-  readonly sizeBytes: number;
-  /** The file's modification time when its digest was last compared; undefined if this process has not compared it. */
-  trustedMtimeMs: number | undefined;
-  checkedAtMs: number;
-}
-
 /** The result of a check or a download: the file was right, it was downloaded, or it is missing. */
 type Outcome = "kept" | "fetched" | "gone";
-
-/**
- * How long a digest counts as compared while the file's size and modification time stay the same. It grows with the file's size, so that
- * a client that makes git fail on purpose costs little disk and processor time.
- */
-function recheckAfterMs(sizeBytes: number): number {
-  return Math.max(10_000, sizeBytes / 2000);
-}
 
 /**
  * The artifacts on local disk. Each is downloaded once and used only if its digest matches its name. The least recently used ones are
@@ -399,8 +383,4 @@ export class ArtifactCache {
     for (const user of this.#users.of(entry.name)) if (user.path !== undefined) this.#deps.retire(user);
     this.#deps.trash.discard(entry.path);
   }
-}
-
-function newEntry(name: string, path: string, sizeBytes: number): Entry {
-  return { name, path, sizeBytes, trustedMtimeMs: undefined, checkedAtMs: Number.NEGATIVE_INFINITY };
 }

@@ -1,11 +1,13 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { CodedError, neverAborted, systemClock, systemRandom, unknownCaller } from "../../src/base/index.ts";
+import { CodedError, neverAborted, packageRoot, systemClock, systemRandom, unknownCaller } from "../../src/base/index.ts";
 import type { Notice } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { Attachments } from "../../src/repository/clustered/attachments.ts";
 import { StoredNotices } from "../../src/repository/clustered/stored-notices.ts";
-import type { Generation, ObjectStore } from "../../src/storage/index.ts";
+import { artifactsOf, type Generation, type ObjectStore } from "../../src/storage/index.ts";
 import * as storeKeys from "../../src/storage/keys.ts";
-import * as lfsKeys from "../../src/storage/large-files/large-file-keys.ts";
 import { readOrCreateUrlSecret } from "../../src/storage/recorded-id.ts";
 import { type Damage, damage, damages, type KeyKind, keyKinds, kindOf } from "../support/damage/key-kinds.ts";
 import { collect, type DamageNode, DamageScene, keysOf, named, newestOf, type Reads } from "../support/damage/scene.ts";
@@ -43,6 +45,7 @@ const table: Record<string, Row> = {
   "a fork's first marker": { ...always("marker", harmless), delete: repaired(), key: () => keyOf("marker", fork.repoId) },
   "a fork's second marker": { ...always("fork marker", harmless), delete: repaired() },
   "an end mark": always("end mark", harmless),
+  "a purge mark": always("purge mark", harmless),
   "the mark of the marker check": always("markers-checked", harmless),
   "an LFS object": always("LFS object", reported("lfs", "fork's lfs")),
   // Without its mark, an object looks like an interrupted upload, which forks do not inherit.
@@ -52,7 +55,8 @@ const table: Record<string, Row> = {
   "the LFS locks": { ...always("LFS locks", repaired("locks")), delete: harmless },
   "an unfinished LFS upload": always("LFS upload", harmless),
 };
-const kindsOutsideRepositories: readonly KeyKind[] = ["cluster-id", "url-secret", "notice"];
+/** Neither git nor git-lfs reads these. Each has a test of its own. */
+const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "notice"];
 
 let scene: DamageScene;
 let intact: Reads;
@@ -86,15 +90,19 @@ async function fsck(node: DamageNode, repair: boolean, paths = ["a.git", "fork.g
 }
 
 test("the table covers every kind of key", () => {
-  const covered = new Set([...Object.values(table).map(({ kind }) => kind), ...kindsOutsideRepositories]);
+  const covered = new Set([...Object.values(table).map(({ kind }) => kind), ...otherKinds]);
   expect(covered).toEqual(new Set(Object.keys(keyKinds)));
   expect(keys.map(kindOf).filter((kind) => !(kind in keyKinds))).toEqual([]);
   // A new name here is a new kind of key: add it to `keyKinds`, to the scene and to the table.
-  const builders = Object.keys({ ...storeKeys, ...lfsKeys }).filter((name) => /(Key|Prefix)$/.test(name) && !/^parse|Of[A-Z]/.test(name));
+  const dir = join(packageRoot, "src", "storage");
+  const builders = readdirSync(dir, { recursive: true, encoding: "utf8" })
+    .filter((file) => /keys?\.ts$/.test(file))
+    .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
+    .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix generationsPrefix " +
-      "inheritanceKey largeFileKey largeFileLocksPrefix largeFileUploadsPrefix largeFilesPrefix lifePrefix markerKey markersCheckedKey " +
-      "markersPrefix noticesPrefix poolsPrefix repositoriesPrefix slotKey urlSecretKey",
+    "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
+      "generationsPrefix inheritanceKey largeFileKey largeFileLocksPrefix largeFileUploadsPrefix largeFilesPrefix lifePrefix markerKey " +
+      "markersCheckedKey markersPrefix noticesPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix slotKey urlSecretKey",
   );
 });
 
@@ -144,7 +152,7 @@ describe.each(Object.entries(table).map(([name, row], index) => [name, row, inde
   });
 });
 
-describe.each(damages)("outside of repositories: %s", (how) => {
+describe.each(damages)("other keys: %s", (how) => {
   test("a running node does not need the cluster's id, and no node joins it with another one", async () => {
     const { dir, store } = await scene.copyStore();
     await using node = await scene.start(dir, "cold");
@@ -164,6 +172,15 @@ describe.each(damages)("outside of repositories: %s", (how) => {
     const read = await readOrCreateUrlSecret(store, systemRandom, neverAborted).catch((error: CodedError) => error.code);
     expect(read).toMatch(/^(corrupt|[0-9a-f]{32})$/);
     expect(read).not.toBe(secret);
+  });
+
+  test("an attachment is not read with other content", async () => {
+    const store = new MemoryObjectStore();
+    const attachments = new Attachments({ store, storage: provenStorage(store) });
+    await attachments.put(source, "custom-hooks", { script: "x".repeat(1000) }, neverAborted);
+    await damage(store, (await keysOf(store))[0] as string, how);
+    const read = await attachments.get(source, "custom-hooks", neverAborted).catch((error: CodedError) => error.code);
+    expect(read).toBe(how === "delete" ? undefined : "corrupt");
   });
 
   test("a hook notice is not delivered with other content", async () => {

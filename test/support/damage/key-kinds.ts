@@ -18,6 +18,8 @@ export const keyKinds = {
   marker: /^pools\/\w+\/m\//,
   "fork marker": /^pools\/\w+\/f\//,
   "end mark": /^ended\//,
+  "purge mark": /^purged\//,
+  attachment: /\/l\/\w+\/attachments\//,
   "LFS object": /\/l\/\w+\/files\/..\/\w{64}$/,
   "LFS mark": /\/l\/\w+\/files\/..\/\w{64}\.\w+$/,
   "LFS fork record": /\/l\/\w+\/forks\//,

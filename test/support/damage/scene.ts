@@ -14,7 +14,7 @@ import {
   openFilesystemStore,
   type Pack,
 } from "../../../src/storage/index.ts";
-import { encodeRepositoryPath, slotKey } from "../../../src/storage/keys.ts";
+import { encodeRepositoryPath, purgeMarksPrefix, slotKey } from "../../../src/storage/keys.ts";
 import { listAll } from "../../../src/storage/list-all.ts";
 import { successor } from "../../../src/storage/successor.ts";
 import { provenStorage } from "../scratch-storage.ts";
@@ -138,8 +138,10 @@ export class DamageScene implements AsyncDisposable {
     }
     await using store = await openStore(dir);
     await this.#addLargePackFiles(store);
-    await store.put(`${largeFileUploadsPrefix(await newestOf(store), lfsObject.oid)}1`, Buffer.from(lfsContent), neverAborted);
-    // With a clock that is ahead, so that the ended fork is past its margin for a restore.
+    const source = await newestOf(store);
+    await store.put(`${largeFileUploadsPrefix(source, lfsObject.oid)}1`, Buffer.from(lfsContent), neverAborted);
+    await store.put(purgeMarksPrefix(source.poolId) + source.repoId, new Uint8Array(), neverAborted);
+    // A negative retention puts the removed fork past its margin for a restore.
     await collect(store, -3_600_000);
     await this.#writeLast(dir);
   }

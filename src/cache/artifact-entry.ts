@@ -1,0 +1,22 @@
+/** A cached artifact, and how far its content is trusted. */
+export interface Entry {
+  readonly name: string;
+  readonly path: string;
+  readonly sizeBytes: number;
+  /** The file's modification time when its digest was last compared; undefined if this process has not compared it. */
+  trustedMtimeMs: number | undefined;
+  checkedAtMs: number;
+}
+
+/** An entry whose digest has not been compared yet. */
+export function newEntry(name: string, path: string, sizeBytes: number): Entry {
+  return { name, path, sizeBytes, trustedMtimeMs: undefined, checkedAtMs: Number.NEGATIVE_INFINITY };
+}
+
+/**
+ * How long a digest counts as compared while the file's size and modification time stay the same. It grows with the file's size, so that
+ * a client that makes git fail on purpose costs little disk and processor time.
+ */
+export function recheckAfterMs(sizeBytes: number): number {
+  return Math.max(10_000, sizeBytes / 2000);
+}
