@@ -33,6 +33,7 @@ import { checkSeverities, fsckFlags, type Severity, toleratedInImports } from ".
 import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
+import { RemoteSession } from "./remote/remote-session.ts";
 import { openSigner, type SignerOptions } from "./signing/signer.ts";
 
 export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
@@ -98,6 +99,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
     const packer = new Packer(gate);
+    const remoteDeps = { gate, clock, dir, maxPackBytes: all.maxPackBytes, pinsAddresses: isAtLeast(version, [2, 37]) };
     const agent = `git/${version}`;
     return {
       version,
@@ -130,6 +132,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       mergePacks: (snapshot, into, signal, priority) => packer.merge(snapshot, into, signal, priority),
       repack: (snapshot, dir, signal) => packer.repack(snapshot, dir, signal),
       packRecent: (snapshot, recent, dir, signal) => packer.packRecent(snapshot, recent, dir, signal),
+      openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       tidy: (directories, options, signal) => tidy(gate, directories, options, signal),
       unsetConfig: (directories, name, signal) => unsetConfig(gate, directories, name, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),

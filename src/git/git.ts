@@ -11,6 +11,8 @@ import type { ProgramOutput } from "./processes/talk.ts";
 import type { WholePack } from "./push/join-packs.ts";
 import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
+import type { Remote } from "./remote/remote-address.ts";
+import type { RemoteBase, RemoteSession } from "./remote/remote-session.ts";
 import type { RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 import type { Signer } from "./signing/signer.ts";
 
@@ -319,6 +321,9 @@ export interface Git extends AsyncDisposable {
    * there are none. Errors: `git_failed`, also if one of them names a missing object.
    */
   packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
+
+  /** Prepares to contact another git server. Errors: those of `RemoteSession.open`. */
+  openRemote(remote: Remote, base: RemoteBase, signal: AbortSignal): Promise<RemoteSession>;
 
   /** Packs a plain repository of git. Errors: `git_failed`. */
   tidy(directories: RepositorySnapshot, options: TidyOptions, signal: AbortSignal): Promise<void>;

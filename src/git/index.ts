@@ -45,5 +45,7 @@ export type { Severity } from "./push/fsck-flags.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
 export { mayHaveMoved } from "./push/push-report.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
+export type { Remote } from "./remote/remote-address.ts";
+export type { RemoteFetch, RemoteRefs, RemoteSession } from "./remote/remote-session.ts";
 export type { ObjectSnapshot, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 export type { Signer, SignerOptions } from "./signing/signer.ts";

@@ -71,7 +71,7 @@ async function push(write: RepositoryWrite, { refs, objectFormat, prerequisites,
   // Clients expect that the whole bundle is read, even if it brings nothing new.
   if (updates.length === 0) for await (const _unread of pack) signal.throwIfAborted();
   else for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack), signal, { onReport, isImport: true }));
-  if (report) checkReport(report);
+  if (report) checkReport(report, "bundle");
 }
 
 async function checkPrerequisites(base: RepositoryVersion, oids: readonly string[], signal: AbortSignal): Promise<void> {
@@ -81,13 +81,14 @@ async function checkPrerequisites(base: RepositoryVersion, oids: readonly string
   }
 }
 
-function checkReport({ changes, reasons, error }: PushReport): void {
+/** Throws unless all refs of an atomic import have moved. Errors: `failed_precondition`, that of the report. */
+export function checkReport({ changes, reasons, error }: PushReport, source: "bundle" | "remote"): void {
   if (error !== undefined) throw error;
   // In an atomic push, the others are refused because of one.
   const refused = reasons.findIndex((reason) => reason !== undefined && reason !== "atomic push failure");
   if (refused === -1) return;
   const reason = reasons[refused];
-  throw new CodedError("failed_precondition", `the repository refuses a ref of the bundle: ${reason}`, { ref: changes[refused]?.ref });
+  throw new CodedError("failed_precondition", `the repository refuses a ref of the ${source}: ${reason}`, { ref: changes[refused]?.ref });
 }
 
 /** A bundle has only the commit of HEAD. The branch is found as `git clone` finds it: `main`, else `master`, else any branch with that commit. */

@@ -19,6 +19,7 @@ export type { Generations, RepositoryChange } from "./generations.ts";
 export { isObjectPool } from "./object-pools.ts";
 export { openForCaller, writeForCaller } from "./open-for-caller.ts";
 export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";
+export { createFromRemote, fetchRemote } from "./remote-imports.ts";
 export type {
   CreateOptions,
   ForkOptions,

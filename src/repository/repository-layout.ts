@@ -14,7 +14,7 @@ export interface RepositoryLayout {
   readonly alternates: readonly string[];
 }
 
-export interface PackLayout {
+interface PackLayout {
   readonly sizeBytes: number;
   /** Whether it holds the objects that were unreachable at the last full repack. */
   readonly isCruft: boolean;

@@ -165,6 +165,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     audit,
     repositories,
     signer: git.signer,
+    openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
     gitalyVersion: config.gitlab?.gitalyVersion,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),
     smartHttp: createSmartHttp(repositories, { limits, audit }),

@@ -9,6 +9,7 @@ import { walkRepos } from "./internal-gitaly/walk-repos.ts";
 import { objectPoolService } from "./object-pool/object-pool-service.ts";
 import { operationService } from "./operation/operation-service.ts";
 import { refService } from "./ref/ref-service.ts";
+import { remoteService } from "./remote/remote-service.ts";
 import { repositoryService } from "./repository/repository-service.ts";
 import { serverService } from "./server/server-service.ts";
 import type { ServicesDeps } from "./services-deps.ts";
@@ -29,6 +30,7 @@ export function createServices(deps: ServicesDeps): ServiceMap {
     "gitaly.ObjectPoolService": objectPoolService(deps),
     "gitaly.AnalysisService": { CheckBlobsGenerated: checkBlobsGenerated(deps) },
     "gitaly.InternalGitaly": { WalkRepos: walkRepos(deps) },
+    "gitaly.RemoteService": remoteService(deps),
     "gitaly.SmartHTTPService": smartHttpService(deps),
     "gitaly.SSHService": sshService(deps),
     "gitaly_gossip.v1.ClusterService": clusterService(deps),

@@ -2,7 +2,7 @@ import type { Operation, RepositoryTokens, Visitor } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import type { Clock, Late, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFile } from "../content/index.ts";
-import type { Signer } from "../git/index.ts";
+import type { Git, Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { DialBackRequest__Output } from "../proto/gen/gitaly_gossip/v1/DialBackRequest.ts";
@@ -109,6 +109,7 @@ export interface ServicesDeps {
     sha256: string,
     signal: AbortSignal,
   ): Promise<LargeFile | undefined>;
+  readonly openRemote: Git["openRemote"];
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;
   /** Git over connections that stay open, such as SSH. */

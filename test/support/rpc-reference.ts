@@ -16,7 +16,7 @@ Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid st
 `;
 
 const calledByGitlab: ReadonlySet<string> = new Set([
-  ...["CreateRepositoryFromURL", "FetchRemote", "UpdateRemoteMirror", "FindRemoteRepository", "FindRemoteRootRef", "ReplicateRepository"],
+  ...["ReplicateRepository"],
   ...["RewriteHistory", "ApplyBfgObjectMapStream", "BackupRepository", "RestoreRepository", "WriteBackupID", "ReadLatestBackupID"],
 ]);
 

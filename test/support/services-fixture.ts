@@ -153,6 +153,7 @@ export class ServicesFixture {
       conversations: createConversations(repositories, { clock: this.clock }),
       standalone: false,
       storageNames: ["default"],
+      openRemote: () => Promise.reject(new Error("this test has no remote")),
       placementOf: (path) => this.fakeCatalog().placementOf(path),
       node: {
         name: "n1",
@@ -342,7 +343,7 @@ export class ServicesFixture {
       listRefs: none,
       writeSymbolicRef: none,
       startRefTransaction: none,
-      ...{ tidy: none, unsetConfig: none },
+      ...{ tidy: none, openRemote: none, unsetConfig: none },
       [Symbol.asyncDispose]: async () => {},
       ...this.git,
     };

@@ -12,6 +12,7 @@ export type GitCommand =
   | "commit-graph"
   | "config"
   | "diff-tree"
+  | "fetch"
   | "for-each-ref"
   | "format-patch"
   | "fsck"
@@ -21,6 +22,7 @@ export type GitCommand =
   | "grep"
   | "index-pack"
   | "log"
+  | "ls-remote"
   | "ls-tree"
   | "mailinfo"
   | "mailsplit"
@@ -28,6 +30,7 @@ export type GitCommand =
   | "merge-tree"
   | "pack-objects"
   | "patch-id"
+  | "push"
   | "read-tree"
   | "rev-list"
   | "ssh-keygen"
@@ -97,6 +100,10 @@ const gpgHome = /^--homedir=\/[^\0]+$/;
 
 const rules: Readonly<Record<GitCommand, CommandRule>> = {
   version: { flags: [] },
+  // These three get the remote `origin` and its credentials through the environment.
+  "ls-remote": { flags: ["--symref", "origin", "HEAD", "refs/heads/*", "refs/tags/*"] },
+  fetch: { flags: ["--no-recurse-submodules", "--tags", "--no-tags", "--force", "--prune", "origin"] },
+  push: { flags: ["--force", "origin", /^[0-9a-f]*:refs\/[^\0]+$/] },
   archive: {
     flags: [/^--format=(?:tar|zip)$/, /^--prefix=[^\0]*$/],
     operands: "revisions and paths",

@@ -51,6 +51,10 @@ export interface GitInvocation {
   /** The commit or tree whose `.gitattributes` files count, for commands that read them. */
   readonly attributesOid?: string | undefined;
   readonly protocol?: string;
+  /** Further configuration, which reaches git through its environment. */
+  readonly config?: Readonly<Record<string, string | readonly string[]>>;
+  /** The child works for a call that contacts a remote. Such children have `maxChildren` permits of their own. */
+  readonly isRemote?: boolean;
   /** For `upload-pack`: serves only what the refs reach that these values of `transfer.hideRefs` leave. Default: any object. */
   readonly onlyWithout?: readonly ByteString[] | undefined;
   readonly onStderr?: (chunk: Uint8Array) => void;
@@ -76,6 +80,8 @@ export class ProcessGate {
   readonly #places: Semaphore;
   /** Of their own: a slow hook, or one that fetches from this node, must not keep git waiting. */
   readonly #hookPlaces: Semaphore;
+  /** Also separate: a slow remote must not keep git waiting, and the remote may be this node. */
+  readonly #remotePlaces: Semaphore;
   readonly #running: Gauge;
   readonly #started: Counter;
   readonly #waitingSeconds: Histogram;
@@ -86,6 +92,7 @@ export class ProcessGate {
     this.#deps = deps;
     this.#places = new Semaphore(options.maxChildren, options.maxWaiting);
     this.#hookPlaces = new Semaphore(options.maxChildren, options.maxWaiting);
+    this.#remotePlaces = new Semaphore(options.maxChildren, options.maxWaiting);
     const buckets = [0.001, 0.002, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 10];
     this.#running = deps.metrics.gauge("gitaly_commands_running", "Running git processes");
     this.#started = deps.metrics.counter("gitaly_cluster_git_commands_total", "Git processes started", ["command"]);
@@ -110,6 +117,7 @@ export class ProcessGate {
     const directories = isFilter ? undefined : invocation.directories;
     const config = {
       ...ownConfig,
+      ...invocation.config,
       ...(command === "fsck" ? this.#options.fsckConfig : {}),
       ...(invocation.onlyWithout && {
         "uploadpack.allowAnySHA1InWant": "false",
@@ -132,7 +140,7 @@ export class ProcessGate {
       ...(background ? { background } : {}),
     });
     // A filter works for another child. If it had to wait for a place, both could wait for ever.
-    const places = longLived || background || isFilter ? undefined : this.#places;
+    const places = longLived || background || isFilter ? undefined : invocation.isRemote ? this.#remotePlaces : this.#places;
     return await this.#launch(request, { label: command, places, hasDeadline: !longLived, onStderr }, signal);
   }
 

@@ -6,7 +6,9 @@ import { createBundleFromRefList } from "./create-bundle-from-ref-list.ts";
 import { createFork } from "./create-fork.ts";
 import { createRepository } from "./create-repository.ts";
 import { createRepositoryFromBundle } from "./create-repository-from-bundle.ts";
+import { createRepositoryFromUrl } from "./create-repository-from-url.ts";
 import { fetchBundle } from "./fetch-bundle.ts";
+import { fetchRemote } from "./fetch-remote.ts";
 import { fetchSourceBranch } from "./fetch-source-branch.ts";
 import { findLicense } from "./find-license.ts";
 import { findMergeBase } from "./find-merge-base.ts";
@@ -65,6 +67,8 @@ export function repositoryService(deps: ServicesDeps): ServiceHandlers {
     GetCustomHooks: getCustomHooks(deps),
     SetCustomHooks: setCustomHooks(deps),
     PruneUnreachableObjects: pruneUnreachableObjects(deps),
+    CreateRepositoryFromURL: createRepositoryFromUrl(deps),
+    FetchRemote: fetchRemote(deps),
     Fsck: fsck(deps),
   };
 }

@@ -1,0 +1,213 @@
+import { mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type ByteString, type Clock, CodedError, linkSignals, makeDir } from "../../base/index.ts";
+import { type ObjectFormat, oidLength, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import type { GitDirectories } from "../processes/git-environment.ts";
+import { type GitInvocation, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
+import { readOutput } from "../processes/read-output.ts";
+import type { ChildExit } from "../processes/spawner.ts";
+import type { RepositoryView } from "../repository-view.ts";
+import { type Remote, remoteAddress } from "./remote-address.ts";
+import { sshCommand } from "./ssh-command.ts";
+
+export interface RemoteSessionDeps {
+  readonly gate: ProcessGate;
+  readonly clock: Clock;
+  /** A directory for private files. */
+  readonly dir: string;
+  /** A fetch that downloads more is ended. */
+  readonly maxPackBytes: number;
+  /** Whether git knows `http.curloptResolve`. */
+  readonly pinsAddresses: boolean;
+}
+
+/** The repository on whose behalf a remote is contacted, or only the object format of one that does not exist yet. */
+export type RemoteBase = RepositoryView | { readonly objectFormat: ObjectFormat };
+
+export interface RemoteRefs {
+  /** Object ids by ref name, without peeled tags. */
+  readonly refs: ReadonlyMap<ByteString, string>;
+  /** The targets of the symbolic refs that the remote discloses, HEAD among them. */
+  readonly targets: ReadonlyMap<ByteString, ByteString>;
+}
+
+export interface RemoteFetch {
+  readonly refspecs: readonly string[];
+  /** Whether refs move also if that is no fast-forward. Otherwise such refs stay. */
+  readonly force: boolean;
+  readonly prune: boolean;
+  /** Whether all tags are fetched, or only what the refspecs name. */
+  readonly tags: boolean;
+}
+
+const transportConfig = {
+  // A redirect would escape the caller's check of the address, and take the credentials along.
+  "http.followRedirects": "false",
+  "http.lowSpeedLimit": "1",
+  "http.lowSpeedTime": "600",
+  // All downloads land in the pack directory, whose size is watched.
+  "fetch.unpackLimit": "1",
+  "core.fsync": "none",
+};
+const maxListingBytes = 128 * 1024 ** 2;
+const sizeCheckEveryMs = 1000;
+
+/**
+ * Talks to a remote from a scratch repository that has the refs of its base and borrows its objects. Nothing that it fetches reaches the base.
+ * Disposing removes it. All methods fail with `failed_precondition` and git's explanation if the remote fails, with `not_found` if an HTTP
+ * remote has no such repository.
+ */
+export class RemoteSession implements AsyncDisposable {
+  readonly #directories: GitDirectories;
+  readonly #config: Readonly<Record<string, string>>;
+  readonly #base: RemoteBase;
+  readonly #deps: RemoteSessionDeps;
+
+  private constructor(directories: GitDirectories, config: Readonly<Record<string, string>>, base: RemoteBase, deps: RemoteSessionDeps) {
+    this.#directories = directories;
+    this.#config = config;
+    this.#base = base;
+    this.#deps = deps;
+  }
+
+  /** Errors: `invalid_argument` for a remote that is not allowed, `failed_precondition` if git is too old to honour its resolved address. */
+  static async open(remote: Remote, base: RemoteBase, deps: RemoteSessionDeps, signal: AbortSignal): Promise<RemoteSession> {
+    const { config, sshOptions } = remoteAddress(remote);
+    if ("http.curloptResolve" in config && !deps.pinsAddresses) {
+      throw new CodedError("failed_precondition", "resolved_address needs git 2.37 or newer");
+    }
+    const borrowed = "snapshot" in base ? { alternates: [(await base.snapshot(signal)).objectDir] } : {};
+    const gitDir = await mkdtemp(join(deps.dir, "remote-"));
+    try {
+      await writeScratchRepository(gitDir, base);
+      const ssh = sshOptions && { "core.sshCommand": await sshCommand(remote, sshOptions, gitDir), "ssh.variant": "ssh" };
+      const directories = { gitDir, objectDir: join(gitDir, "objects"), ...borrowed };
+      return new RemoteSession(directories, { ...transportConfig, ...config, ...ssh }, base, deps);
+    } catch (error) {
+      await rm(gitDir, { recursive: true, force: true });
+      throw error;
+    }
+  }
+
+  /** Lists HEAD, and unless `headOnly` the branches and tags. Errors: `limit_exceeded`. */
+  async list({ headOnly }: { readonly headOnly: boolean }, signal: AbortSignal): Promise<RemoteRefs> {
+    const flags = ["--symref", "origin", "HEAD", ...(headOnly ? [] : ["refs/heads/*", "refs/tags/*"])];
+    const { text, exit } = await this.#contact({ command: "ls-remote", flags }, signal);
+    if (exit.code !== 0) throw remoteFailure(exit);
+    const [refs, targets] = [new Map<ByteString, string>(), new Map<ByteString, ByteString>()];
+    // Git's patterns also match the ends of other names.
+    for (const [, target, oid = "", name = ""] of text.matchAll(
+      /^(?:ref: ([^\t\n]+)|([0-9a-f]+))\t(HEAD|refs\/(?:heads|tags)\/[^\n^]+)$/gm,
+    )) {
+      if (target === undefined) refs.set(name, oid);
+      else targets.set(name, target);
+    }
+    return { refs, targets };
+  }
+
+  /** Fetches, and returns how the refs of the base would change. Errors: `limit_exceeded`. */
+  async fetch({ refspecs, force, prune, tags }: RemoteFetch, signal: AbortSignal): Promise<readonly RefUpdate[]> {
+    if (refspecs.some((refspec) => /\p{Cc}/u.test(refspec))) throw new CodedError("invalid_argument", "a refspec has a control character");
+    const flags = ["--no-recurse-submodules", tags ? "--tags" : "--no-tags", ...(force ? ["--force"] : []), ...(prune ? ["--prune"] : [])];
+    let [said, hasRejected] = ["", false];
+    const onStderr = (chunk: Uint8Array) => {
+      said = said.slice(-20) + Buffer.from(chunk).toString("latin1");
+      hasRejected ||= said.includes(" ! [rejected]");
+    };
+    const stop = new AbortController();
+    using linked = linkSignals(signal, stop.signal);
+    this.#watchSize(linked.signal).catch((error: unknown) => stop.abort(error));
+    try {
+      const config = { "remote.origin.fetch": refspecs };
+      const { exit } = await this.#contact({ command: "fetch", flags: [...flags, "origin"], config, onStderr }, linked.signal);
+      // Git also exits with 1 if it has only left some refs alone.
+      if (exit.code !== 0 && !(exit.code === 1 && hasRejected)) throw remoteFailure(exit);
+    } finally {
+      stop.abort();
+    }
+    return await this.#changes(signal);
+  }
+
+  /** A pack with the objects that these updates need beyond the history of the base. Errors: `git_failed`. */
+  async *pack(updates: readonly RefUpdate[], signal: AbortSignal): AsyncGenerator<Uint8Array> {
+    const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
+    await using child = await this.#deps.gate.start(
+      { command: "pack-objects", flags, directories: this.#directories, isRemote: true },
+      signal,
+    );
+    const known = new Set(refsOf(this.#base).values());
+    child.stdin.end([...updates.map(({ newOid }) => newOid), ...Array.from(known, (oid) => `^${oid}`), ""].join("\n"));
+    yield* child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
+    const exit = await child.exited;
+    signal.throwIfAborted();
+    if (exit.code !== 0) throw gitFailed("pack-objects", exit);
+  }
+
+  /** Gives refs of the remote objects of the base, or deletes those without an `oid`. */
+  async push(refs: readonly { readonly name: ByteString; readonly oid?: string }[], force: boolean, signal: AbortSignal): Promise<void> {
+    const refspecs = refs.map(({ name, oid = "" }) => `${oid}:${name}`);
+    const { exit } = await this.#contact({ command: "push", flags: [...(force ? ["--force"] : []), "origin", ...refspecs] }, signal);
+    if (exit.code !== 0) throw remoteFailure(exit);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await rm(this.#directories.gitDir, { recursive: true, force: true });
+  }
+
+  async #contact(invocation: GitInvocation, signal: AbortSignal): Promise<{ readonly text: ByteString; readonly exit: ChildExit }> {
+    const config = { ...this.#config, ...invocation.config };
+    await using child = await this.#deps.gate.start({ ...invocation, config, directories: this.#directories, isRemote: true }, signal);
+    child.stdin.end();
+    let text = "";
+    for await (const chunk of child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+      text += chunk.toString("latin1");
+      if (text.length > maxListingBytes) throw new CodedError("limit_exceeded", "the remote has too many refs", { maxListingBytes });
+    }
+    const exit = await child.exited;
+    signal.throwIfAborted();
+    return { text, exit };
+  }
+
+  /** Rejects when the download is too large, or when `signal` aborts. */
+  async #watchSize(signal: AbortSignal): Promise<never> {
+    const { clock, maxPackBytes } = this.#deps;
+    const dir = join(this.#directories.objectDir, "pack");
+    for (;;) {
+      await clock.sleep(sizeCheckEveryMs, signal);
+      const files = await Promise.all((await readdir(dir)).map((name) => stat(join(dir, name)).catch(() => undefined)));
+      if (files.some((file) => file !== undefined && file.size > maxPackBytes)) {
+        throw new CodedError("limit_exceeded", "the remote sends more than git.max_push_bytes", { maxPackBytes });
+      }
+    }
+  }
+
+  async #changes(signal: AbortSignal): Promise<readonly RefUpdate[]> {
+    const listing = { command: "for-each-ref", flags: ["--format=%(objectname)%(refname)"], directories: this.#directories } as const;
+    const { text, exit } = await readOutput(this.#deps.gate, listing, "", signal);
+    if (exit.code !== 0) throw gitFailed("for-each-ref", exit);
+    const [zero, length] = [zeroOid(this.#base.objectFormat), oidLength(this.#base.objectFormat)];
+    const before = refsOf(this.#base);
+    const after = new Map(Array.from(text.matchAll(/[^\n]+/g), ([line]) => [line.slice(length), line.slice(0, length)]));
+    return [...new Set([...before.keys(), ...after.keys()])]
+      .map((ref) => ({ ref, oldOid: before.get(ref) ?? zero, newOid: after.get(ref) ?? zero }))
+      .filter(({ oldOid, newOid }) => oldOid !== newOid);
+  }
+}
+
+function refsOf(base: RemoteBase): ReadonlyMap<ByteString, string> {
+  return new Map("refs" in base ? Array.from(base.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]) : []);
+}
+
+async function writeScratchRepository(gitDir: string, base: RemoteBase): Promise<void> {
+  for (const dir of ["refs", "objects/pack"]) await makeDir(join(gitDir, dir));
+  await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
+  const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${base.objectFormat}\n`;
+  await writeFile(join(gitDir, "config"), config);
+  await writeFile(join(gitDir, "packed-refs"), Array.from(refsOf(base), ([name, oid]) => `${oid} ${name}\n`).join(""), "latin1");
+}
+
+/** Git's messages name the URL, from which the credentials were removed. */
+function remoteFailure({ stderr, problem }: ChildExit): CodedError {
+  if (/^fatal: repository '.*' not found/m.test(stderr)) return new CodedError("not_found", "repository at given URL not found");
+  return new CodedError("failed_precondition", `the remote failed: ${problem ?? stderr.trim().slice(-800)}`);
+}
