@@ -1,5 +1,5 @@
 import { type Caller, CodedError, neverAborted, type RepositoryName } from "../base/index.ts";
-import { type Git, type PushReport, pushOf, type Remote, type RemoteFetch, type RemoteSession } from "../git/index.ts";
+import { type Git, type PushReport, pushOf, type Remote, type RemoteFetch } from "../git/index.ts";
 import { defaultHead, isRefName, isZeroOid, type RefUpdate } from "../refs/index.ts";
 import { checkReport } from "./bundles.ts";
 import type { Repositories } from "./repositories.ts";
@@ -25,7 +25,7 @@ export async function fetchRemote(
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   await using session = await target.openRemote(remote, await version.read(async (view) => view, signal), signal);
   const updates = (await session.fetch(wish, signal)).filter(({ ref }) => isRefName(ref) && !version.symbolicRefs.has(ref));
-  await apply(target, session, updates, signal);
+  await importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
   return updates;
 }
 
@@ -55,12 +55,8 @@ export async function createFromRemote(
   const headChosen = head !== undefined && isRefName(head);
   await repositories.create(name, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, signal, caller);
   try {
-    await apply(
-      target,
-      session,
-      fetched.filter(({ ref }) => isRefName(ref)),
-      signal,
-    );
+    const updates = fetched.filter(({ ref }) => isRefName(ref));
+    await importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
   } catch (error) {
     // Also if the caller has given up. The first error says more than that of a store that refuses this too.
     await repositories.remove(name, neverAborted, caller).catch(() => {});
@@ -68,11 +64,14 @@ export async function createFromRemote(
   }
 }
 
-/** Moves all refs or none. Only the deletions of refs that are in the way of new ones come before. */
-async function apply(
-  { repositories, name, caller }: ImportTarget,
-  session: RemoteSession,
+/**
+ * Moves all refs or none, without hooks. Only the deletions of refs that are in the way of new ones come before. `objects` is called at most once,
+ * with the updates that delete nothing, and yields a pack. Errors: those of `Repositories.write`, `failed_precondition`.
+ */
+export async function importRefs(
+  { repositories, name, caller }: Omit<ImportTarget, "openRemote">,
   updates: readonly RefUpdate[],
+  objects: (updates: readonly RefUpdate[]) => AsyncIterable<Uint8Array>,
   signal: AbortSignal,
 ): Promise<void> {
   const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
@@ -84,7 +83,7 @@ async function apply(
     if (step.length === 0) continue;
     await using write = await repositories.write(name, signal, caller);
     const pack = async function* () {
-      if (step.some(({ newOid }) => !isZeroOid(newOid))) yield* session.pack(kept, signal);
+      if (step.some(({ newOid }) => !isZeroOid(newOid))) yield* objects(kept);
     };
     const reports: PushReport[] = [];
     const options = {

@@ -47,6 +47,7 @@ import { ProcessGroup } from "./processes/process-group.ts";
 import { RunningNode } from "./running-node.ts";
 import { startClustered } from "./start-clustered.ts";
 import { startStandalone } from "./start-standalone.ts";
+import { storageClient } from "./storage-client.ts";
 
 /** Parts that tests and programs that embed a node may replace. */
 export interface ServerOverrides {
@@ -165,6 +166,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     audit,
     repositories,
     signer: git.signer,
+    openStorage: (server) => storageClient(server, tls.forCalls),
     openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
     gitalyVersion: config.gitlab?.gitalyVersion,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),

@@ -16,7 +16,6 @@ Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid st
 `;
 
 const calledByGitlab: ReadonlySet<string> = new Set([
-  ...["ReplicateRepository"],
   ...["RewriteHistory", "ApplyBfgObjectMapStream", "BackupRepository", "RestoreRepository", "WriteBackupID", "ReadLatestBackupID"],
 ]);
 

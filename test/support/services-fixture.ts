@@ -153,6 +153,9 @@ export class ServicesFixture {
       conversations: createConversations(repositories, { clock: this.clock }),
       standalone: false,
       storageNames: ["default"],
+      openStorage: () => {
+        throw new Error("this test has no other storage");
+      },
       openRemote: () => Promise.reject(new Error("this test has no remote")),
       placementOf: (path) => this.fakeCatalog().placementOf(path),
       node: {

@@ -9,6 +9,7 @@ import { CallerConsistency } from "../caller-consistency.ts";
 import { callerOf } from "../caller-of.ts";
 import { expectedOldOid } from "../operation/expected-old-oid.ts";
 import { fetchStart } from "../operation/fetch-start.ts";
+import { serverOf } from "../other-storage.ts";
 import { refProblemTexts } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -22,6 +23,10 @@ export function fetchSourceBranch(deps: Deps) {
     const [branch, ref] = [request.sourceBranch, request.targetRef].map((bytes) => bytes.toString("latin1")) as [string, string];
     checkRevision(branch);
     checkRevision(ref);
+    const sourceStorage = request.sourceRepository?.storageName ?? name.storageName;
+    if (!deps.storageNames.includes(sourceStorage) && serverOf(call, sourceStorage)) {
+      throw new CodedError("not_built_yet", "fetching a branch from another Gitaly server is not implemented");
+    }
     let oldOid: string | undefined;
     let newOid: string;
     {

@@ -26,6 +26,7 @@ import { objectFormat } from "./object-format.ts";
 import { optimizeRepository } from "./optimize-repository.ts";
 import { pruneUnreachableObjects } from "./prune-unreachable-objects.ts";
 import { removeRepository } from "./remove-repository.ts";
+import { replicateRepository } from "./replicate-repository.ts";
 import { repositoryExists } from "./repository-exists.ts";
 import { repositoryInfo } from "./repository-info.ts";
 import { repositorySize } from "./repository-size.ts";
@@ -69,6 +70,7 @@ export function repositoryService(deps: ServicesDeps): ServiceHandlers {
     PruneUnreachableObjects: pruneUnreachableObjects(deps),
     CreateRepositoryFromURL: createRepositoryFromUrl(deps),
     FetchRemote: fetchRemote(deps),
+    ReplicateRepository: replicateRepository(deps),
     Fsck: fsck(deps),
   };
 }

@@ -1,0 +1,37 @@
+import { CodedError, checkRelativePath } from "../../base/index.ts";
+import { readHookArchive } from "../../content/index.ts";
+import { openBundle } from "../../git/index.ts";
+import type { ReplicateRepositoryRequest__Output } from "../../proto/gen/gitaly/ReplicateRepositoryRequest.ts";
+import type { ReplicateRepositoryResponse } from "../../proto/gen/gitaly/ReplicateRepositoryResponse.ts";
+import { replicate } from "../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { callerFor } from "../caller-of.ts";
+import { serverOf } from "../other-storage.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** ReplicateRepository: makes a repository a copy of one in another storage, whose server the metadata `gitaly-servers` names. */
+export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "openStorage" | "clock" | "storageNames">) {
+  return async (request: ReplicateRepositoryRequest__Output, call: CallContext): Promise<ReplicateRepositoryResponse> => {
+    const { signal } = call;
+    const name = targetRepository(request.repository, deps.storageNames);
+    if (!request.source) throw new CodedError("invalid_argument", "source repository cannot be empty");
+    const source = { storageName: request.source.storageName, relativePath: checkRelativePath(request.source.relativePath) };
+    if (source.storageName === name.storageName) throw new CodedError("invalid_argument", "repository and source have the same storage");
+    const server = serverOf(call, source.storageName);
+    if (!server) throw new CodedError("invalid_argument", "metadata gitaly-servers does not name the source's storage");
+    await using other = deps.openStorage(server);
+    const facts = await other.describe(source, signal);
+    if (!facts) throw new CodedError("not_found", "invalid source repository");
+    const hooks = await readHookArchive(other.customHooks(source, signal));
+    const bundle = await openBundle(other.bundle(source, signal)).catch((error: unknown) => {
+      // Only the message is the same in all servers.
+      if (!CodedError.is(error) || !error.message.includes("refusing to create empty bundle")) throw error;
+      return undefined;
+    });
+    const target = { repositories: deps.repositories.value, name, caller: callerFor(call, request.repository) };
+    await replicate(target, { ...facts, bundle, hooks }, signal);
+    await new CallerConsistency(deps, call).changed(name);
+    return {};
+  };
+}
