@@ -23,7 +23,7 @@ export interface PackReplacement {
     /** Whether a newer generation needs one of them. Then the pack stays, in front of the others. */
     readonly isNeeded: (newest: Generation, signal: AbortSignal) => Promise<boolean>;
   };
-  /** Git's commit-graph file for the new packs. Without it, the generation keeps the one that it has. */
+  /** Git's commit-graph file for the new packs. Without it, only a merge of packs keeps the old one. */
   readonly commitGraphFile?: string;
   /** Called before the new generation can be read, with the names that it gives to the files. */
   readonly onUploaded?: (content: Pick<Generation, "packs" | "commitGraph">) => Promise<void>;
@@ -85,8 +85,8 @@ function replaceIn(
   const left = newest.packs.filter(({ pack }) => !gone.has(pack.name));
   return {
     packs: [...left.slice(0, at), ...packs, ...left.slice(at)],
-    // A commit-graph may name commits that a prune has dropped.
-    commitGraph: commitGraph ?? (prunes ? undefined : newest.commitGraph),
+    // The old commit-graph may name commits that a prune has dropped, or that a new main pack lacks.
+    commitGraph: commitGraph ?? (prunes || packs.some(({ bitmap }) => bitmap) ? undefined : newest.commitGraph),
     pruneEpoch: newest.pruneEpoch + (prunes ? 1 : 0),
   };
 }

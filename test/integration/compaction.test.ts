@@ -310,6 +310,10 @@ test("a commit-graph is made for a larger repository, and stays right when pushe
   await push("main", "--amend");
   await repack("always");
   expect(await verifiedCommits()).toBe("702");
+  await git("-C", work, "reset", "-q", "--hard", "HEAD~700");
+  await push();
+  await repack("never");
+  expect(await verifiedCommits()).toBe("");
 });
 
 /** Has git compare the commit-graph of the newest object directory on the node with its packs. "" if there is none. */
