@@ -1,19 +1,7 @@
 import type { Member } from "../collect/pool-members.ts";
 import { forksOfAcceptedKey, parseLargeFileKey } from "../large-files/large-file-keys.ts";
 import type { ListedObject } from "../object-store.ts";
-
-/** The copies of some LFS objects in a pool. */
-export interface LargeFileCopies {
-  /** The objects of which there is any copy. */
-  readonly found: readonly string[];
-  /** Contents and unverified uploads that the purge deletes. */
-  readonly contentKeys: readonly string[];
-  readonly markKeys: readonly string[];
-  /** The other repositories that keep a copy. */
-  readonly holders: readonly string[];
-  /** Copies that stay although no repository is known to keep them. */
-  readonly strayKeys: readonly string[];
-}
+import type { LargeFileCopies } from "./store-purge.ts";
 
 /** A purge deletes the copies of its own lives, and of those ancestors that have ended, which no other purge could reach. */
 export function sortCopies(

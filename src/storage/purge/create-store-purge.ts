@@ -1,0 +1,77 @@
+import { CodedError } from "../../base/index.ts";
+import { fetchArtifactFile } from "../artifacts.ts";
+import type { ChangeDeps } from "../change-repository.ts";
+import { inBatches } from "../collect/in-batches.ts";
+import { listPoolFiles } from "../collect/pool-files.ts";
+import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
+import { readStoreTime } from "../collect/store-time.ts";
+import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../keys.ts";
+import { firstOfLife } from "../life-span.ts";
+import { listAll } from "../list-all.ts";
+import { sortCopies } from "./large-file-copies.ts";
+import type { StorePurge, UsedPool } from "./store-purge.ts";
+
+export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps): StorePurge {
+  const { store } = deps;
+  const namesBelow = async (prefix: string, signal: AbortSignal) =>
+    (await listAll(store, prefix, signal)).map(({ key }) => key.slice(prefix.length));
+  return {
+    poolsOf: (path, signal) => poolsOf(path, deps, signal),
+    mark: ({ poolId, repoIds }, signal) =>
+      inBatches([...repoIds], (repoId) => store.put(purgeMarksPrefix(poolId) + repoId, new Uint8Array(), signal)),
+    async artifacts(pool, signal) {
+      const { files, holders } = await survey(pool, options, deps, signal);
+      return [...files.artifacts].map(([name, { sizeBytes }]) => ({ name, sizeBytes, holders: holders.get(name) ?? [] }));
+    },
+    fetch: ({ poolId }, artifact, file, signal) => fetchArtifactFile(deps, poolId, artifact, file, signal),
+    async deleteLargeFiles(pool, oids, signal) {
+      const { files, members } = await survey(pool, options, deps, signal);
+      const copies = sortCopies(pool, oids, files.largeFiles, members.lives);
+      // Marks go first: one without its content would look like a lost object.
+      for (const keys of [copies.markKeys, copies.contentKeys]) await inBatches(keys, (key) => store.delete(key, signal));
+      return copies;
+    },
+    storedNames: ({ poolId }, signal) => namesBelow(artifactsPrefix(poolId), signal),
+    async lives({ poolId, repoIds, ancestors }, signal) {
+      const ids = [...repoIds, ...ancestors];
+      // In this order, a life that ends meanwhile is not missed.
+      for (const prefixOf of [markersPrefix, forkMarkersPrefix, endMarksPrefix]) {
+        for (const name of await namesBelow(prefixOf(poolId), signal)) ids.push(parseMarkerName(name)?.repoId ?? name);
+      }
+      return ids;
+    },
+  };
+}
+
+async function poolsOf(path: string, deps: ChangeDeps, signal: AbortSignal): Promise<readonly UsedPool[]> {
+  const pools = new Map<string, UsedPool>();
+  for (let last = await deps.reader.newest(path, signal); last; ) {
+    const { n, poolId, repoId, objectFormat, ancestors } = await firstOfLife(last, deps, signal);
+    const known = pools.get(poolId);
+    const lives = { repoIds: new Set(known?.repoIds).add(repoId), ancestors: new Set([...(known?.ancestors ?? []), ...ancestors]) };
+    pools.set(poolId, { path, poolId, objectFormat, ...lives });
+    last = undefined;
+    // A lost record must not hide the lives before it.
+    for (let before = n - 1; before > 0 && !last; before--) last = await deps.reader.slot(path, before, signal);
+  }
+  return [...pools.values()];
+}
+
+async function survey({ path, poolId }: UsedPool, options: PoolMembersOptions, deps: ChangeDeps, signal: AbortSignal) {
+  const storeTime = await readStoreTime(deps, signal);
+  const files = await listPoolFiles(deps.store, poolId, signal);
+  const holders = new Map<string, string[]>();
+  const onRetained = (holder: string, names: Iterable<string>) => {
+    for (const name of names) {
+      const known = holders.get(name);
+      if (known) known.push(holder);
+      else holders.set(name, [holder]);
+    }
+  };
+  const members = new PoolMembers(poolId, files, { ...options, purgedPath: path }, { ...deps, storeTime, onRetained });
+  if (!(await members.readMarked(signal))) {
+    const message = "a fork of the repository is being created; try again, at the latest after storage.pending_timeout";
+    throw new CodedError("conflict", message, { relativePath: path });
+  }
+  return { files, members, holders };
+}
