@@ -151,14 +151,14 @@ describe.each(programs.filter(({ missing }) => missing === undefined))("a progra
   });
 
   if (language === "Go") {
-    test("pushes and clones with Gitaly's own client, whose clones need the connection that they began on", async () => {
+    test("pushes and clones at the owner with Gitaly's own client, whose clones have a sidechannel", async () => {
       const url = `git@host:${repository.relativePath}`;
       await runGit(["-C", source, "push", "--quiet", url, "main:refs/heads/ssh"], { env: program.overSsh });
       const clone = join(cluster.root, "clone");
       expect(await runGit(["clone", "--quiet", "--bare", url, clone], { env: program.overSsh })).toMatchObject({ code: 0 });
       expect((await git("-C", clone, "rev-parse", "ssh")).trim()).toBe(tip);
       expect(await served(owner, "SSHReceivePack")).toBe(1);
-      expect(await served(asked, "SSHUploadPackWithSidechannel")).toBe(1);
+      expect(await served(owner, "SSHUploadPackWithSidechannel")).toBe(1);
       await runGit(["-C", source, "push", "--quiet", url, ":refs/heads/ssh"], { env: program.overSsh });
     });
   }

@@ -1,11 +1,11 @@
 # frozen_string_literal: true
 
-# Makes the calls on stdin, one JSON object in each line, with docs/clients/ruby, and prints their answers. It takes and
+# Makes the calls on stdin, one JSON object in each line, through the initializer in docs/clients/ruby, and prints their answers. It takes and
 # gives the same as `gitaly-client call`.
 
 require 'json'
 require 'openssl'
-require_relative '../../docs/clients/ruby/gitaly_redirects'
+require 'grpc'
 %w[any descriptor duration empty timestamp wrappers].each { |name| require "google/protobuf/#{name}_pb" }
 %w[error_details status].each { |name| require "google/rpc/#{name}_pb" }
 
@@ -32,7 +32,7 @@ def service(name)
 end
 
 # What the generated code for a service has.
-def stub_class(name)
+def service_stub_class(name)
   Class.new do
     include GRPC::GenericService
     self.marshal_class_method = :encode
@@ -50,10 +50,32 @@ def token
   "Bearer v2.#{OpenSSL::HMAC.hexdigest('SHA256', ENV.fetch('GITALY_SECRET'), seconds)}.#{seconds}"
 end
 
-def answer(cluster, service_name, method_name, texts)
+# Stand-ins for what the initializer uses of Rails and GitLab.
+module Rails
+  def self.application = self
+  def self.config = self
+  def self.to_prepare = yield
+end
+
+module Gitlab
+  module GitalyClient
+    def self.stub(_name, storage) = raise("#{storage} was left to GitLab")
+    def self.clear_stubs! = nil
+    def self.stub_class(name) = service_stub_class(name)
+    def self.stub_address(_storage) = ENV.fetch('GITALY_ADDRESS').delete_prefix('tcp://')
+    def self.stub_creds(_storage) = :this_channel_is_insecure
+    def self.channel_args(_storage) = { 'grpc.keepalive_time_ms': 20_000 }
+    def self.interceptors = []
+  end
+end
+
+ENV['GITALY_GOSSIP_STORAGES'] = 'other, default'
+require_relative '../../docs/clients/ruby/gitlab_initializer'
+
+def answer(service_name, method_name, texts)
   method = service(service_name)['method'].find { |candidate| candidate.name == method_name }
   requests = texts.map { |text| message_class(method.input_type).decode_json(JSON.generate(text)) }
-  stub = cluster.stub(stub_class(service_name))
+  stub = Gitlab::GitalyClient.stub(service_name, 'default')
   responses = stub.public_send(GRPC::GenericService.underscore(method_name), method.client_streaming ? requests : requests.first,
                                metadata: { 'authorization' => token }, deadline: Time.now + 60)
   responses = [responses] unless method.server_streaming
@@ -62,9 +84,11 @@ rescue GRPC::BadStatus => e
   { code: e.class.name.split('::').last, message: e.details }
 end
 
-cluster = GitalyRedirects.new(ENV.fetch('GITALY_ADDRESS').delete_prefix('tcp://'), :this_channel_is_insecure)
+# As before a fork.
+Gitlab::GitalyClient.stub('RefService', 'default')
+Gitlab::GitalyClient.clear_stubs!
 $stdout.sync = true
 $stdin.each_line do |line|
   asked = JSON.parse(line)
-  puts JSON.generate(answer(cluster, *asked['Method'].split('.'), asked['Requests']))
+  puts JSON.generate(answer(*asked['Method'].split('.'), asked['Requests']))
 end

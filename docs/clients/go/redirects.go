@@ -34,6 +34,10 @@ var ErrUnknownOutcome = errors.New("the outcome of the write is unknown")
 
 // Follower holds connections to owners and knows which nodes own which repositories. Several clients may share it.
 type Follower struct {
+	// Dial, if set before the first call, opens the connections to owners with the options of New. Only then are calls
+	// with a sidechannel redirected, so it must use client.DialSidechannel with the registry of the caller's own connection.
+	Dial func(hostPort string, options ...grpc.DialOption) (*grpc.ClientConn, error)
+
 	options     []grpc.DialOption
 	mu          sync.Mutex
 	connections map[string]*grpc.ClientConn
@@ -129,11 +133,19 @@ func (c *call) connect(address string) (*grpc.ClientConn, error) {
 			delete(c.connections, other)
 		}
 	}
-	connection, err := grpc.NewClient("dns:///"+address, c.options...)
+	dial := c.Dial
+	if dial == nil {
+		dial = dialPlainly
+	}
+	connection, err := dial(address, c.options...)
 	if err == nil {
 		c.connections[address] = connection
 	}
 	return connection, err
+}
+
+func dialPlainly(hostPort string, options ...grpc.DialOption) (*grpc.ClientConn, error) {
+	return grpc.NewClient("dns:///"+hostPort, options...)
 }
 
 // after says whether the next node in the queue may get the call. If not, the caller gets the error.
@@ -169,8 +181,8 @@ func (c *call) after(a attempt, err error) (again bool, _ error) {
 }
 
 func (f *Follower) unary(ctx context.Context, method string, request, reply any, caller *grpc.ClientConn, invoke grpc.UnaryInvoker, options ...grpc.CallOption) error {
-	if strings.HasSuffix(method, "WithSidechannel") {
-		return invoke(ctx, method, request, reply, caller, options...) // the sidechannel belongs to the caller's connection
+	if f.Dial == nil && strings.HasSuffix(method, "WithSidechannel") {
+		return invoke(ctx, method, request, reply, caller, options...) // only the caller's connection can carry the sidechannel
 	}
 	c := &call{Follower: f, ctx: ctx, caller: caller, reads: onlyReads(method)}
 	return c.run(request, func(ctx context.Context, connection *grpc.ClientConn) (attempt, error) {

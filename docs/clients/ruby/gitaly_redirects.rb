@@ -56,6 +56,11 @@ class GitalyRedirects
     end
   end
 
+  # Closes all connections. Calls that still run fail.
+  def close
+    @lock.synchronize { @channels.each_value(&:close).clear }
+  end
+
   def owners(key)
     @lock.synchronize { @owners.fetch(key, []) }
   end

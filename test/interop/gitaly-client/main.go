@@ -17,7 +17,6 @@ import (
 	gitalyauth "gitlab.com/gitlab-org/gitaly/v18/auth"
 	"gitlab.com/gitlab-org/gitaly/v18/client"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
 )
 
 // node is a connection in the way in which GitLab's programs open theirs.
@@ -58,7 +57,10 @@ func dial(ctx context.Context) (*node, error) {
 	credentials := grpc.WithPerRPCCredentials(gitalyauth.RPCCredentialsV2(os.Getenv("GITALY_SECRET")))
 	options := []grpc.DialOption{credentials}
 	if os.Getenv("GITALY_FOLLOW") != "" {
-		follower := redirects.New(credentials, grpc.WithTransportCredentials(insecure.NewCredentials()))
+		follower := redirects.New(credentials)
+		follower.Dial = func(hostPort string, options ...grpc.DialOption) (*grpc.ClientConn, error) {
+			return client.DialSidechannel(context.Background(), "tcp://"+hostPort, sidechannels, client.WithGrpcOptions(options))
+		}
 		options = append(options, follower.Interceptors()...)
 	}
 	connection, err := client.DialSidechannel(ctx, os.Getenv("GITALY_ADDRESS"), sidechannels, client.WithGrpcOptions(options))
