@@ -1,4 +1,7 @@
 import type { Generation } from "../generation.ts";
+import { checksumFormat } from "../generation-codec.ts";
+import { forkMarkersPrefix } from "../keys.ts";
+import { firstOfLife } from "../life-span.ts";
 import { missingMarkers, writeMarkers } from "../markers.ts";
 import { type Findings, mergeFindings, repairable } from "./findings.ts";
 import type { SlotReadDeps } from "./stored-slot.ts";
@@ -7,6 +10,7 @@ import type { SlotReadDeps } from "./stored-slot.ts";
 export async function checkMarkers(newest: Generation, repair: boolean, deps: SlotReadDeps, signal: AbortSignal): Promise<Findings> {
   const found: Findings[] = [];
   for (const key of await missingMarkers(newest, deps, signal)) {
+    if (!repair && (await mayPredateMarker(key, newest, deps, signal))) continue;
     const write = async () => {
       await writeMarkers(deps.store, [key], newest.path, signal);
       return "written again";
@@ -14,4 +18,9 @@ export async function checkMarkers(newest: Generation, repair: boolean, deps: Sl
     found.push(await repairable(`the marker ${key} is missing`, repair, write));
   }
   return mergeFindings(found);
+}
+
+/** Earlier releases wrote no second marker for a fork, so its absence is no damage there. The next collection writes it. */
+async function mayPredateMarker(key: string, newest: Generation, deps: SlotReadDeps, signal: AbortSignal): Promise<boolean> {
+  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfLife(newest, deps, signal)).format < checksumFormat;
 }
