@@ -13,6 +13,7 @@ export const ignoredKeys: readonly string[] = [
   "logging.sentry_environment",
   "logging.ruby_sentry_dsn",
   "prometheus.*",
+  "gitlab-shell.*",
   "internal_clients",
   "use_libp2p_yamux",
   "hooks.packobjects_hook_max_proc",

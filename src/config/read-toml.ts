@@ -69,7 +69,7 @@ class Reader {
     if (isFullTable && (unbuilt || hasNotBuiltValues(name))) this.#table(name, place, value, depth);
     else if (unbuilt) {
       if (!isOff(value)) this.#problem("not_built_yet", place, unbuilt.sentence);
-    } else if (ignoredKey(name)) this.#ignored.add(name);
+    } else if (!isKnown && !isPartOfKey(name) && ignoredKey(name)) this.#ignored.add(name);
     else if (name === "git.config" && isTables(value)) this.#gitSettings(place, value);
     else if (isKnown && !(isTable(value) && isPartOfKey(name))) this.#values.set(name, { value, line: this.#lineOf(place) });
     else if (depth > maxDepth) this.#problem("bad_config", place, "nested too deeply");

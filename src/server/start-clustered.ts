@@ -48,7 +48,6 @@ import { purgeOtherCaches } from "./purge-other-caches.ts";
 import { Takeover } from "./takeover/takeover.ts";
 import { tendStore } from "./tend-store.ts";
 
-/** The one storage that a cluster shows. */
 /**
  * Finds the cluster and opens the parts of a node in it, in this order: object store, storage, cache, gossip, database, catalog, repositories.
  * Errors: `cluster_mismatch`, `failed_precondition`, `bad_config`, the signal's reason.

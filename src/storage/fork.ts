@@ -81,7 +81,8 @@ function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | 
     refTables: refs ? [] : source.refTables,
     commitGraph: packs ? undefined : source.commitGraph,
   });
-  if (shared.some(({ name }) => !present.has(name))) {
+  // Packs of its own that were made before a prune may hold what a purge has erased since.
+  if (newest.pruneEpoch !== source.pruneEpoch || shared.some(({ name }) => !present.has(name))) {
     throw new CodedError("conflict", "the repository changed while it was forked; try again", fields, { retryAfterMs: 100 });
   }
 }

@@ -35,7 +35,7 @@ const files: Readonly<Record<string, (dir: string) => string>> = {
     logging = { format = "json", dir = "${dir}/log" }
     auth = { token = "secret" }
     git = { ignore_gitconfig = true }
-    gitlab-shell = { dir = "${dir}/elsewhere" }
+    gitlab-shell = { dir = "${dir}/elsewhere", gitlab_url = "of an older Gitaly" }
     gitlab = { url = "http://127.0.0.1:8181/", secret_file = "${dir}/shell/.gitlab_shell_secret", http-settings = {} }
     hooks = { custom_hooks_dir = "${dir}/shell/hooks" }`,
   "the example, with its stray lines": (dir) => `

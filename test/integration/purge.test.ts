@@ -72,9 +72,11 @@ async function warmEverywhere(...paths: string[]): Promise<void> {
 
 /** Whether any file below the directory contains the bytes. */
 async function holds(dir: string, bytes: Buffer | string): Promise<boolean> {
-  for (const entry of await readdir(dir, { recursive: true, withFileTypes: true })) {
-    const content = entry.isFile() ? await readFile(join(entry.parentPath, entry.name)).catch(() => undefined) : undefined;
-    if (content?.includes(bytes)) return true;
+  // The nodes delete directories in the background.
+  for (const entry of await readdir(dir, { withFileTypes: true }).catch(() => [])) {
+    const path = join(dir, entry.name);
+    if (entry.isDirectory() && (await holds(path, bytes))) return true;
+    if (entry.isFile() && (await readFile(path).catch(() => undefined))?.includes(bytes)) return true;
   }
   return false;
 }

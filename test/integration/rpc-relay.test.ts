@@ -1,8 +1,11 @@
 import { randomBytes } from "node:crypto";
+import { connect } from "node:http2";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
+import { serviceDefinitions } from "../../src/proto/index.ts";
 import type { CallContext, ServiceMap } from "../../src/rpc/index.ts";
+import { frameOf } from "../../src/rpc/wire/message-reader.ts";
 import { callerOf } from "../../src/services/caller-of.ts";
 import { BackchannelClient } from "../support/backchannel-client.ts";
 import { deferred } from "../support/deferred.ts";
@@ -183,4 +186,28 @@ test("a sidechannel whose owner is lost fails, and is not started again", async 
   scene.front.cut();
   expect((await ending).code).toBe(status.UNAVAILABLE);
   expect(scene.relay.handled).toEqual([]);
+});
+
+test("a request stream that its client cancels does not look complete to the owner", async () => {
+  const [started, outcome] = [deferred(), deferred<string>()];
+  const CreateRepositoryFromBundle = async (requests: AsyncIterable<object>) => {
+    try {
+      for await (const _request of requests) started.resolve();
+      outcome.resolve("complete");
+    } catch {
+      outcome.resolve("cancelled");
+    }
+    return {};
+  };
+  await using scene = await start(() => ({ "gitaly.RepositoryService": { CreateRepositoryFromBundle } }));
+  const session = connect(`http://${scene.relay.address}`).on("error", () => {});
+  const method = serviceDefinitions["gitaly.RepositoryService"]?.["CreateRepositoryFromBundle"];
+  const cancel = new AbortController();
+  const headers = { ":method": "POST", ":path": method?.path, "content-type": "application/grpc" };
+  const stream = session.request(headers, { signal: cancel.signal }).on("error", () => {});
+  stream.write(frameOf(method?.requestSerialize({ repository: scene.repository }) as Buffer));
+  await started.promise;
+  cancel.abort();
+  expect(await outcome.promise).toBe("cancelled");
+  session.destroy();
 });

@@ -102,17 +102,24 @@ function text(block: Buffer, from: number, length: number): ByteString {
 }
 
 function number(block: Buffer, from: number, length: number): number {
-  return Number.parseInt(text(block, from, length), 8) || 0;
+  return notNegative(Number.parseInt(text(block, from, length), 8) || 0);
+}
+
+/** A negative size would lead back to an earlier header, again and again. */
+function notNegative(value: number): number {
+  if (!Number.isSafeInteger(value) || value < 0) throw new CodedError("internal", "a tar header has an invalid number");
+  return value;
 }
 
 /** Each record has the form `LENGTH KEY=VALUE\n`. */
 function readExtensions(content: Buffer): ReadonlyMap<string, ByteString> {
   const records = new Map<string, ByteString>();
   for (let at = 0; at < content.length; ) {
-    const length = Number.parseInt(content.toString("latin1", at, at + 10), 10);
+    const length = notNegative(Number.parseInt(content.toString("latin1", at, at + 10), 10));
     const record = content.toString("latin1", at, at + length);
     const match = /^\d+ ([^=]+)=(.*)\n$/s.exec(record);
     if (!match) throw new CodedError("internal", "git wrote a tar header in an unknown form");
+    if (match[1] === "size") notNegative(Number(match[2]));
     records.set(match[1] as string, match[2] as string);
     at += length;
   }

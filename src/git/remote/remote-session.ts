@@ -171,11 +171,13 @@ export class RemoteSession implements AsyncDisposable {
   /** Rejects when the download is too large, or when `signal` aborts. */
   async #watchSize(signal: AbortSignal): Promise<never> {
     const { clock, maxPackBytes } = this.#deps;
-    const dir = join(this.#directories.objectDir, "pack");
+    const dir = this.#directories.objectDir;
     for (;;) {
       await clock.sleep(sizeCheckEveryMs, signal);
-      const files = await Promise.all((await readdir(dir)).map((name) => stat(join(dir, name)).catch(() => undefined)));
-      if (files.some((file) => file !== undefined && file.size > maxPackBytes)) {
+      // A dumb remote sends loose objects, or many packs. Git renames files meanwhile.
+      const names = await readdir(dir, { recursive: true }).catch(() => []);
+      const files = await Promise.all(names.map((name) => stat(join(dir, name)).catch(() => undefined)));
+      if (files.reduce((sum, file) => sum + (file?.isFile() ? file.size : 0), 0) > maxPackBytes) {
         throw new CodedError("limit_exceeded", "the remote sends more than git.max_push_bytes", { maxPackBytes });
       }
     }

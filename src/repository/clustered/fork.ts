@@ -28,15 +28,15 @@ export async function forkClustered(
     const { entries, symbolicRefs, oids, isAll } = forkedRefs(lease, branch);
     const source = packsToShare(lease.generation);
     const request = { path, source, expiresAtMs, symbolicRefs, ...(branch === undefined ? {} : { head: branch }) };
-    if (!(await version.read((view) => canShare(source, view, oids, deps, signal), signal))) {
+    try {
+      if (await version.read((view) => canShare(source, view, oids, deps, signal), signal)) {
+        return await deps.storage.fork(isAll ? request : { ...request, refs: table(entries, source) }, signal);
+      }
       if (await deps.storage.newest(path, signal))
         throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
       await using quarantine = await deps.cache.quarantine(generationSizeBytes(lease.generation));
       const pack = await version.read((view) => deps.git.packHistory(view, oids, quarantine.dir, signal), signal);
       return await deps.storage.fork({ ...request, refs: table(entries, source), packs: pack ? [pack] : [] }, signal);
-    }
-    try {
-      return await deps.storage.fork(isAll ? request : { ...request, refs: table(entries, source) }, signal);
     } catch (error) {
       if (attempt === maxAttempts || !CodedError.is(error, "conflict")) throw error;
     }

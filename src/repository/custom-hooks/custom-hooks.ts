@@ -23,6 +23,7 @@ export interface CustomHooks {
 /** The most that the hooks of one repository may hold. */
 export const maxHookBytes = 64 * 1024 ** 2;
 export const maxHookFiles = 10_000;
+const maxDepth = 16;
 
 /** Checks that the files stay inside their directory when they are written. Errors: `invalid_argument`. */
 export function checkHookFiles(files: readonly HookFile[]): void {
@@ -32,7 +33,7 @@ export function checkHookFiles(files: readonly HookFile[]): void {
   for (const { path, type, content } of files) {
     const parts = path.split("/");
     const isBad = (part: string) => ["", ".", ".."].includes(part) || part.includes("\0") || Buffer.byteLength(part) > 255;
-    if (path.length > 1024 || parts.some(isBad)) throw refuse("a hook file has an invalid path", path);
+    if (path.length > 1024 || parts.length > maxDepth || parts.some(isBad)) throw refuse("a hook file has an invalid path", path);
     if (type === "link" && (content.length === 0 || content.length > 1024 || content.includes(0))) {
       throw refuse("a symbolic link among the hooks has an invalid target", path);
     }

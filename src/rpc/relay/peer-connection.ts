@@ -31,7 +31,11 @@ export async function dial({ grpcAddress, grpcTls }: Peer, deps: RelayDeps, sign
   const socket = grpcTls
     ? connectTls({ ...address, servername, secureContext: secureContextOf(deps.tls?.() ?? {}), ALPNProtocols: ["h2"] })
     : connect(address);
-  socket.setNoDelay().on("error", () => {});
+  // A session that has got a GOAWAY sends no pings.
+  socket
+    .setNoDelay()
+    .setKeepAlive(true, pingTimeoutMs)
+    .on("error", () => {});
   using deadline = startDeadline(deps.clock, connectTimeoutMs, signal);
   try {
     await once(socket, grpcTls ? "secureConnect" : "connect", { signal: deadline.signal });

@@ -42,11 +42,10 @@ export async function relayCall(session: ClientHttp2Session, call: RelayedCall):
   if (session.closed || session.destroyed) return { outcome: "not started" };
   const over = sharedAbortController();
   using linked = linkSignals(call.signal, over.signal);
-  const stream = session.request(requestHeaders(call)).on("error", () => {});
-  onAbort(linked.signal, () => {
-    if (!stream.closed) stream.close(constants.NGHTTP2_CANCEL);
-    stream.destroy();
-  });
+  // `stream.close` would first end the request stream, which the member would take for a complete request.
+  const reset = new AbortController();
+  onAbort(linked.signal, () => reset.abort());
+  const stream = session.request(requestHeaders(call), { signal: reset.signal }).on("error", () => {});
   let trailer: IncomingHttpHeaders = {};
   let isAccepted = false;
   stream.once("trailers", (headers: IncomingHttpHeaders) => {

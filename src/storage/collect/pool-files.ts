@@ -1,5 +1,5 @@
 import { artifactsPrefix, parseArtifactName } from "../keys.ts";
-import { largeFilesPrefix, parseLargeFileKey } from "../large-files/large-file-keys.ts";
+import { inheritanceKey, largeFilesPrefix, parseLargeFileKey } from "../large-files/large-file-keys.ts";
 import { listAll } from "../list-all.ts";
 import type { ListedObject, ObjectStore } from "../object-store.ts";
 
@@ -8,7 +8,7 @@ export interface PoolFiles {
   /** By name. */
   readonly artifacts: ReadonlyMap<string, ListedObject>;
   readonly largeFiles: readonly ListedObject[];
-  /** The lives that have uploaded artifacts in more than one transaction. Each of them must have had a record. */
+  /** The lives that have uploaded LFS objects, or artifacts in more than one transaction. Each of them must have had a record. */
   readonly written: ReadonlySet<string>;
   /** The lives that have or inherit LFS objects. */
   readonly withLargeFiles: ReadonlySet<string>;
@@ -19,10 +19,16 @@ export async function listPoolFiles(store: ObjectStore, poolId: string, signal: 
   const artifacts = new Map((await listAll(store, prefix, signal)).map((object) => [object.key.slice(prefix.length), object]));
   const largeFiles = await listAll(store, largeFilesPrefix(poolId), signal);
   const withLargeFiles = new Set(largeFiles.flatMap(({ key }) => parseLargeFileKey(key)?.repoId ?? []));
-  return { artifacts, largeFiles, written: livesWithSeveralTransactions(artifacts.keys()), withLargeFiles };
+  const written = livesWithSeveralTransactions(artifacts.keys());
+  for (const { key } of largeFiles) {
+    const repoId = parseLargeFileKey(key)?.repoId;
+    // Only the inheritance is written before the first record.
+    if (repoId !== undefined && key !== inheritanceKey({ poolId, repoId })) written.add(repoId);
+  }
+  return { artifacts, largeFiles, written, withLargeFiles };
 }
 
-function livesWithSeveralTransactions(names: Iterable<string>): ReadonlySet<string> {
+function livesWithSeveralTransactions(names: Iterable<string>): Set<string> {
   const transactions = new Map<string, string>();
   const lives = new Set<string>();
   for (const name of names) {

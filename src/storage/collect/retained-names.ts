@@ -1,4 +1,5 @@
 import { CodedError } from "../../base/index.ts";
+import { ifDamaged } from "../damage-error.ts";
 import type { Generation } from "../generation.ts";
 import { artifactsOf } from "../generation-artifacts.ts";
 import type { GenerationReader } from "../generation-reader.ts";
@@ -53,7 +54,7 @@ export async function readRetained(
     // Between two drops the lists only grow, so the record before a drop names all that those before it name.
     const dropped = generation.lastDrop ?? generation.n;
     if (dropped <= 1 || !(await isRecent(dropped))) break;
-    const before = await deps.reader.slot(path, dropped - 1, signal);
+    const before = await deps.reader.slot(path, dropped - 1, signal).catch(ifDamaged(undefined));
     if (!before) throw lostRecord(path, dropped - 1);
     generation = before;
   }

@@ -5,6 +5,7 @@ import { inBatches } from "../collect/in-batches.ts";
 import { listPoolFiles } from "../collect/pool-files.ts";
 import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
 import { readStoreTime } from "../collect/store-time.ts";
+import { ifDamaged } from "../damage-error.ts";
 import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../keys.ts";
 import { firstOfLife } from "../life-span.ts";
 import { listAll } from "../list-all.ts";
@@ -26,6 +27,7 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
     fetch: ({ poolId }, artifact, file, signal) => fetchArtifactFile(deps, poolId, artifact, file, signal),
     async deleteLargeFiles(pool, oids, signal) {
       const { files, members } = await survey(pool, options, deps, signal);
+      await members.readEnded(pool.ancestors, signal);
       const copies = sortCopies(pool, oids, files.largeFiles, members.lives);
       // Marks go first: one without its content would look like a lost object.
       for (const keys of [copies.markKeys, copies.contentKeys]) await inBatches(keys, (key) => store.delete(key, signal));
@@ -52,7 +54,7 @@ async function poolsOf(path: string, deps: ChangeDeps, signal: AbortSignal): Pro
     pools.set(poolId, { path, poolId, objectFormat, ...lives });
     last = undefined;
     // A lost record must not hide the lives before it.
-    for (let before = n - 1; before > 0 && !last; before--) last = await deps.reader.slot(path, before, signal);
+    for (let before = n - 1; before > 0 && !last; before--) last = await deps.reader.slot(path, before, signal).catch(ifDamaged(undefined));
   }
   return [...pools.values()];
 }

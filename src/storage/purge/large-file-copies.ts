@@ -19,8 +19,9 @@ export function sortCopies(
     if (oid === undefined || !wanted.has(oid)) continue;
     const isMark = kind === "file" && forksOfAcceptedKey(key) !== undefined;
     const owner = present.get(repoId);
+    const hasEnded = lives.get(repoId)?.state === "ended";
     if (!isMark) found.push(oid);
-    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && !owner)) (isMark ? markKeys : contentKeys).push(key);
+    if (own.repoIds.has(repoId) || (own.ancestors.has(repoId) && hasEnded)) (isMark ? markKeys : contentKeys).push(key);
     else if (!isMark) {
       const keepers = owner ? [owner] : [...present.values()].filter(({ ancestors }) => ancestors.includes(repoId));
       for (const { path } of keepers) holders.push(path);

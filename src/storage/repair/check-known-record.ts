@@ -31,6 +31,12 @@ async function compare(known: Generation, node: string, repair: boolean, deps: S
   const slot = await readStoredSlot(path, n, deps, signal);
   if (slot.state === "valid") {
     if (slot.generation.digest === known.digest) return noFindings;
+    // The same transaction wrote both, so a record without a checksum has changed since. This node has the only good copy.
+    if (slot.generation.txid === known.txid) {
+      return problem(
+        `generation ${n} has changed in the store since node ${node} read it: restore the generation before it, and push again`,
+      );
+    }
     if (repair) deps.reader.forget(path);
     const state = repair ? "the node now follows the store" : "run with --repair to make the node follow the store";
     return problem(`the store has another generation ${n} than node ${node} knew, whose changes must be pushed again; ${state}`);

@@ -231,6 +231,40 @@ test.each([
   expect(lacking(before)).toEqual([]);
 });
 
+test("a fork that has lost its only record keeps its LFS objects", async () => {
+  const fork = await storage.fork({ path: "b", source: await pushedTwice() }, neverAborted);
+  const largeFile = await addLargeFile(fork);
+  lose("repos/p.b/");
+  nowMs += 100 * hour;
+  expect(await collect(fork)).toMatchObject({ deleted: 0, unaccounted: 2 });
+  expect(store.objects.has(largeFile)).toBe(true);
+  expect(keysWith("repos/p.b/")).toEqual([]);
+});
+
+test("a fork whose own pack was made before a prune of its source is refused", async () => {
+  const source = await pushedTwice();
+  await storage.replacePacks({ base: source, replaced: source.packs, packs: [await pack()], prunes: true }, neverAborted);
+  await expect(storage.fork({ path: "b", source, packs: [await pack()] }, neverAborted)).rejects.toMatchObject({ code: "conflict" });
+});
+
+test("a purge finds the pools of a path past a damaged record", async () => {
+  const first = await create();
+  await storage.remove("a", neverAborted);
+  const second = await create();
+  put(recordOf(first, 2));
+  expect((await storage.purge.poolsOf("a", neverAborted)).map(({ poolId }) => poolId)).toEqual([second.poolId, first.poolId]);
+});
+
+test("a purge of a fork keeps the LFS objects of a source that has only lost its marker", async () => {
+  const source = await pushedTwice();
+  const largeFile = await addLargeFile(source);
+  await storage.fork({ path: "b", source }, neverAborted);
+  lose(`/m/${source.repoId}`);
+  for (const pool of await storage.purge.poolsOf("b", neverAborted))
+    await storage.purge.deleteLargeFiles(pool, ["c".repeat(64)], neverAborted);
+  expect(store.objects.has(largeFile)).toBe(true);
+});
+
 test("a damaged marker does not make the collector write a record at another path", async () => {
   const base = await create();
   const path = `${"long/".repeat(50)}name`;

@@ -44,6 +44,9 @@ onEachKindOfNode((node) => {
     for (const data of [
       Buffer.from("no archive".repeat(200)),
       entry("custom_hooks/cut-off"),
+      // An extended header whose size is minus one block.
+      archiveOf(Buffer.from(entry("custom_hooks/loop")).fill("-1000\0", 124, 130).fill("x", 156, 157)),
+      archiveOf(entry(`custom_hooks/${"a/".repeat(20)}deep`)),
       archiveOf(entry("custom_hooks/../config")),
       archiveOf(entry("custom_hooks/link", ".."), entry("custom_hooks/link/config")),
       archiveOf(entry("custom_hooks/twice", "../config"), entry("custom_hooks/twice")),
