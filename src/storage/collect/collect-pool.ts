@@ -43,8 +43,8 @@ export class PoolCollector {
 
   async run(signal: AbortSignal): Promise<Collected> {
     const { store } = this.#deps;
-    // The list of files ends before the last list of markers begins. Otherwise an artifact of a repository that is forked meanwhile could be
-    // listed without its fork being known.
+    // The list of files ends before the last list of markers begins. Otherwise the files of a fork that is created meanwhile would be
+    // reported as unaccounted.
     const files = await listPoolFiles(store, this.#poolId, signal);
     const members = new PoolMembers(this.#poolId, files, this.#options, this.#deps);
     let unneeded: readonly Unneeded[];

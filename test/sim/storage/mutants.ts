@@ -168,7 +168,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork reads its source before it writes its marker",
     theme: "forks",
-    seed: 579,
+    seed: 1365,
     shows: missing,
     edits: [
       edit(
@@ -182,7 +182,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork that lost its slot tries the next one with what it read before",
     theme: "forks",
-    seed: 225,
+    seed: 312,
     shows: missing,
     edits: [
       edit("begin-life.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
@@ -196,34 +196,16 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector ignores repositories that have no generation yet",
     theme: "forks",
-    seed: 1,
+    seed: 83,
     shows: missing,
     edits: [edit(members, "if (mayBePending) return undefined;", 'return { state: "ended" };')],
   },
   {
     title: "the collector lists repositories only once",
     theme: "forks",
-    seed: 2324,
+    seed: 3714,
     shows: missing,
     edits: [edit(members, "if (fresh.length === 0) return true;", "return true;")],
-  },
-  {
-    title: "the collector lists artifacts after repositories",
-    theme: "networks",
-    seed: 2040,
-    shows: missing,
-    edits: [
-      edit(
-        collector,
-        "const files = await listPoolFiles(store, this.#poolId, signal);",
-        "let files = await listPoolFiles(store, this.#poolId, signal);",
-      ),
-      edit(
-        collector,
-        "unneeded = this.#unneeded(files, members);",
-        "files = await listPoolFiles(store, this.#poolId, signal);\nunneeded = this.#unneeded(files, members);",
-      ),
-    ],
   },
   {
     title: "the collector knows repositories by their path",

@@ -26,7 +26,7 @@ function cluster(clock: StandingClock) {
       }),
     },
     statusAt: (address: string, signal: AbortSignal) => {
-      if (address === "grpc://a:8075") return Promise.resolve(fakeStatus("a"));
+      if (address !== "grpc://b:8075") return Promise.resolve(fakeStatus("a"));
       setImmediate(() => clock.advance(1000));
       return new Promise<never>((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
     },
