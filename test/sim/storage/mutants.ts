@@ -210,7 +210,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector knows repositories by their path",
     theme: "networks",
-    seed: 4,
+    seed: 3049,
     shows: /which is not in the store|which was deleted|stays for ever/,
     edits: [
       edit(
@@ -237,16 +237,16 @@ export const mutants: readonly Mutant[] = [
   {
     title: "markers are deleted without an end mark",
     theme: "networks",
-    seed: 1,
+    seed: 7,
     shows: /stays for ever/,
     edits: [edit("markers.ts", "await store.put(endMarksPrefix(life.poolId) + markerName(life), new Uint8Array(), signal);", "")],
   },
   {
     title: "a prune drops objects that a new ref needs",
     theme: "prunes",
-    seed: 9,
+    seed: 10,
     shows: missing,
-    edits: [edit("replace-packs.ts", "if (!prunes || hasSameRefs(newest, base))", "if (true)")],
+    edits: [edit("replace-packs.ts", "if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks))", "if (true)")],
   },
   {
     title: "connectivity is not checked again after a prune",
@@ -258,7 +258,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "old records are deleted",
     theme: "packs",
-    seed: 2,
+    seed: 6,
     shows: /a read returned generation|was written when|not clean|which was deleted|lost the record/,
     edits: spoilOldRecords("this.#deps.store.delete(key, signal)"),
   },
