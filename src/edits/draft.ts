@@ -95,8 +95,12 @@ export class Draft implements AsyncDisposable {
   /** Adds a commit of another repository with its history, unless the repository has it. Errors: `git_failed`. */
   async fetch(source: RepositoryVersion, oid: string, signal: AbortSignal): Promise<void> {
     if (await this.base.describeObject(oid, {}, signal)) return;
-    const pack = missingHistory(source, this.base, [oid], new Set(), signal);
-    await this.read({ command: "index-pack", flags: ["--stdin"], input: pack }, signal);
+    await this.addPack(missingHistory(source, this.base, [oid], new Set(), signal), signal);
+  }
+
+  /** Adds the objects of a pack, whose deltas may build on those of the repository or the draft. Errors: `git_failed`. */
+  async addPack(pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
+    await this.read({ command: "index-pack", flags: ["--stdin", "--fix-thin"], input: pack }, signal);
     this.#hasFetched = true;
   }
 

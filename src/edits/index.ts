@@ -3,10 +3,11 @@ export { type ConflictedFile, listConflicts, type MarkedFile, readMarkedFile } f
 export { resolveConflicts } from "./conflicts/resolve-conflicts.ts";
 export { type Resolution, Unresolved } from "./conflicts/resolve-text.ts";
 export { Draft, type DraftedCommit } from "./draft.ts";
-export { commitFiles, type FilesCommit } from "./files/commit-files.ts";
+export { type CommitSource, commitFiles, type FilesCommit } from "./files/commit-files.ts";
 export type { FileChange } from "./files/file-change.ts";
 export { type FileProblem, FileRefused } from "./files/file-refused.ts";
 export { type NewContent, NewContents } from "./files/new-contents.ts";
+export { knownTips } from "./known-tips.ts";
 export { authorOf } from "./merges/author-of.ts";
 export { type CommitsToMerge, mergeCommits } from "./merges/merge-commits.ts";
 export { MergeConflict } from "./merges/merge-conflict.ts";

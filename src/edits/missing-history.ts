@@ -4,7 +4,7 @@ import { knownTips } from "./known-tips.ts";
 
 /** Packs the objects of `tips` and their history in `source` that `target` may lack. Those in `own` are left out. Errors: `git_failed`. */
 export async function* missingHistory(
-  source: RepositoryVersion,
+  source: Pick<RepositoryVersion, "output">,
   target: RepositoryVersion,
   tips: readonly string[],
   own: ReadonlySet<string>,

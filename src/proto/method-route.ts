@@ -9,6 +9,8 @@ export interface MethodRoute {
   readonly intercepted: boolean;
   /** The field names that lead from the request message to the target repository; undefined if the method has none. */
   readonly target: readonly string[] | undefined;
+  /** The repository that counts instead if the target is in another server's storage. Default: such a target is invalid. */
+  readonly fallback?: readonly string[];
 }
 
 /** Where the .proto files do not say which repository counts. */
@@ -48,10 +50,13 @@ function readRoutes(): ReadonlyMap<string, MethodRoute> {
 
 function routeOf(service: protobuf.Service, method: protobuf.Method): MethodRoute {
   const request = method.resolvedRequestType;
-  const target = otherTargets[`${service.fullName.slice(1)}/${method.name}`] ?? (request ? pathToTarget(request, []) : undefined);
+  const declared = request ? pathToTarget(request, []) : undefined;
+  const other = otherTargets[`${service.fullName.slice(1)}/${method.name}`];
+  const target = other ?? declared;
   const operation = optionOf(method, "op_type.op");
   const reads = operation === "ACCESSOR" || (operation === undefined && target === undefined);
-  return { kind: reads ? "read" : "write", intercepted: optionOf(service, "intercepted") === true, target };
+  const kind = reads ? "read" : "write";
+  return { kind, intercepted: optionOf(service, "intercepted") === true, target, ...(other && declared && { fallback: declared }) };
 }
 
 /** Reads an option. The .proto file may write its name with the package or, inside that package, without it. */

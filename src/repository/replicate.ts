@@ -1,52 +1,78 @@
 import { type ByteString, CodedError, neverAborted } from "../base/index.ts";
 import type { OpenBundle } from "../git/index.ts";
-import { defaultHead, isRefName, type ObjectFormat, type RefUpdate, zeroOid } from "../refs/index.ts";
+import { defaultHead, isRefName, type RefUpdate, zeroOid } from "../refs/index.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
 import { type ImportTarget, importRefs } from "./remote-imports.ts";
+import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
 
-/** What another storage has of a repository. */
-export interface Replica {
-  readonly objectFormat: ObjectFormat;
-  readonly head: ByteString;
-  /** Undefined if it has no refs. */
-  readonly bundle: OpenBundle | undefined;
+/** The refs of a replica, and where their objects come from. */
+interface ReplicaContent {
+  readonly refs: ReadonlyMap<ByteString, string>;
+  /** A pack with the objects that `base` lacks for the updates. Called at most once. */
+  pack(base: RepositoryVersion, updates: readonly RefUpdate[]): AsyncIterable<Uint8Array>;
+}
+
+/** What another storage or a backup has of a repository. */
+export interface Replica extends ReplicaContent, Omit<CreateOptions, "headChosen"> {
   readonly hooks: readonly HookFile[];
 }
 
 type Target = Omit<ImportTarget, "openRemote">;
 
+/** The content of a complete bundle; none without one. */
+export function contentOf(bundle: OpenBundle | undefined): ReplicaContent {
+  return {
+    refs: bundle?.refs ?? new Map(),
+    async *pack() {
+      if (bundle) yield* bundle.pack;
+    },
+  };
+}
+
 /**
- * Gives a repository exactly the refs, HEAD and custom hooks of a replica. Creates it if it is missing, and removes it again if that fails. No
- * hooks run. Errors: those of `importRefs`, `failed_precondition` if the object formats differ.
+ * Gives a repository exactly the refs, HEAD and custom hooks of a replica, and creates it if it is missing. No hooks run. Errors: those of
+ * `importRefs`, `failed_precondition` if the object formats differ.
  */
 export async function replicate(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
-  const { objectFormat, bundle, hooks } = replica;
-  const head = isRefName(replica.head) ? replica.head : defaultHead;
-  const isNew = !(await repositories.exists(name, signal));
-  if (isNew) await repositories.create(name, { objectFormat, head, headChosen: true }, signal, caller);
+  if (!(await repositories.exists(name, signal))) return await createReplica(target, replica, signal);
+  await copyRefs(target, replica, signal);
+  await repositories.setHead(name, headOf(replica), signal, caller);
+  await repositories.customHooks.set(name, replica.hooks, signal, caller);
+}
+
+/** Creates a repository from a replica. A failure leaves no repository. Errors: `repository_exists`, those of `importRefs`. */
+export async function createReplica(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
+  const { repositories, name, caller } = target;
+  const { objectFormat, expiresAtMs, hooks } = replica;
+  const options = { objectFormat, head: headOf(replica), headChosen: true, ...(expiresAtMs !== undefined && { expiresAtMs }) };
+  await repositories.create(name, options, signal, caller);
   try {
-    const updates = await updatesFor(target, replica, signal);
-    const pack = async function* (): AsyncGenerator<Uint8Array> {
-      if (bundle) yield* bundle.pack;
-    };
-    await importRefs(target, updates, pack, signal);
-    if (!isNew) await repositories.setHead(name, head, signal, caller);
-    if (!isNew || hooks.length > 0) await repositories.customHooks.set(name, hooks, signal, caller);
+    await copyRefs(target, replica, signal);
+    if (hooks.length > 0) await repositories.customHooks.set(name, hooks, signal, caller);
   } catch (error) {
     // Also if the caller has given up. The first error says more than that of a store that refuses this too.
-    if (isNew) await repositories.remove(name, neverAborted, caller).catch(() => {});
+    await repositories.remove(name, neverAborted, caller).catch(() => {});
     throw error;
   }
 }
 
-async function updatesFor({ repositories, name }: Target, { objectFormat, bundle }: Replica, signal: AbortSignal): Promise<RefUpdate[]> {
-  await using version = await repositories.open(name, signal, { toWrite: true });
-  if (version.objectFormat !== objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
-  const zero = zeroOid(objectFormat);
-  const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...(bundle?.refs.keys() ?? [])]);
+function headOf({ head }: Replica): ByteString {
+  return isRefName(head) ? head : defaultHead;
+}
+
+async function copyRefs(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
+  await using version = await target.repositories.open(target.name, signal, { toWrite: true });
+  if (version.objectFormat !== replica.objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
+  await importRefs(target, updatesTo(version, replica.refs), (updates) => replica.pack(version, updates), signal);
+}
+
+/** The updates that give a version exactly these refs. Its symbolic refs stay. */
+export function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
+  const zero = zeroOid(version.objectFormat);
+  const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...refs.keys()]);
   return [...names]
     .filter((ref) => isRefName(ref) && !version.symbolicRefs.has(ref))
-    .map((ref) => ({ ref, oldOid: version.refs.get(ref)?.oid ?? zero, newOid: bundle?.refs.get(ref) ?? zero }))
+    .map((ref) => ({ ref, oldOid: version.refs.get(ref)?.oid ?? zero, newOid: refs.get(ref) ?? zero }))
     .filter(({ oldOid, newOid }) => oldOid !== newOid);
 }

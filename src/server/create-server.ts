@@ -17,7 +17,7 @@ import {
 import type { Config } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import { storageUrl } from "../gateway/index.ts";
-import { createGit } from "../git/index.ts";
+import { createGit, defaultGitOptions } from "../git/index.ts";
 import type { LargeFileService } from "../lfs/index.ts";
 import { CallLimits } from "../limits/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
@@ -166,7 +166,8 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     audit,
     repositories,
     signer: git.signer,
-    openStorage: (server) => storageClient(server, tls.forCalls),
+    openStorage: (remote) =>
+      storageClient(remote, { tls: tls.forCalls, maxBytes: config.git.maxPackBytes ?? defaultGitOptions.maxPackBytes }),
     openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
     gitalyVersion: config.gitlab?.gitalyVersion,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),

@@ -1,5 +1,5 @@
 export { tokenAfterChange } from "./caller-consistency.ts";
 export { status as nodeStatus } from "./cluster/status.ts";
 export { createServices } from "./create-services.ts";
-export type { OtherStorage, StorageServer } from "./other-storage.ts";
+export type { RemoteName, RemoteRepository } from "./other-storage.ts";
 export type { DiskRoom, DrainProgress, NodeCheck, NodeFacts, PeerProbes, ServicesDeps } from "./services-deps.ts";

@@ -11,7 +11,7 @@ import type { ProbeRequest__Output } from "../proto/gen/gitaly_gossip/v1/ProbeRe
 import type { ProbeResponse } from "../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import type { Conversations, Repositories, SmartHttp } from "../repository/index.ts";
 import type { MemberView } from "../routing/index.ts";
-import type { OtherStorage, StorageServer } from "./other-storage.ts";
+import type { RemoteName, RemoteRepository } from "./other-storage.ts";
 
 /** One check of a node's condition. */
 export interface NodeCheck {
@@ -110,8 +110,8 @@ export interface ServicesDeps {
     sha256: string,
     signal: AbortSignal,
   ): Promise<LargeFile | undefined>;
-  /** Connects to the server of another storage. Errors: `invalid_argument`. */
-  openStorage(server: StorageServer): OtherStorage;
+  /** Connects to a repository in another storage. Errors: `invalid_argument`. */
+  openStorage(name: RemoteName): RemoteRepository;
   readonly openRemote: Git["openRemote"];
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;

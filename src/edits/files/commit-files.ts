@@ -2,10 +2,14 @@ import type { ByteString } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../repository/index.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
+import type { Draft } from "../draft.ts";
 import { missingHistory } from "../missing-history.ts";
 import { checkSignature, type Signature } from "../signature.ts";
 import { applyChange, cleanChange, emptyBlob, type FileChange } from "./file-change.ts";
 import { TreeDraft } from "./tree-draft.ts";
+
+/** Where a commit of another repository can be read: in that repository, or in a draft that has fetched it. */
+export type CommitSource = RepositoryVersion | Draft;
 
 /** A commit that changes files. */
 export interface FilesCommit extends Pick<SignableParts, "signer"> {
@@ -15,8 +19,8 @@ export interface FilesCommit extends Pick<SignableParts, "signer"> {
   readonly oldOid: string;
   /** The commit whose files are changed. Undefined: the new commit is the first one of its history. */
   readonly parent: string | undefined;
-  /** A version of another repository that has the parent. Default: the repository itself has it. */
-  readonly source?: RepositoryVersion | undefined;
+  /** Where the parent is. Default: the repository itself has it. */
+  readonly source?: CommitSource | undefined;
   /** Each one sees what those before it did. */
   readonly changes: readonly FileChange[];
   readonly author: Signature;
@@ -34,11 +38,8 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const changes = commit.changes.map(cleanChange);
   const start = source ?? write.base;
   const draft = new TreeDraft(start, parent);
-  await draft.prepare(
-    start,
-    changes.map(({ path }) => path),
-    signal,
-  );
+  const paths = changes.map(({ path }) => path);
+  if ("readMany" in start) await draft.prepare(start, paths, signal);
   for (const change of changes) await applyChange(draft, change, signal);
   const { oid: tree, trees } = await draft.finish(signal);
   checkSignature(committer);

@@ -35,13 +35,16 @@ const maxOwners = 16;
  */
 export function redirect(options: RoutingOptions, deps: RedirectDeps): Interceptor {
   const decisions = deps.metrics.counter("gitaly_cluster_route_decisions_total", "Repository calls by routing decision.", ["decision"]);
-  return ({ route: { target, intercepted, kind } }, next) => {
+  return ({ route: { target, fallback, intercepted, kind } }, next) => {
     if (target === undefined || intercepted) return next;
     return async (call) => {
       const first = await call.first();
       // Gitaly's proxy says the same of every stream without a request.
       if (!first) throw new CodedError("internal", "EOF");
-      call.repository = targetRepository(valueAt(first, target) as Repository__Output | null, deps.storageNames);
+      const at = (path: readonly string[]) => valueAt(first, path) as Repository__Output | null;
+      const storageName = at(target)?.storageName;
+      const isForeign = !!storageName && !deps.storageNames.includes(storageName);
+      call.repository = targetRepository(at(isForeign && fallback ? fallback : target), deps.storageNames);
       // Only this node has the quarantine, whoever owns the repository.
       if (call.isCallback) return await next(call);
       const aware = metadataText(call.metadata, "gitaly-redirect") === "follow";

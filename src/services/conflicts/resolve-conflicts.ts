@@ -15,7 +15,7 @@ import { signatureOf } from "../operation/signature.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">;
 
 const maxJsonBytes = 64 * 1024 * 1024;
 
@@ -41,7 +41,7 @@ export function resolveConflicts(deps: Deps) {
       throw new CodedError("internal", "Rugged::InvalidError: unable to parse OID - contains invalid characters");
     }
     await using draft = await Draft.begin(write.base);
-    await fetchTarget(deps, draft, header, signal);
+    await fetchTarget(deps, draft, header, call);
     let newOid: string;
     try {
       const signer = header.sign ? deps.signer : undefined;
@@ -64,10 +64,10 @@ async function fetchTarget(
   deps: Deps,
   draft: Draft,
   { targetRepository: target, targetBranch, theirCommitOid }: ResolveConflictsRequestHeader__Output,
-  signal: AbortSignal,
+  call: CallContext,
 ): Promise<void> {
-  if (await draft.base.describeObject(theirCommitOid, {}, signal)) return;
-  await fetchStart(deps, draft, { repository: target, name: targetBranch.toString("latin1") }, signal);
+  if (await draft.base.describeObject(theirCommitOid, {}, call.signal)) return;
+  await fetchStart(deps, draft, { repository: target, name: targetBranch.toString("latin1") }, call);
 }
 
 async function readResolutions(messages: AsyncIterator<ResolveConflictsRequest__Output>): Promise<readonly Resolution[]> {

@@ -1,9 +1,8 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { Draft } from "../../edits/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
-import { targetRepository } from "../../rpc/index.ts";
-import { findCommit } from "../find-commit.ts";
-import type { ServicesDeps } from "../services-deps.ts";
+import type { CallContext } from "../../rpc/index.ts";
+import { localStart, openStart, type StartDeps } from "./start-repository.ts";
 
 /** Where a call looks for the commit that it starts from. */
 interface Start {
@@ -15,18 +14,13 @@ interface Start {
 
 /**
  * Finds the commit that a call starts from, and adds it with its history to the draft if another repository has it. Errors: `invalid_argument`,
- * `repository_not_found`, those of `Draft.fetch`.
+ * `repository_not_found`, those of `Draft.fetch` and of the other server.
  */
-export async function fetchStart(
-  deps: Pick<ServicesDeps, "repositories" | "storageNames">,
-  draft: Draft,
-  { repository, name }: Start,
-  signal: AbortSignal,
-): Promise<string> {
-  await using other = repository ? await deps.repositories.value.open(targetRepository(repository, deps.storageNames), signal) : undefined;
-  const version = other ?? draft.base;
-  const oid = version.refs.get(`refs/heads/${name}`)?.oid ?? (await findCommit(version, name, signal));
+export async function fetchStart(deps: StartDeps, draft: Draft, { repository, name }: Start, call: CallContext): Promise<string> {
+  await using other = repository ? await openStart(deps, repository, call) : undefined;
+  const start = other ?? localStart(draft.base, call.signal);
+  const oid = (await start.branch(name)) ?? (await start.findCommit(name));
   if (oid === undefined) throw new CodedError("invalid_argument", "resolve start ref: reference not found");
-  if (other) await draft.fetch(other, oid, signal);
+  await other?.fetch(oid, draft);
   return oid;
 }

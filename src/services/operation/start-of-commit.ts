@@ -2,8 +2,8 @@ import { CodedError } from "../../base/index.ts";
 import type { UserCommitFilesRequestHeader__Output } from "../../proto/gen/gitaly/UserCommitFilesRequestHeader.ts";
 import { zeroOid } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { hasBranches } from "../has-branches.ts";
 import { checkObjectId } from "../object-id.ts";
+import { localStart, type StartRepository } from "./start-repository.ts";
 
 type Header = Pick<UserCommitFilesRequestHeader__Output, "branchName" | "force" | "startBranchName" | "startSha">;
 
@@ -13,8 +13,8 @@ export interface StartOfCommit {
   readonly parent: string | undefined;
   /** The value that the branch must have. */
   readonly oldOid: string;
-  /** The repository to get the parent from. Undefined if `base` has it. */
-  readonly source: RepositoryVersion | undefined;
+  /** False if only the other repository has the parent. */
+  readonly isHere: boolean;
 }
 
 /**
@@ -24,33 +24,31 @@ export interface StartOfCommit {
 export async function startOfCommit(
   header: Header,
   base: RepositoryVersion,
-  start: RepositoryVersion | undefined,
+  start: StartRepository | undefined,
   signal: AbortSignal,
 ): Promise<StartOfCommit> {
   const parent = await findParent(header, base, start, signal);
   const tip = base.refs.get(refOf(header.branchName))?.oid;
   const zero = zeroOid(base.objectFormat);
   const isHere = !start || parent === undefined || (await base.describeObject(parent, {}, signal)) !== undefined;
-  return { parent, oldOid: tip === undefined ? zero : header.force ? tip : (parent ?? zero), source: isHere ? undefined : start };
+  return { parent, oldOid: tip === undefined ? zero : header.force ? tip : (parent ?? zero), isHere };
 }
 
 async function findParent(
   { branchName, startBranchName, startSha }: Header,
   base: RepositoryVersion,
-  start: RepositoryVersion | undefined,
+  start: StartRepository | undefined,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   if (startSha !== "") {
     checkObjectId(startSha, base.objectFormat);
-    for (const version of [base, start]) {
-      const commit = await version?.describeObject(startSha, { as: "commit" }, signal);
-      if (commit) return commit.oid;
-    }
+    const oid = (await base.describeObject(startSha, { as: "commit" }, signal))?.oid ?? (await start?.findCommit(startSha));
+    if (oid !== undefined) return oid;
     throw new CodedError("internal", "fetch missing commit: lookup parent commit: reference not found");
   }
-  const version = start ?? base;
-  if (!hasBranches(version)) return undefined;
-  const tip = version.refs.get(refOf(startBranchName.length > 0 ? startBranchName : branchName))?.oid;
+  const repository = start ?? localStart(base, signal);
+  if (!(await repository.hasBranches())) return undefined;
+  const tip = await repository.branch((startBranchName.length > 0 ? startBranchName : branchName).toString("latin1"));
   // Without another start, a branch that does not exist gets a history of its own.
   if (tip === undefined && (start || startBranchName.length > 0)) {
     throw new CodedError("internal", "resolve parent commit: reference not found");

@@ -1,11 +1,10 @@
 import { CodedError, displayText, trimBytes } from "../../base/index.ts";
-import { commitFiles, type FileProblem, FileRefused, NewContents } from "../../edits/index.ts";
+import { commitFiles, Draft, type FileProblem, FileRefused, NewContents } from "../../edits/index.ts";
 import type { IndexError } from "../../proto/gen/gitaly/IndexError.ts";
 import type { UserCommitFilesRequest__Output } from "../../proto/gen/gitaly/UserCommitFilesRequest.ts";
 import type { UserCommitFilesRequestHeader__Output } from "../../proto/gen/gitaly/UserCommitFilesRequestHeader.ts";
 import type { UserCommitFilesResponse } from "../../proto/gen/gitaly/UserCommitFilesResponse.ts";
 import { isZeroOid } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerAs } from "../caller-of.ts";
@@ -18,8 +17,9 @@ import { explainRefusal } from "./explain-refusal.ts";
 import { readFileChanges } from "./read-file-changes.ts";
 import { signatureOf } from "./signature.ts";
 import { startOfCommit } from "./start-of-commit.ts";
+import { openStart } from "./start-repository.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">;
 type Header = UserCommitFilesRequestHeader__Output;
 
 const type = "gitaly.UserCommitFilesError";
@@ -53,8 +53,10 @@ export function userCommitFiles(deps: Deps) {
     const name = targetRepository(header.repository, deps.storageNames);
     await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, header.user));
     const { base } = write;
-    await using start = await openStart(deps, header, signal);
-    const { parent, oldOid: tip, source } = await startOfCommit(header, base, start, signal);
+    await using start = startsElsewhere(header) ? await openStart(deps, header.startRepository, call) : undefined;
+    const { parent, oldOid: tip, isHere } = await startOfCommit(header, base, start, signal);
+    await using spare = isHere ? undefined : await Draft.begin(base);
+    const source = spare && parent !== undefined ? await start?.sourceOf(parent, spare) : undefined;
     await using contents = new NewContents(write);
     const changes = await readFileChanges(messages, contents);
     const committer = signatureOf(header.user, header.timestamp, deps.clock);
@@ -75,12 +77,9 @@ export function userCommitFiles(deps: Deps) {
   };
 }
 
-/** Opens the repository from which the commit starts, if that is another one. */
-async function openStart(deps: Deps, { repository, startRepository }: Header, signal: AbortSignal): Promise<RepositoryVersion | undefined> {
-  if (!startRepository) return undefined;
-  const name = targetRepository(startRepository, deps.storageNames);
-  if (name.storageName === repository?.storageName && name.relativePath === repository.relativePath) return undefined;
-  return await deps.repositories.value.open(name, signal);
+function startsElsewhere(header: Header): header is Header & { readonly startRepository: NonNullable<Header["startRepository"]> } {
+  const { repository, startRepository: start } = header;
+  return !!start && (start.storageName !== repository?.storageName || start.relativePath !== repository.relativePath);
 }
 
 function ofFile({ code, problem, path, fields }: FileRefused): CodedError {

@@ -19,7 +19,7 @@ const rules: ApplyRules = {
 };
 
 /** UserRevert: undoes the changes of a commit on a branch. */
-export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
+export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">) {
   return async (request: UserRevertRequest__Output, call: CallContext): Promise<UserRevertResponse> => {
     return { branchUpdate: await applyCommit(deps, request, call, rules) };
   };

@@ -9,11 +9,10 @@ import { CallerConsistency } from "../caller-consistency.ts";
 import { callerOf } from "../caller-of.ts";
 import { expectedOldOid } from "../operation/expected-old-oid.ts";
 import { fetchStart } from "../operation/fetch-start.ts";
-import { serverOf } from "../other-storage.ts";
 import { refProblemTexts } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage">;
 
 /** FetchSourceBranch: gives a ref the commit that a branch has in another repository. No hooks run. */
 export function fetchSourceBranch(deps: Deps) {
@@ -23,10 +22,6 @@ export function fetchSourceBranch(deps: Deps) {
     const [branch, ref] = [request.sourceBranch, request.targetRef].map((bytes) => bytes.toString("latin1")) as [string, string];
     checkRevision(branch);
     checkRevision(ref);
-    const sourceStorage = request.sourceRepository?.storageName ?? name.storageName;
-    if (!deps.storageNames.includes(sourceStorage) && serverOf(call, sourceStorage)) {
-      throw new CodedError("not_built_yet", "fetching a branch from another Gitaly server is not implemented");
-    }
     let oldOid: string | undefined;
     let newOid: string;
     {
@@ -34,7 +29,7 @@ export function fetchSourceBranch(deps: Deps) {
       oldOid = await expectedOldOid(write.base, request.expectedTargetOldOid, signal, { mayBeZero: true });
       await using draft = await Draft.begin(write.base);
       try {
-        newOid = await fetchStart(deps, draft, { repository: request.sourceRepository, name: branch }, signal);
+        newOid = await fetchStart(deps, draft, { repository: request.sourceRepository, name: branch }, call);
       } catch (error) {
         if (!isMissing(error)) throw error;
         return { result: false };
@@ -52,5 +47,7 @@ export function fetchSourceBranch(deps: Deps) {
 }
 
 function isMissing(error: unknown): boolean {
+  // A refusal by another server says nothing about the branch.
+  if (CodedError.is(error) && "grpcCode" in error.fields) return false;
   return CodedError.is(error, "invalid_argument") || CodedError.is(error, "repository_not_found") || CodedError.is(error, "git_failed");
 }

@@ -1,13 +1,12 @@
-import { CodedError, checkRelativePath } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
 import { readHookArchive } from "../../content/index.ts";
-import { openBundle } from "../../git/index.ts";
 import type { ReplicateRepositoryRequest__Output } from "../../proto/gen/gitaly/ReplicateRepositoryRequest.ts";
 import type { ReplicateRepositoryResponse } from "../../proto/gen/gitaly/ReplicateRepositoryResponse.ts";
-import { replicate } from "../../repository/index.ts";
+import { contentOf, replicate } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerFor } from "../caller-of.ts";
-import { serverOf } from "../other-storage.ts";
+import { remoteName } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** ReplicateRepository: makes a repository a copy of one in another storage, whose server the metadata `gitaly-servers` names. */
@@ -16,21 +15,17 @@ export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "o
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     if (!request.source) throw new CodedError("invalid_argument", "source repository cannot be empty");
-    const source = { storageName: request.source.storageName, relativePath: checkRelativePath(request.source.relativePath) };
-    if (source.storageName === name.storageName) throw new CodedError("invalid_argument", "repository and source have the same storage");
-    const server = serverOf(call, source.storageName);
-    if (!server) throw new CodedError("invalid_argument", "metadata gitaly-servers does not name the source's storage");
-    await using other = deps.openStorage(server);
-    const facts = await other.describe(source, signal);
+    if (request.source.storageName === name.storageName)
+      throw new CodedError("invalid_argument", "repository and source have the same storage");
+    const source = remoteName(call, request.source);
+    if (!source) throw new CodedError("invalid_argument", "metadata gitaly-servers does not name the source's storage");
+    await using other = deps.openStorage(source);
+    const facts = await other.describe(signal);
     if (!facts) throw new CodedError("not_found", "invalid source repository");
-    const hooks = await readHookArchive(other.customHooks(source, signal));
-    const bundle = await openBundle(other.bundle(source, signal)).catch((error: unknown) => {
-      // Only the message is the same in all servers.
-      if (!CodedError.is(error) || !error.message.includes("refusing to create empty bundle")) throw error;
-      return undefined;
-    });
+    const hooks = await readHookArchive(other.customHooks(signal));
+    const bundle = await other.bundle(undefined, signal);
     const target = { repositories: deps.repositories.value, name, caller: callerFor(call, request.repository) };
-    await replicate(target, { ...facts, bundle, hooks }, signal);
+    await replicate(target, { ...facts, ...contentOf(bundle), hooks }, signal);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -1,42 +1,26 @@
-import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { grpcToken } from "../../../../src/access/index.ts";
-import { neverAborted } from "../../../../src/base/index.ts";
 import { commitRequests, create } from "../../../support/file-changes.ts";
 import { refsOn } from "../../../support/git-remote.ts";
 import { GitalyCaller } from "../../../support/gitaly-scene.ts";
 import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
-import { ServerFixture } from "../../../support/server-fixture.ts";
+import { type OtherStorage, startOtherStorage } from "../../../support/other-storage.ts";
 
 const service = "gitaly.RepositoryService";
 const method = `${service}/ReplicateRepository`;
-const token = "the other storage's token";
 const bytes = (text: string) => Buffer.from(text);
 
-let fixture: ServerFixture;
+let storage: OtherStorage;
 let other: GitalyCaller;
-let address: string;
 beforeAll(async () => {
-  fixture = await ServerFixture.open();
-  const path = join(fixture.root, "storage");
-  await mkdir(path);
-  const { server } = await fixture.start(
-    "other",
-    {},
-    { toml: `[auth]\ntoken = "${token}"\n[[storage]]\nname = "other"\npath = "${path}"\n` },
-  );
-  await server.whenReady(neverAborted);
-  other = new GitalyCaller(server.info, () => ({ authorization: grpcToken(token, Date.now()) }));
-  address = `tcp://${server.info.grpc}`;
+  storage = await startOtherStorage();
+  other = storage.caller;
 });
-afterAll(() => fixture[Symbol.asyncDispose]());
+afterAll(() => storage[Symbol.asyncDispose]());
 
 describe.each(["cluster", "standalone"] as const)("%s", (kind) => {
-  const withToken = (given: string) =>
-    new GitalyCaller(inject("gitalyNodes")[kind], () => ({ "gitaly-servers": btoa(JSON.stringify({ other: { address, token: given } })) }));
-  const node = withToken(token);
+  const withToken = (given?: string) => new GitalyCaller(inject("gitalyNodes")[kind], () => storage.metadata(given));
+  const node = withToken();
   const pair = (name: string) => {
     const relativePath = `moved/${kind}-${name}.git`;
     return { source: { storageName: "other", relativePath }, repository: { storageName: "default", relativePath } };
@@ -87,15 +71,5 @@ describe.each(["cluster", "standalone"] as const)("%s", (kind) => {
       expect((await node.failure(method, { ...request, source: { ...request.source, storageName } })).code).toBe(status.INVALID_ARGUMENT);
     }
     expect(await node.call(`${service}/RepositoryExists`, request)).toEqual({ exists: false });
-  });
-
-  test("FetchSourceBranch does not call a branch of another server missing", async () => {
-    const request = {
-      repository: await node.create(),
-      sourceRepository: pair("fork").source,
-      sourceBranch: bytes("main"),
-      targetRef: bytes("refs/tmp/a"),
-    };
-    expect((await node.failure(`${service}/FetchSourceBranch`, request)).code).toBe(status.UNIMPLEMENTED);
   });
 });
