@@ -40,6 +40,9 @@ export interface CallRunnerDeps {
   readonly closed: AbortSignal;
 }
 
+/** The messages of a call. A single one ends the request at once; others follow the first only when a node has accepted the call. */
+export type Requests = AsyncIterator<object> & { readonly isSingle?: boolean };
+
 /** A call that no node has accepted yet. */
 interface Pending {
   readonly method: ClientMethod;
@@ -75,7 +78,7 @@ export class CallRunner {
    */
   async *run(
     method: ClientMethod,
-    requests: AsyncIterator<object>,
+    requests: Requests,
     options: CallOptions,
     nodes: readonly Address[] = [],
   ): AsyncGenerator<object, void, undefined> {
@@ -102,7 +105,7 @@ export class CallRunner {
         correlationId: options.metadata?.["x-gitlab-correlation-id"] ?? randomHex(random, 16),
         consistency: options.metadata?.[consistencyKey] === undefined ? this.#deps.consistency.text : undefined,
         first: first.value,
-        rest: requestStream ? requests : undefined,
+        rest: requests.isSingle ? undefined : requests,
         deadline,
         signal: timer.signal,
       };

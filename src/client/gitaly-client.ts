@@ -10,7 +10,7 @@ import type { SSHServiceDefinition, SSHServiceHandlers } from "../proto/gen/gita
 import type { ClusterServiceDefinition, ClusterServiceHandlers } from "../proto/gen/gitaly_gossip/v1/ClusterService.ts";
 import type { HealthDefinition, HealthHandlers } from "../proto/gen/grpc/health/v1/Health.ts";
 import { type Address, parseAddress } from "./address.ts";
-import { CallRunner } from "./call-runner.ts";
+import { CallRunner, type Requests } from "./call-runner.ts";
 import { ChannelPool } from "./channel-pool.ts";
 import { type ClientMethod, methodsOf } from "./client-method.ts";
 import { type CallOptions, type ClientOptions, defaultClientOptions } from "./client-options.ts";
@@ -90,7 +90,8 @@ export class GitalyClient implements AsyncDisposable {
 
   #call(method: ClientMethod, request: object, options: CallOptions): AsyncIterable<object> | Promise<object> {
     const { requestStream, responseStream } = method.definition;
-    const requests = requestStream ? (request as AsyncIterable<object>)[Symbol.asyncIterator]() : single(request);
+    const isStream = requestStream && Symbol.asyncIterator in request;
+    const requests = isStream ? (request as AsyncIterable<object>)[Symbol.asyncIterator]() : single(request);
     const responses = this.#runner.run(method, requests, options);
     return responseStream ? responses : only(responses, method);
   }
@@ -112,8 +113,9 @@ export class GitalyClient implements AsyncDisposable {
 
 const [, watchRing] = methodsOf("gitaly_gossip.v1.ClusterService").find(([name]) => name === "watchRing") as [string, ClientMethod];
 
-async function* single(request: object): AsyncGenerator<object> {
-  yield request;
+function single(request: object): Requests {
+  const messages = [request].values();
+  return { isSingle: true, next: async () => messages.next() };
 }
 
 /** Reads the stream to its end, because the status comes after the message. */

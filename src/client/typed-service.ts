@@ -10,7 +10,7 @@ type CallOf<Method, Handle> =
   Method extends MethodDefinition<infer Request, infer _Response, infer _RequestOut, infer Response>
     ? Handle extends (call: infer Call, ...rest: infer Rest) => unknown
       ? (
-          request: Call extends { request: unknown } ? Request : AsyncIterable<Request>,
+          request: Call extends { request: unknown } ? Request : AsyncIterable<Request> | Request,
           options?: CallOptions,
         ) => Rest extends [] ? AsyncIterable<Response> : Promise<Response>
       : never

@@ -212,6 +212,8 @@ export interface Config {
   readonly logging: { readonly level: "debug" | "info" | "warn" | "error"; readonly dir: string | undefined };
   /** Undefined if nobody wants traces. */
   readonly tracing: TracingOptions | undefined;
+  /** Where server-side backups are kept. Default: nowhere. */
+  readonly backup?: { readonly goCloudUrl: string } | undefined;
   readonly drainLingerMs: number;
   readonly gracefulRestartTimeoutMs: number;
 }

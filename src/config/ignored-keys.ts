@@ -63,6 +63,7 @@ export const emptyIsUnset: readonly string[] = [
   "gitlab.http-settings.password",
   "gitlab.http-settings.ca_file",
   "gitlab.http-settings.ca_path",
+  "backup.go_cloud_url",
   "logging.dir",
   "logging.level",
 ];

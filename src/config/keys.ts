@@ -1,5 +1,6 @@
 import { defaultStorageName } from "../base/index.ts";
 import { advertiseKeys } from "./advertise-keys.ts";
+import { backupKeys } from "./backup-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
 import { heatKeys } from "./heat-keys.ts";
@@ -371,6 +372,7 @@ export const keys = {
 
   ...auditKeys,
   ...tracingKeys,
+  ...backupKeys,
 
   "logging.level": key(
     "string",

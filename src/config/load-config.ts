@@ -100,10 +100,15 @@ export function build(merged: Merged, cwd: string): LoadedConfig {
     routing: { unawareClients: value("routing.unaware_clients"), http: value("routing.http") },
     logging: { level: value("logging.level"), dir: path("logging.dir") },
     tracing: tracingConfig(value),
+    backup: backupConfig(value("backup.go_cloud_url")),
     drainLingerMs: value("drain_linger"),
     gracefulRestartTimeoutMs: value("graceful_restart_timeout"),
     ignored: [...merged.ignored, ...(value("logging.format") === "text" ? ["logging.format"] : [])],
   };
+}
+
+function backupConfig(goCloudUrl: string | undefined): Config["backup"] {
+  return goCloudUrl === undefined ? undefined : { goCloudUrl };
 }
 
 function tracingConfig(value: <K extends KeyName>(key: K) => Values[K]): Config["tracing"] {

@@ -20,7 +20,7 @@ export { isObjectPool } from "./object-pools.ts";
 export { openForCaller, writeForCaller } from "./open-for-caller.ts";
 export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";
 export { createFromRemote, fetchRemote } from "./remote-imports.ts";
-export { contentOf, createReplica, type Replica, replicate } from "./replicate.ts";
+export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate } from "./replicate.ts";
 export type {
   CreateOptions,
   ForkOptions,

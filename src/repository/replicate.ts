@@ -5,46 +5,44 @@ import type { HookFile } from "./custom-hooks/custom-hooks.ts";
 import { type ImportTarget, importRefs } from "./remote-imports.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
 
-/** The refs of a replica, and where their objects come from. */
-interface ReplicaContent {
-  readonly refs: ReadonlyMap<ByteString, string>;
-  /** A pack with the objects that `base` lacks for the updates. Called at most once. */
-  pack(base: RepositoryVersion, updates: readonly RefUpdate[]): AsyncIterable<Uint8Array>;
-}
+/** Moves a repository's refs to `refs`. `pack` is called at most once, for the objects that the repository lacks. */
+type UseContent = (refs: ReadonlyMap<ByteString, string>, pack: () => AsyncIterable<Uint8Array>) => Promise<void>;
 
 /** What another storage or a backup has of a repository. */
-export interface Replica extends ReplicaContent, Omit<CreateOptions, "headChosen"> {
-  readonly hooks: readonly HookFile[];
+export interface Replica extends Omit<CreateOptions, "headChosen"> {
+  /** Undefined leaves the repository's own. */
+  readonly hooks: readonly HookFile[] | undefined;
+  /** Prepares the refs and objects for a version of the target, and keeps them until `use` has resolved. */
+  withContent(base: RepositoryVersion, use: UseContent): Promise<void>;
 }
 
-type Target = Omit<ImportTarget, "openRemote">;
+/** The repository that becomes a copy. */
+export type ReplicaTarget = Omit<ImportTarget, "openRemote">;
 
 /** The content of a complete bundle; none without one. */
-export function contentOf(bundle: OpenBundle | undefined): ReplicaContent {
-  return {
-    refs: bundle?.refs ?? new Map(),
-    async *pack() {
-      if (bundle) yield* bundle.pack;
-    },
+export function contentOf(bundle: OpenBundle | undefined): Pick<Replica, "withContent"> {
+  const pack = async function* (): AsyncGenerator<Uint8Array> {
+    if (bundle) yield* bundle.pack;
   };
+  return { withContent: (_base, use) => use(bundle?.refs ?? new Map(), pack) };
 }
 
 /**
  * Gives a repository exactly the refs, HEAD and custom hooks of a replica, and creates it if it is missing. No hooks run. Errors: those of
  * `importRefs`, `failed_precondition` if the object formats differ.
  */
-export async function replicate(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
+export async function replicate(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
   if (!(await repositories.exists(name, signal))) return await createReplica(target, replica, signal);
   await copyRefs(target, replica, signal);
   await repositories.setHead(name, headOf(replica), signal, caller);
-  await repositories.customHooks.set(name, replica.hooks, signal, caller);
+  if (replica.hooks) await repositories.customHooks.set(name, replica.hooks, signal, caller);
 }
 
 /** Creates a repository from a replica. A failure leaves no repository. Errors: `repository_exists`, those of `importRefs`. */
-export async function createReplica(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
+export async function createReplica(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
-  const { objectFormat, expiresAtMs, hooks } = replica;
+  const { objectFormat, expiresAtMs, hooks = [] } = replica;
   const options = { objectFormat, head: headOf(replica), headChosen: true, ...(expiresAtMs !== undefined && { expiresAtMs }) };
   await repositories.create(name, options, signal, caller);
   try {
@@ -61,14 +59,14 @@ function headOf({ head }: Replica): ByteString {
   return isRefName(head) ? head : defaultHead;
 }
 
-async function copyRefs(target: Target, replica: Replica, signal: AbortSignal): Promise<void> {
+async function copyRefs(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   if (version.objectFormat !== replica.objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
-  await importRefs(target, updatesTo(version, replica.refs), (updates) => replica.pack(version, updates), signal);
+  await replica.withContent(version, (refs, pack) => importRefs(target, updatesTo(version, refs), pack, signal));
 }
 
 /** The updates that give a version exactly these refs. Its symbolic refs stay. */
-export function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
+function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
   const zero = zeroOid(version.objectFormat);
   const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...refs.keys()]);
   return [...names]

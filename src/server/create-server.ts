@@ -40,6 +40,7 @@ import { openListeners, settleGrpcPort, wantedAddress } from "./listeners/listen
 import { OwnHost } from "./listeners/own-host.ts";
 import { MemberViews } from "./membership/member-view.ts";
 import { NodeStatus } from "./node-status.ts";
+import { openBackupSink } from "./open-backup-sink.ts";
 import { largeFileFinder } from "./open-large-files.ts";
 import { forkNode } from "./processes/node-process.ts";
 import { firstProcessConfig, furtherProcessConfig } from "./processes/process-config.ts";
@@ -169,6 +170,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     openStorage: (remote) =>
       storageClient(remote, { tls: tls.forCalls, maxBytes: config.git.maxPackBytes ?? defaultGitOptions.maxPackBytes }),
     openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
+    backupSink: await openBackupSink(config.backup?.goCloudUrl, gitOptions.tempDir, { ...parts, closing }),
     gitalyVersion: config.gitlab?.gitalyVersion,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),
     smartHttp: createSmartHttp(repositories, { limits, audit }),

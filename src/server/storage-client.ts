@@ -6,7 +6,7 @@ import type { RemoteName, RemoteRepository } from "../services/index.ts";
 
 /** Gitaly sends no response header before its first message, for which git may have to count a large repository's objects. */
 const answerTimeoutMs = 30 * 60_000;
-const patternsPerMessage = 200;
+const maxPatternBytes = 3 * 1024 ** 2;
 /** No bundle with more can be imported. */
 const maxRefs = 100_000;
 
@@ -20,11 +20,6 @@ export interface StorageClientOptions {
 export function storageClient({ address, token, ...repository }: RemoteName, { tls, maxBytes }: StorageClientOptions): RemoteRepository {
   const url = address.replace(/^(?:tcp:\/\/|dns:(?:\/\/\/)?)/, "grpc://").replace(/^(?:tls:\/\/|dns\+tls:(?:\/\/\/)?)/, "grpcs://");
   const client = new GitalyClient({ addresses: url, answerTimeoutMs, tls, ...(token === "" ? {} : { token }) });
-  const bundleRequests = async function* (patterns: readonly ByteString[]) {
-    yield { repository };
-    for (let at = 0; at < patterns.length; at += patternsPerMessage)
-      yield { patterns: patterns.slice(at, at + patternsPerMessage).map(bytes) };
-  };
   return {
     describe: async (signal) => {
       if (!(await client.repository.repositoryExists({ repository }, { signal })).exists) return undefined;
@@ -57,8 +52,10 @@ export function storageClient({ address, token, ...repository }: RemoteName, { t
       return undefined;
     },
     bundle: async (patterns, signal) => {
-      const messages = patterns
-        ? client.repository.createBundleFromRefList(bundleRequests(patterns), { signal })
+      // Gitaly sends no response header before the end of the request, so all patterns must fit into one message.
+      const fits = patterns !== undefined && patterns.reduce((sum, { length }) => sum + length + 4, 0) <= maxPatternBytes;
+      const messages = fits
+        ? client.repository.createBundleFromRefList({ repository, patterns: patterns.map(bytes) }, { signal })
         : client.repository.createBundle({ repository }, { signal });
       return await openBundle(dataOf(messages, maxBytes)).catch((error: unknown) => {
         // Only the message is the same in all servers.

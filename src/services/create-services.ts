@@ -1,5 +1,7 @@
 import type { ServiceMap } from "../rpc/index.ts";
 import { checkBlobsGenerated } from "./analysis/check-blobs-generated.ts";
+import { readLatestBackupId } from "./backup/read-latest-backup-id.ts";
+import { writeBackupId } from "./backup/write-backup-id.ts";
 import { blobService } from "./blob/blob-service.ts";
 import { clusterService } from "./cluster/cluster-service.ts";
 import { commitService } from "./commit/commit-service.ts";
@@ -29,6 +31,7 @@ export function createServices(deps: ServicesDeps): ServiceMap {
     "gitaly.ConflictsService": conflictsService(deps),
     "gitaly.ObjectPoolService": objectPoolService(deps),
     "gitaly.AnalysisService": { CheckBlobsGenerated: checkBlobsGenerated(deps) },
+    "gitaly.BackupService": { WriteBackupID: writeBackupId(deps), ReadLatestBackupID: readLatestBackupId(deps) },
     "gitaly.InternalGitaly": { WalkRepos: walkRepos(deps) },
     "gitaly.RemoteService": remoteService(deps),
     "gitaly.SmartHTTPService": smartHttpService(deps),

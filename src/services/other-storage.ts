@@ -22,7 +22,10 @@ export interface RemoteRepository extends AsyncDisposable {
   branchesAndTags(signal: AbortSignal): Promise<readonly ByteString[]>;
   /** A ref that points at the commit, or else a branch that contains it. */
   refWith(oid: string, signal: AbortSignal): Promise<ByteString | undefined>;
-  /** A bundle of all refs, or of those that `patterns` name, without the history of those that start with `^`. Undefined if it is empty. */
+  /**
+   * A bundle of all refs, or at least of those that `patterns` name. It may lack the history of the ids in patterns that start with `^`.
+   * Undefined if it is empty.
+   */
   bundle(patterns: readonly ByteString[] | undefined, signal: AbortSignal): Promise<OpenBundle | undefined>;
   /** A tar archive, or nothing. */
   customHooks(signal: AbortSignal): AsyncIterable<Uint8Array>;

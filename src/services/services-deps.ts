@@ -1,6 +1,7 @@
 import type { Operation, RepositoryTokens, Visitor } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
-import type { Clock, Late, Placement, RepositoryName } from "../base/index.ts";
+import type { Sink } from "../backup/index.ts";
+import type { Clock, CodedError, Late, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFile } from "../content/index.ts";
 import type { Git, Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
@@ -113,6 +114,8 @@ export interface ServicesDeps {
   /** Connects to a repository in another storage. Errors: `invalid_argument`. */
   openStorage(name: RemoteName): RemoteRepository;
   readonly openRemote: Git["openRemote"];
+  /** Where server-side backups are kept, or why the configured place is unusable. Default: none is configured. */
+  readonly backupSink?: Sink | CodedError | undefined;
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;
   /** Git over connections that stay open, such as SSH. */

@@ -32,7 +32,7 @@ export type {
   SignedRequest,
   UploadContent,
 } from "./object-store.ts";
-export { type OpenObjectStoreDeps, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
+export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
 export { type ProbeDeps, type ProbeOptions, probeStore } from "./probe.ts";
 export { openPublicObjects, type PublicObject, type PublicObjects } from "./public-objects.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";

@@ -35,6 +35,12 @@ export async function openObjectStore(
   return new ManagedStore(await openDriver(url, { create, publicEndpoint }, deps), { ...defaultManagedStoreOptions, ...options }, deps);
 }
 
+/** Opens an `s3://` bucket whose keys another program chooses. The caller checks them. Sends no request. Errors: `bad_config`. */
+export async function openForeignBucket(url: URL, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+  const driver = await openS3Store({ ...parseS3Url(url), isForeign: true }, { logger: silentLogger, ...deps });
+  return new ManagedStore(driver, defaultManagedStoreOptions, deps);
+}
+
 async function openDriver(
   url: string,
   { create = true, publicEndpoint }: OpenObjectStoreOptions,

@@ -84,12 +84,17 @@ export class S3Requests {
     const { request, root, signer, signing } = this.#template;
     // The signer notes the time of the request here, to compare it with the time of the answer.
     const properties = { ...signing };
-    const unsigned = { ...request, method, path: root + encodeURI(key), headers: { ...request.headers, ...headers }, body };
+    const unsigned = { ...request, method, path: root + encodeKey(key), headers: { ...request.headers, ...headers }, body };
     const signed = await signer.sign(unsigned, {}, properties);
     const { response } = await config.requestHandler.handle(signed, { abortSignal: signal });
     signer.successHandler?.(response, properties);
     return { status: response.statusCode, headers: response.headers, body: response.body };
   }
+}
+
+/** A signature covers the path with all but the unreserved characters escaped. */
+function encodeKey(key: string): string {
+  return encodeURI(key).replace(/[!#$&'()*+,:;=?@]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 }
 
 async function errorOf(answer: Answer): Promise<Error> {

@@ -9,6 +9,8 @@ export interface S3Location {
   readonly region: string | undefined;
   /** The endpoint in URLs that clients get, if it is another one. */
   readonly publicEndpoint?: string | undefined;
+  /** Whether another program chooses the keys, so that the rules of `ObjectStore` for them do not apply. Default false. */
+  readonly isForeign?: boolean;
   /** Default: true with an endpoint, false without. */
   readonly forcePathStyle: boolean;
   /** From the url's user info; undefined means "as the AWS SDK finds them". */

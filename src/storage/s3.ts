@@ -60,11 +60,13 @@ export class S3Store implements StoreDriver {
   readonly #client: S3Client;
   readonly #requests: S3Requests;
   readonly #clock: Clock;
+  readonly #isForeign: boolean;
 
   constructor(location: S3Location, deps: S3StoreDeps & { readonly sdk: Sdk; readonly presigner: Presigner; readonly client: S3Client }) {
     this.description = `s3://${location.bucket}/${location.prefix}${location.endpoint === undefined ? "" : ` at ${location.endpoint}`}`;
     this.#bucket = location.bucket;
     this.#prefix = location.prefix;
+    this.#isForeign = location.isForeign ?? false;
     this.#sdk = deps.sdk;
     this.#client = deps.client;
     this.#clock = deps.clock;
@@ -98,7 +100,7 @@ export class S3Store implements StoreDriver {
     checkRange(range);
     const whole = range.from === 0 && range.to === undefined;
     const headers = whole ? {} : { range: `bytes=${range.from}-${range.to === undefined ? "" : range.to - 1}` };
-    checkStoreKey(key);
+    this.#checkKey(key);
     try {
       const { headers: answered, body } = await this.#requests.get(key, headers, signal);
       const onAbort = () => void body.destroy();
@@ -136,7 +138,7 @@ export class S3Store implements StoreDriver {
   }
 
   async put(key: string, body: PutBody, signal: AbortSignal, onProgress: () => void = () => {}): Promise<void> {
-    checkStoreKey(key);
+    this.#checkKey(key);
     signal.throwIfAborted();
     const send = (content: Uint8Array | Readable, sizeBytes: number, limited: AbortSignal) =>
       this.#requests.put(key, content, { "content-length": `${sizeBytes}` }, limited);
@@ -150,7 +152,7 @@ export class S3Store implements StoreDriver {
   }
 
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
-    checkStoreKey(key);
+    this.#checkKey(key);
     signal.throwIfAborted();
     try {
       await this.#requests.put(key, body, { "content-length": `${body.length}`, "if-none-match": "*" }, signal);
@@ -169,7 +171,7 @@ export class S3Store implements StoreDriver {
   }
 
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    const maxKeys = checkListRequest(request);
+    const maxKeys = checkListRequest(this.#isForeign ? { ...request, prefix: "", startAfter: "" } : request);
     try {
       const answer = await this.#client.send(
         new this.#sdk.ListObjectsV2Command({
@@ -202,7 +204,7 @@ export class S3Store implements StoreDriver {
   }
 
   async delete(key: string, signal: AbortSignal): Promise<void> {
-    checkStoreKey(key);
+    this.#checkKey(key);
     try {
       await this.#requests.delete(key, signal);
     } catch (error) {
@@ -227,8 +229,12 @@ export class S3Store implements StoreDriver {
     this.#client.destroy();
   }
 
+  #checkKey(key: string): void {
+    if (!this.#isForeign) checkStoreKey(key);
+  }
+
   #at(key: string): { Bucket: string; Key: string } {
-    checkStoreKey(key);
+    this.#checkKey(key);
     return { Bucket: this.#bucket, Key: this.#prefix + key };
   }
 

@@ -28,7 +28,10 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true, force: true }));
 
 const create = ({ deps }: ServicesNode, objectFormat: "OBJECT_FORMAT_SHA1" | "OBJECT_FORMAT_SHA256" = "OBJECT_FORMAT_SHA1") =>
-  createRepository(deps)({ repository, defaultBranch: Buffer.alloc(0), objectFormat }, call());
+  createRepository(deps)(
+    { repository, defaultBranch: Buffer.alloc(0), objectFormat, referenceBackend: "REFERENCE_BACKEND_UNSPECIFIED" },
+    call(),
+  );
 const remove = ({ deps }: ServicesNode) => removeRepository(deps)({ repository }, call());
 const commitAt = async ({ deps }: ServicesNode, revision: string) =>
   (await findCommit(deps)({ repository, revision: Buffer.from(revision, "latin1"), trailers: true }, call())).commit;

@@ -20,6 +20,7 @@ test.each([
     repository: repositoryMessage("a.git"),
     defaultBranch: Buffer.from(defaultBranch),
     objectFormat: "OBJECT_FORMAT_SHA1",
+    referenceBackend: "REFERENCE_BACKEND_UNSPECIFIED",
   } as const;
   await createRepository(node.deps)(request, new ServicesFixture().call());
   const work = join(dir.path, "work");

@@ -1,7 +1,10 @@
 import { randomBytes } from "node:crypto";
-import { writeFile } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { openSink } from "../../src/backup/index.ts";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore, probeStore } from "../../src/storage/index.ts";
@@ -33,6 +36,20 @@ describe.skipIf(missing !== undefined)("Ceph's S3 server", () => {
     // The first object makes the server create its pools, which takes seconds.
     await store.put("warm/up", Buffer.from("x"), neverAborted);
     return { store, [Symbol.asyncDispose]: () => Promise.resolve(store[Symbol.asyncDispose]()) };
+  });
+
+  test("keeps server-side backups under Gitaly's keys", async () => {
+    await using dir = await tempDir();
+    const url = `${gateway.url}&use_path_style=true&awssdk=v2&prefix=backups/`;
+    await using sink = await openSink(url, dir.path, deps);
+    const directory = "manifests/default/@hashed/a b?#&=%41ü.git";
+    await sink.write(`${directory}/+latest.toml`, Buffer.from("whole"), neverAborted);
+    await sink.write(`${directory}/below/stream`, Readable.from([Buffer.from("in "), Buffer.from("pieces")]), neverAborted);
+    expect(await sink.list(directory, neverAborted)).toEqual([{ name: "+latest.toml", modifiedMs: expect.any(Number) }]);
+    await using file = await sink.open(`${directory}/below/stream`, neverAborted);
+    expect(file && (await text(file.body))).toBe("in pieces");
+    expect(await sink.open(`${directory}/none`, neverAborted)).toBeUndefined();
+    expect(await readdir(dir.path)).toEqual([]);
   });
 
   test("is proven for writes", async () => {

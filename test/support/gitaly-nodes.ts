@@ -13,6 +13,8 @@ export interface GitalyNodes {
 declare module "vitest" {
   export interface ProvidedContext {
     gitalyNodes: GitalyNodes;
+    /** The directory in which both nodes keep server-side backups. */
+    gitalyBackups: string;
   }
 }
 
@@ -22,10 +24,13 @@ export default async function setup(project: TestProject): Promise<() => Promise
   const storage = join(fixture.root, "storage");
   await mkdir(storage);
   const toml = `[[storage]]\nname = "default"\npath = ${JSON.stringify(storage)}\n`;
-  const cluster = await fixture.start("cluster");
-  const standalone = await fixture.start("standalone", {}, { toml });
+  const backups = join(fixture.root, "backups");
+  const env = { GITALY_BACKUP_GO_CLOUD_URL: `file://${backups}` };
+  const cluster = await fixture.start("cluster", {}, { env });
+  const standalone = await fixture.start("standalone", {}, { toml, env });
   await Promise.all([cluster, standalone].map(({ server }) => server.whenReady(neverAborted)));
   const of = ({ server: { info } }: typeof cluster) => ({ grpc: info.grpc, http: info.http });
   project.provide("gitalyNodes", { cluster: of(cluster), standalone: of(standalone) });
+  project.provide("gitalyBackups", backups);
   return () => fixture[Symbol.asyncDispose]();
 }

@@ -15,9 +15,7 @@ Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid st
 \`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (retry), or a [redirect](../design/routing.md).
 `;
 
-const calledByGitlab: ReadonlySet<string> = new Set([
-  ...["RewriteHistory", "ApplyBfgObjectMapStream", "BackupRepository", "RestoreRepository", "WriteBackupID", "ReadLatestBackupID"],
-]);
+const calledByGitlab: ReadonlySet<string> = new Set([...["RewriteHistory", "ApplyBfgObjectMapStream"]]);
 
 const kinds = ["unary", "server streaming", "client streaming", "bidirectional streaming"];
 

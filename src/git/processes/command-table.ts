@@ -174,7 +174,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   "pack-objects": {
     flags: [
       ...["--all", "--stdin-packs", "--write-bitmap-index", "--delta-base-offset", "--non-empty", "--quiet", "--revs"],
-      ...["--stdout", "--window=0", /^--keep-pack=pack-[0-9a-f]{40,64}\.pack$/],
+      ...["--stdout", "--thin", "--window=0", /^--keep-pack=pack-[0-9a-f]{40,64}\.pack$/],
     ],
     path: "after end-of-options",
     config: { "core.fsync": "none", "pack.writeReverseIndex": "true", "pack.threads": "1" },

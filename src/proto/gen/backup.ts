@@ -73,6 +73,7 @@ export interface ProtoGrpcType {
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
     ReadLatestBackupIDRequest: MessageTypeDefinition<_gitaly_ReadLatestBackupIDRequest, _gitaly_ReadLatestBackupIDRequest__Output>
     ReadLatestBackupIDResponse: MessageTypeDefinition<_gitaly_ReadLatestBackupIDResponse, _gitaly_ReadLatestBackupIDResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     SignatureType: EnumTypeDefinition
     SortDirection: EnumTypeDefinition

@@ -73,6 +73,7 @@ export interface ProtoGrpcType {
     PaginationCursor: MessageTypeDefinition<_gitaly_PaginationCursor, _gitaly_PaginationCursor__Output>
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     RewriteHistoryRequest: MessageTypeDefinition<_gitaly_RewriteHistoryRequest, _gitaly_RewriteHistoryRequest__Output>
     RewriteHistoryResponse: MessageTypeDefinition<_gitaly_RewriteHistoryResponse, _gitaly_RewriteHistoryResponse__Output>

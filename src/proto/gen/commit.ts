@@ -198,6 +198,7 @@ export interface ProtoGrpcType {
     RawBlameError: MessageTypeDefinition<_gitaly_RawBlameError, _gitaly_RawBlameError__Output>
     RawBlameRequest: MessageTypeDefinition<_gitaly_RawBlameRequest, _gitaly_RawBlameRequest__Output>
     RawBlameResponse: MessageTypeDefinition<_gitaly_RawBlameResponse, _gitaly_RawBlameResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     ReferenceExistsError: MessageTypeDefinition<_gitaly_ReferenceExistsError, _gitaly_ReferenceExistsError__Output>
     ReferenceNotFoundError: MessageTypeDefinition<_gitaly_ReferenceNotFoundError, _gitaly_ReferenceNotFoundError__Output>
     ReferenceStateMismatchError: MessageTypeDefinition<_gitaly_ReferenceStateMismatchError, _gitaly_ReferenceStateMismatchError__Output>

@@ -78,6 +78,7 @@ export interface ProtoGrpcType {
     PaginationCursor: MessageTypeDefinition<_gitaly_PaginationCursor, _gitaly_PaginationCursor__Output>
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     ResolveConflictsRequest: MessageTypeDefinition<_gitaly_ResolveConflictsRequest, _gitaly_ResolveConflictsRequest__Output>
     ResolveConflictsRequestHeader: MessageTypeDefinition<_gitaly_ResolveConflictsRequestHeader, _gitaly_ResolveConflictsRequestHeader__Output>

@@ -118,6 +118,7 @@ export interface ProtoGrpcType {
     RawPatchResponse: MessageTypeDefinition<_gitaly_RawPatchResponse, _gitaly_RawPatchResponse__Output>
     RawRangeDiffRequest: MessageTypeDefinition<_gitaly_RawRangeDiffRequest, _gitaly_RawRangeDiffRequest__Output>
     RawRangeDiffResponse: MessageTypeDefinition<_gitaly_RawRangeDiffResponse, _gitaly_RawRangeDiffResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     RevisionRange: MessageTypeDefinition<_gitaly_RevisionRange, _gitaly_RevisionRange__Output>
     SignatureType: EnumTypeDefinition

@@ -87,6 +87,7 @@ export interface ProtoGrpcType {
     PreReceiveHookResponse: MessageTypeDefinition<_gitaly_PreReceiveHookResponse, _gitaly_PreReceiveHookResponse__Output>
     ProcReceiveHookRequest: MessageTypeDefinition<_gitaly_ProcReceiveHookRequest, _gitaly_ProcReceiveHookRequest__Output>
     ProcReceiveHookResponse: MessageTypeDefinition<_gitaly_ProcReceiveHookResponse, _gitaly_ProcReceiveHookResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     ReferenceTransactionHookRequest: MessageTypeDefinition<_gitaly_ReferenceTransactionHookRequest, _gitaly_ReferenceTransactionHookRequest__Output>
     ReferenceTransactionHookResponse: MessageTypeDefinition<_gitaly_ReferenceTransactionHookResponse, _gitaly_ReferenceTransactionHookResponse__Output>
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>

@@ -81,6 +81,7 @@ export interface ProtoGrpcType {
     PaginationCursor: MessageTypeDefinition<_gitaly_PaginationCursor, _gitaly_PaginationCursor__Output>
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     ScanPoolMetadataRequest: MessageTypeDefinition<_gitaly_ScanPoolMetadataRequest, _gitaly_ScanPoolMetadataRequest__Output>
     ScanPoolMetadataResponse: MessageTypeDefinition<_gitaly_ScanPoolMetadataResponse, _gitaly_ScanPoolMetadataResponse__Output>

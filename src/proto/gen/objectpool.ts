@@ -91,6 +91,7 @@ export interface ProtoGrpcType {
     PaginationCursor: MessageTypeDefinition<_gitaly_PaginationCursor, _gitaly_PaginationCursor__Output>
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     SignatureType: EnumTypeDefinition
     SortDirection: EnumTypeDefinition

@@ -150,6 +150,7 @@ export interface ProtoGrpcType {
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
     PathError: MessageTypeDefinition<_gitaly_PathError, _gitaly_PathError__Output>
     PathNotFoundError: MessageTypeDefinition<_gitaly_PathNotFoundError, _gitaly_PathNotFoundError__Output>
+    ReferenceBackend: EnumTypeDefinition
     ReferenceExistsError: MessageTypeDefinition<_gitaly_ReferenceExistsError, _gitaly_ReferenceExistsError__Output>
     ReferenceNotFoundError: MessageTypeDefinition<_gitaly_ReferenceNotFoundError, _gitaly_ReferenceNotFoundError__Output>
     ReferenceStateMismatchError: MessageTypeDefinition<_gitaly_ReferenceStateMismatchError, _gitaly_ReferenceStateMismatchError__Output>

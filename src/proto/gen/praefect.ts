@@ -85,6 +85,7 @@ export interface ProtoGrpcType {
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
     PraefectInfoService: SubtypeConstructor<typeof grpc.Client, _gitaly_PraefectInfoServiceClient> & { service: _gitaly_PraefectInfoServiceDefinition }
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     RepositoryReplicasRequest: MessageTypeDefinition<_gitaly_RepositoryReplicasRequest, _gitaly_RepositoryReplicasRequest__Output>
     RepositoryReplicasResponse: MessageTypeDefinition<_gitaly_RepositoryReplicasResponse, _gitaly_RepositoryReplicasResponse__Output>

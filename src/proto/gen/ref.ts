@@ -168,6 +168,7 @@ export interface ProtoGrpcType {
     RefExistsRequest: MessageTypeDefinition<_gitaly_RefExistsRequest, _gitaly_RefExistsRequest__Output>
     RefExistsResponse: MessageTypeDefinition<_gitaly_RefExistsResponse, _gitaly_RefExistsResponse__Output>
     RefService: SubtypeConstructor<typeof grpc.Client, _gitaly_RefServiceClient> & { service: _gitaly_RefServiceDefinition }
+    ReferenceBackend: EnumTypeDefinition
     ReferenceExistsError: MessageTypeDefinition<_gitaly_ReferenceExistsError, _gitaly_ReferenceExistsError__Output>
     ReferenceNotFoundError: MessageTypeDefinition<_gitaly_ReferenceNotFoundError, _gitaly_ReferenceNotFoundError__Output>
     ReferenceStateMismatchError: MessageTypeDefinition<_gitaly_ReferenceStateMismatchError, _gitaly_ReferenceStateMismatchError__Output>

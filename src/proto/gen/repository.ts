@@ -253,6 +253,7 @@ export interface ProtoGrpcType {
     PathNotFoundError: MessageTypeDefinition<_gitaly_PathNotFoundError, _gitaly_PathNotFoundError__Output>
     PruneUnreachableObjectsRequest: MessageTypeDefinition<_gitaly_PruneUnreachableObjectsRequest, _gitaly_PruneUnreachableObjectsRequest__Output>
     PruneUnreachableObjectsResponse: MessageTypeDefinition<_gitaly_PruneUnreachableObjectsResponse, _gitaly_PruneUnreachableObjectsResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     ReferenceExistsError: MessageTypeDefinition<_gitaly_ReferenceExistsError, _gitaly_ReferenceExistsError__Output>
     ReferenceNotFoundError: MessageTypeDefinition<_gitaly_ReferenceNotFoundError, _gitaly_ReferenceNotFoundError__Output>
     ReferenceStateMismatchError: MessageTypeDefinition<_gitaly_ReferenceStateMismatchError, _gitaly_ReferenceStateMismatchError__Output>

@@ -79,6 +79,7 @@ export interface ProtoGrpcType {
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
     ReadinessCheckRequest: MessageTypeDefinition<_gitaly_ReadinessCheckRequest, _gitaly_ReadinessCheckRequest__Output>
     ReadinessCheckResponse: MessageTypeDefinition<_gitaly_ReadinessCheckResponse, _gitaly_ReadinessCheckResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     ServerInfoRequest: MessageTypeDefinition<_gitaly_ServerInfoRequest, _gitaly_ServerInfoRequest__Output>
     ServerInfoResponse: MessageTypeDefinition<_gitaly_ServerInfoResponse, _gitaly_ServerInfoResponse__Output>

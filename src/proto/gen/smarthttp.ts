@@ -82,6 +82,7 @@ export interface ProtoGrpcType {
     PostUploadPackResponse: MessageTypeDefinition<_gitaly_PostUploadPackResponse, _gitaly_PostUploadPackResponse__Output>
     PostUploadPackWithSidechannelRequest: MessageTypeDefinition<_gitaly_PostUploadPackWithSidechannelRequest, _gitaly_PostUploadPackWithSidechannelRequest__Output>
     PostUploadPackWithSidechannelResponse: MessageTypeDefinition<_gitaly_PostUploadPackWithSidechannelResponse, _gitaly_PostUploadPackWithSidechannelResponse__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     SignatureType: EnumTypeDefinition
     SmartHTTPService: SubtypeConstructor<typeof grpc.Client, _gitaly_SmartHTTPServiceClient> & { service: _gitaly_SmartHTTPServiceDefinition }

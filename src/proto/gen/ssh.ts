@@ -74,6 +74,7 @@ export interface ProtoGrpcType {
     PaginationCursor: MessageTypeDefinition<_gitaly_PaginationCursor, _gitaly_PaginationCursor__Output>
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     SSHReceivePackRequest: MessageTypeDefinition<_gitaly_SSHReceivePackRequest, _gitaly_SSHReceivePackRequest__Output>
     SSHReceivePackResponse: MessageTypeDefinition<_gitaly_SSHReceivePackResponse, _gitaly_SSHReceivePackResponse__Output>

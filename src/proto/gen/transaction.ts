@@ -71,6 +71,7 @@ export interface ProtoGrpcType {
     PaginationParameter: MessageTypeDefinition<_gitaly_PaginationParameter, _gitaly_PaginationParameter__Output>
     Partition: MessageTypeDefinition<_gitaly_Partition, _gitaly_Partition__Output>
     RefTransaction: SubtypeConstructor<typeof grpc.Client, _gitaly_RefTransactionClient> & { service: _gitaly_RefTransactionDefinition }
+    ReferenceBackend: EnumTypeDefinition
     Repository: MessageTypeDefinition<_gitaly_Repository, _gitaly_Repository__Output>
     SignatureType: EnumTypeDefinition
     SortDirection: EnumTypeDefinition

@@ -53,6 +53,9 @@ async function forkRemote(
   if (branch !== undefined && refs.length === 0)
     throw new CodedError("not_found", "the repository to fork has no such branch", { ref: branch });
   const bundle = refs.length === 0 ? undefined : await other.bundle(refs, signal);
-  const replica = { ...facts, ...contentOf(bundle), ...lifetime, head: branch ?? facts.head, hooks: [] };
+  if (refs.length > 0 && !bundle) throw new CodedError("conflict", "the branches and tags of the source changed during the fork");
+  const wanted = new Set(refs);
+  const content = contentOf(bundle && { ...bundle, refs: new Map([...bundle.refs].filter(([ref]) => wanted.has(ref))) });
+  const replica = { ...facts, ...content, ...lifetime, head: branch ?? facts.head, hooks: [] };
   await createReplica({ repositories: deps.repositories.value, name: target, caller: callerOf(call) }, replica, signal);
 }

@@ -10,6 +10,7 @@ import { callerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
 import { creating } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { checkReferenceBackend } from "./reference-backend.ts";
 
 /** The decoder keeps numbers that the .proto file does not define, so the key may be a number. */
 const objectFormats: Readonly<Partial<Record<ObjectFormat__Output | number, ObjectFormat>>> = {
@@ -28,6 +29,7 @@ export function createRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     const head = branchHead(request.defaultBranch);
     const objectFormat = objectFormats[request.objectFormat];
     if (!objectFormat) throw new CodedError("invalid_argument", `unknown object format: "${request.objectFormat}"`);
+    checkReferenceBackend(request.referenceBackend);
     const headChosen = request.defaultBranch.length > 0;
     const options = { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) };
     await creating("repository", deps.repositories.value.create(name, options, call.signal, callerOf(call)));

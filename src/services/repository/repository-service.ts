@@ -1,5 +1,6 @@
 import type { ServiceHandlers } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { backupRepository } from "./backup-repository.ts";
 import { calculateChecksum } from "./calculate-checksum.ts";
 import { createBundle } from "./create-bundle.ts";
 import { createBundleFromRefList } from "./create-bundle-from-ref-list.ts";
@@ -30,6 +31,7 @@ import { replicateRepository } from "./replicate-repository.ts";
 import { repositoryExists } from "./repository-exists.ts";
 import { repositoryInfo } from "./repository-info.ts";
 import { repositorySize } from "./repository-size.ts";
+import { restoreRepository } from "./restore-repository.ts";
 import { searchFilesByContent } from "./search-files-by-content.ts";
 import { searchFilesByName } from "./search-files-by-name.ts";
 import { setCustomHooks } from "./set-custom-hooks.ts";
@@ -70,6 +72,8 @@ export function repositoryService(deps: ServicesDeps): ServiceHandlers {
     PruneUnreachableObjects: pruneUnreachableObjects(deps),
     CreateRepositoryFromURL: createRepositoryFromUrl(deps),
     FetchRemote: fetchRemote(deps),
+    BackupRepository: backupRepository(deps),
+    RestoreRepository: restoreRepository(deps),
     ReplicateRepository: replicateRepository(deps),
     Fsck: fsck(deps),
   };

@@ -24,7 +24,7 @@ const files = [
   database('source = "patroni"\npatroni_endpoints = ["http://p:8008"]'),
   database('source = "rds"\nrds_instance = "a"\nrds_region = "r"\nrds_endpoint = "http://rds"'),
   database('source = "rds"\nrds_cluster = "a"'),
-  `[gitlab]\nurl = "http://gitlab"\nsecret = "${secret}"\n[tracing]\nendpoint = "http://traces:4318"`,
+  `[gitlab]\nurl = "http://gitlab"\nsecret = "${secret}"\n[tracing]\nendpoint = "http://traces:4318"\n[backup]\ngo_cloud_url = "file:///backups"`,
   `[http]\nauth = "webhook"\nwebhook_url = "http://who"\nwebhook_secret = "${secret}"`,
   '[http]\nauth = "basic"\npassword_file = "users"',
   `[auth]\ntoken = "${secret}"`,

@@ -27,7 +27,12 @@ function scene(consistency: readonly string[] | undefined, { opens = true, settl
     consistency,
     setTrailer: (key: string, value: string) => void Object.assign(trailers, { [key]: value }),
   };
-  const request = { repository: repositoryMessage("a.git"), defaultBranch: Buffer.alloc(0), objectFormat: "OBJECT_FORMAT_SHA1" as const };
+  const request = {
+    repository: repositoryMessage("a.git"),
+    defaultBranch: Buffer.alloc(0),
+    objectFormat: "OBJECT_FORMAT_SHA1",
+    referenceBackend: "REFERENCE_BACKEND_UNSPECIFIED",
+  } as const;
   return { clock, asked, trailers, fixture, run: () => createRepository(fixture.deps)(request, call) };
 }
 

@@ -8,6 +8,7 @@ export interface BackupRepositoryRequest {
   'backupId'?: (string);
   'incremental'?: (boolean);
   'latestBackupId'?: (string);
+  'pathPrefix'?: (string);
 }
 
 export interface BackupRepositoryRequest__Output {
@@ -16,4 +17,5 @@ export interface BackupRepositoryRequest__Output {
   'backupId': (string);
   'incremental': (boolean);
   'latestBackupId': (string);
+  'pathPrefix': (string);
 }

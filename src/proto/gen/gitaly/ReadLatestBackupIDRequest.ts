@@ -3,8 +3,10 @@
 
 export interface ReadLatestBackupIDRequest {
   'storageName'?: (string);
+  'pathPrefix'?: (string);
 }
 
 export interface ReadLatestBackupIDRequest__Output {
   'storageName': (string);
+  'pathPrefix': (string);
 }

@@ -6,6 +6,7 @@ const request = (path: string, defaultBranch = "", objectFormat = "OBJECT_FORMAT
   repository: repositoryMessage(path),
   defaultBranch: Buffer.from(defaultBranch, "latin1"),
   objectFormat: objectFormat as "OBJECT_FORMAT_UNSPECIFIED",
+  referenceBackend: "REFERENCE_BACKEND_UNSPECIFIED" as const,
 });
 
 test("a new repository uses SHA-1 and has HEAD at main unless the request says otherwise", async () => {

@@ -1,0 +1,98 @@
+import { type ByteString, type Clock, CodedError, displayText, type RepositoryName } from "../base/index.ts";
+import { hookArchive } from "../content/index.ts";
+import type { RefView } from "../refs/index.ts";
+import type { Repositories, RepositoryVersion } from "../repository/index.ts";
+import { type BackupLocation, nextStep, readLatestManifest, readManifest, type Step, writeManifest } from "./manifest.ts";
+import { presentObjects, type RefList, readRefList, refLines, refListOf } from "./ref-list.ts";
+
+export interface BackupRequest {
+  readonly name: RepositoryName;
+  readonly location: BackupLocation;
+  readonly id: string;
+  /** Whether to store only what an earlier backup lacks. Without a usable one, the backup is a full one. */
+  readonly incremental: boolean;
+  /** The earlier backup. If it is "" or the repository was not part of it, the repository's latest one counts. */
+  readonly earlierId: string;
+}
+
+interface BackupDeps {
+  readonly repositories: Repositories;
+  readonly clock: Clock;
+}
+
+/** What an increment builds on. */
+interface Earlier {
+  readonly steps: readonly Step[];
+  readonly refs: RefList;
+}
+
+const nothing: Earlier = { steps: [], refs: new Map() };
+
+/**
+ * Stores the refs, objects and custom hooks of one version of a repository, or records that it does not exist. Errors: `git_failed`, those of the
+ * sink and of `Repositories.open`.
+ */
+export async function createBackup({ repositories, clock }: BackupDeps, request: BackupRequest, signal: AbortSignal): Promise<void> {
+  const { name, location, id } = request;
+  const { sink } = location;
+  await using version = await repositories.open(name, signal, { maxStaleMs: 0 }).catch((error: unknown) => {
+    if (!CodedError.is(error, "repository_not_found")) throw error;
+    return undefined;
+  });
+  if (!version) {
+    return await writeManifest(
+      location,
+      id,
+      { empty: true, non_existent: true, object_format: "", steps: [nextStep(location, id, [])] },
+      signal,
+    );
+  }
+  const earlier = request.incremental ? await findEarlier(request, version, signal) : nothing;
+  const step = nextStep(location, id, earlier.steps);
+  const refs = refListOf(version);
+  const hooks = await repositories.customHooks.get(name, signal);
+  if (refs.size > 0) await sink.write(step.bundle_path, bundleOf(version, refs, earlier.refs, signal), signal);
+  if (hooks.length > 0) await sink.write(step.custom_hooks_path, hookArchive(hooks, clock.now() / 1000), signal);
+  await sink.write(step.ref_path, refLines(refs), signal);
+  const facts = {
+    empty: refs.size === 0,
+    non_existent: false,
+    object_format: version.objectFormat,
+    head_reference: displayText(version.head),
+  };
+  await writeManifest(location, id, { ...facts, steps: [...earlier.steps, step] }, signal);
+}
+
+async function findEarlier({ location, earlierId }: BackupRequest, version: RepositoryVersion, signal: AbortSignal): Promise<Earlier> {
+  const named = earlierId === "" ? undefined : await readManifest(location, earlierId, signal);
+  const manifest = named ?? (await readLatestManifest(location, signal));
+  if (!manifest || manifest.non_existent || manifest.object_format !== version.objectFormat) return nothing;
+  let refs: RefList | undefined;
+  for (const step of manifest.steps) {
+    refs = await readRefList(location.sink, step.ref_path, signal);
+    // Gitaly fetches each step without pruning, so it cannot restore `a/b` after `a`, or the other way round.
+    if (!refs || [...refs.keys()].some((name) => collides(name, version.refs))) return nothing;
+  }
+  return refs ? { steps: manifest.steps, refs } : nothing;
+}
+
+/** Whether a name is a directory of one of the refs, or one of them is a directory of it. */
+function collides(name: ByteString, refs: RefView): boolean {
+  if (refs.get(name)) return false;
+  for (const _below of refs.withPrefix(`${name}/`)) return true;
+  return [...name.matchAll(/\//g)].some(({ index }) => refs.get(name.slice(0, index)));
+}
+
+/**
+ * A bundle with all refs, and the objects that `known` does not reach. `git bundle` would write none if there are no such objects, and Gitaly
+ * cannot restore a step that has refs and no bundle. On a plain disk it could also see newer refs than the version's.
+ */
+async function* bundleOf(version: RepositoryVersion, refs: RefList, known: RefList, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  const stored = await presentObjects(version, known, signal);
+  const prerequisites = [...stored].filter(([, type]) => type === "commit").map(([oid]) => `-${oid} \n`);
+  const signature = version.objectFormat === "sha1" ? "# v2 git bundle\n" : "# v3 git bundle\n@object-format=sha256\n";
+  yield Buffer.concat([Buffer.from(signature + prerequisites.join("")), refLines(refs), Buffer.from("\n")]);
+  const input = [...new Set(refs.values()), ...Array.from(stored.keys(), (oid) => `^${oid}`), ""].join("\n");
+  const flags = ["--revs", "--stdout", "--thin", "--delta-base-offset", "--quiet"];
+  yield* version.output({ command: "pack-objects", flags, input }, signal);
+}

@@ -1,0 +1,54 @@
+import { type ByteString, CodedError } from "../base/index.ts";
+import { readLines } from "../content/index.ts";
+import type { RepositoryVersion } from "../repository/index.ts";
+import { readWhole, type Sink } from "./sink.ts";
+
+/** Object ids by ref name. HEAD is among the names if its branch exists. */
+export type RefList = ReadonlyMap<ByteString, string>;
+
+const maxListBytes = 256 * 1024 ** 2;
+
+/** The refs of a version, HEAD first. */
+export function refListOf({ refs, head }: Pick<RepositoryVersion, "refs" | "head">): RefList {
+  const list = new Map<ByteString, string>();
+  const tip = refs.get(head);
+  if (tip) list.set("HEAD", tip.oid);
+  for (const { name, oid } of refs.withPrefix("refs/")) list.set(name, oid);
+  return list;
+}
+
+/** The lines of `git show-ref`, which a step's ref file and a bundle's header have. */
+export function refLines(refs: RefList): Buffer {
+  return Buffer.from(Array.from(refs, ([name, oid]) => `${oid} ${name}\n`).join(""), "latin1");
+}
+
+/** Reads a step's ref file. Undefined if it is missing. Errors: `corrupt`, those of `readWhole`. */
+export async function readRefList(sink: Sink, key: string, signal: AbortSignal): Promise<RefList | undefined> {
+  const bytes = await readWhole(sink, key, maxListBytes, signal);
+  if (!bytes) return undefined;
+  const lines = bytes.toString("latin1").split("\n");
+  const malformed = () => new CodedError("corrupt", "the ref list of the backup is malformed", { key });
+  if (lines.pop() !== "") throw malformed();
+  return new Map(
+    lines.map((line) => {
+      const [, oid, name] = /^([0-9a-f]{40}|[0-9a-f]{64}) ([^ ]+)$/.exec(line) ?? [];
+      if (oid === undefined || name === undefined) throw malformed();
+      return [name, oid];
+    }),
+  );
+}
+
+/** The types of those objects of a list that a repository or a draft has, by id. */
+export async function presentObjects(
+  repository: Pick<RepositoryVersion, "output">,
+  refs: RefList,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, string>> {
+  const types = new Map<string, string>();
+  if (refs.size === 0) return types;
+  const input = `${[...new Set(refs.values())].join("\n")}\n`;
+  for await (const lines of readLines(repository.output({ command: "cat-file", flags: ["--batch-check"], input }, signal))) {
+    for (const [oid = "", type = "missing"] of lines.map((line) => line.split(" "))) if (type !== "missing") types.set(oid, type);
+  }
+  return types;
+}

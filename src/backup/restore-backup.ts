@@ -1,0 +1,131 @@
+import { type ByteString, CodedError, toByteString } from "../base/index.ts";
+import { readHookArchive } from "../content/index.ts";
+import { Draft, knownTips } from "../edits/index.ts";
+import { openBundle } from "../git/index.ts";
+import type { Logger } from "../observability/index.ts";
+import { defaultHead } from "../refs/index.ts";
+import { type HookFile, type Replica, type ReplicaTarget, replicate } from "../repository/index.ts";
+import { type BackupLocation, type Manifest, readLatestManifest, readManifest, type Step } from "./manifest.ts";
+import { presentObjects, type RefList, readRefList } from "./ref-list.ts";
+import type { Sink } from "./sink.ts";
+
+export interface RestoreRequest {
+  readonly location: BackupLocation;
+  /** "" for the repository's latest backup. */
+  readonly id: string;
+  /** Whether the latest backup counts if the repository has none with that id. */
+  readonly useLatest: boolean;
+}
+
+/** An open backup. */
+interface Source {
+  readonly sink: Sink;
+  readonly steps: readonly Step[];
+  readonly refs: RefList;
+  readonly logger: Logger;
+}
+
+/**
+ * Gives a repository the refs, HEAD and custom hooks of a backup, and creates it if it is missing. Nothing changes before the whole backup is
+ * read. Errors: `not_found`, `corrupt`, those of the sink and of `replicate`.
+ */
+export async function restoreBackup(
+  target: ReplicaTarget,
+  { location, id, useLatest }: RestoreRequest,
+  logger: Logger,
+  signal: AbortSignal,
+): Promise<void> {
+  const named = id === "" ? undefined : await readManifest(location, id, signal);
+  const manifest = named ?? (id === "" || useLatest ? await readLatestManifest(location, signal) : undefined);
+  if (!manifest) throw new CodedError("not_found", "restore repository: the backup doesn't exist");
+  if (manifest.non_existent) return;
+  const { sink } = location;
+  const { steps } = manifest;
+  const last = steps.at(-1) as Step;
+  // The ref list counts, not `empty`: Gitaly leaves that set in the increments of a backup that began empty.
+  const refs = (await readRefList(sink, last.ref_path, signal)) ?? (manifest.empty ? new Map() : undefined);
+  if (!refs) throw new CodedError("corrupt", "the ref list of the backup is missing", { key: last.ref_path });
+  const replica: Replica = {
+    objectFormat: manifest.object_format || "sha1",
+    head: headOf(manifest, refs),
+    hooks: await readHooks(sink, last, signal),
+    withContent: async (base, use) => {
+      await using draft = await Draft.begin(base);
+      const restored = (await hasHistory(draft, refs, signal)) ? refs : await unbundle(draft, { sink, steps, refs, logger }, signal);
+      const input = newHistory(draft, restored);
+      const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
+      await use(restored, () => draft.output({ command: "pack-objects", flags, input }, signal));
+    },
+  };
+  await replicate(target, replica, signal);
+}
+
+/** Old manifests do not name the branch. */
+function headOf({ head_reference: head }: Manifest, refs: RefList): ByteString {
+  if (head) return toByteString(head);
+  const isIt = (name: ByteString) => name.startsWith("refs/heads/") && refs.has(name) && refs.get(name) === refs.get("HEAD");
+  return [defaultHead, "refs/heads/master", ...refs.keys()].find(isIt) ?? defaultHead;
+}
+
+async function readHooks(sink: Sink, { custom_hooks_path: key }: Step, signal: AbortSignal): Promise<readonly HookFile[] | undefined> {
+  await using archive = key ? await sink.open(key, signal) : undefined;
+  return archive && (await readHookArchive(archive.body));
+}
+
+/** Whether the draft and its repository have all objects that the refs need. */
+async function hasHistory(draft: Draft, refs: RefList, signal: AbortSignal): Promise<boolean> {
+  try {
+    await draft.read({ command: "rev-list", flags: ["--objects", "--stdin", "--quiet"], input: newHistory(draft, refs) }, signal);
+    return true;
+  } catch (error) {
+    if (!CodedError.is(error, "git_failed")) throw error;
+    return false;
+  }
+}
+
+/** The revisions that select what the refs reach beyond the history of the draft's repository. */
+function newHistory({ base }: Draft, refs: RefList): string {
+  return [...new Set(refs.values()), ...Array.from(knownTips(base), (oid) => `^${oid}`), ""].join("\n");
+}
+
+/** Adds the objects of all steps to the draft, and returns the refs to restore. */
+async function unbundle(draft: Draft, { sink, steps, refs, logger }: Source, signal: AbortSignal): Promise<RefList> {
+  const bundled = new Map<ByteString, string>();
+  let absent: string | undefined;
+  for (const { bundle_path: key } of steps) {
+    await using file = await sink.open(key, signal);
+    // A step without refs has no bundle.
+    if (!file) absent ??= key;
+    else for (const [name, oid] of await addBundle(draft, key, file.body, signal)) bundled.set(name, oid);
+  }
+  const present = await presentObjects(draft, refs, signal);
+  const lost = [...refs].filter(([, oid]) => !present.has(oid)).map(([name]) => name);
+  if (absent !== undefined && !(await hasHistory(draft, refs, signal))) {
+    throw new CodedError("corrupt", "a bundle of the backup is missing", { key: absent });
+  }
+  if (lost.length === 0) return refs;
+  // Gitaly lists the refs before it bundles them, and they may have moved or gone in between.
+  logger.warn("refs changed during the backup; they are restored as its bundles have them", {
+    refs: lost.slice(0, 20),
+    count: lost.length,
+  });
+  const restored = new Map(refs);
+  for (const name of lost) {
+    const oid = bundled.get(name);
+    if (oid === undefined) restored.delete(name);
+    else restored.set(name, oid);
+  }
+  return restored;
+}
+
+async function addBundle(draft: Draft, key: string, body: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<RefList> {
+  try {
+    const { refs, pack } = await openBundle(body);
+    // For a step without new objects, Gitaly leaves the header that git wrote before it refused to create an empty bundle.
+    if (refs.size > 0) await draft.addPack(pack, signal);
+    return refs;
+  } catch (error) {
+    if (!CodedError.is(error, "invalid_argument") && !CodedError.is(error, "git_failed")) throw error;
+    throw new CodedError("corrupt", "a bundle of the backup cannot be unpacked", { ...error.fields, key }, { cause: error });
+  }
+}

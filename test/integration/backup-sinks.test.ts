@@ -1,0 +1,22 @@
+import { status } from "@grpc/grpc-js";
+import { expect, test } from "vitest";
+import { neverAborted } from "../../src/base/index.ts";
+import { GitalyCaller } from "../support/gitaly-scene.ts";
+import { ServerFixture } from "../support/server-fixture.ts";
+import { tempDir } from "../support/temp-dir.ts";
+
+test.each([
+  ["", "not configured"],
+  ["gs://bucket", "neither a directory nor an s3:// URL"],
+  ["s3://bucket?ssetype=aws:kms", "unsupported parameter ssetype"],
+])("a node starts with the backup URL %j, and says why it makes no backups", async (url, reason) => {
+  await using dir = await tempDir();
+  await using fixture = await ServerFixture.open();
+  const toml = `[[storage]]\nname = "default"\npath = "${dir.path}"\n[backup]\ngo_cloud_url = "${url}"\nlayout = "pointer"\n`;
+  const { server } = await fixture.start("node", {}, { toml });
+  await server.whenReady(neverAborted);
+  expect(await new GitalyCaller(server.info).failure("gitaly.BackupService/WriteBackupID", { backupId: "id" })).toMatchObject({
+    code: status.FAILED_PRECONDITION,
+    message: expect.stringContaining(reason),
+  });
+});
