@@ -1,6 +1,6 @@
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { errnoOf, makeDir } from "../base/index.ts";
+import { errnoOf, makeDir, parseJson } from "../base/index.ts";
 import type { Artifact } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { OnlyCopies } from "./repository-cache.ts";
@@ -11,12 +11,15 @@ export interface KeptCopiesDeps {
   readonly trash: Trash;
 }
 
-/** Remembers the artifacts that must not be evicted, across restarts: `dir` has a file for each, which holds its repository's path. */
+/**
+ * Remembers the artifacts that must not be evicted, across restarts: `dir` has a file for each, which holds the JSON list of the
+ * repositories that need it.
+ */
 export class KeptCopies implements OnlyCopies {
   readonly #dir: string;
   readonly #deps: KeptCopiesDeps;
-  /** The repository's path, by artifact name. */
-  readonly #paths = new Map<string, string>();
+  /** The repositories' paths, by artifact name. Forks share artifacts. */
+  readonly #paths = new Map<string, Set<string>>();
 
   constructor(dir: string, deps: KeptCopiesDeps) {
     this.#dir = dir;
@@ -28,7 +31,11 @@ export class KeptCopies implements OnlyCopies {
       if (errnoOf(error) !== "ENOENT") throw error;
       return [];
     });
-    for (const name of names) this.#paths.set(name, await readFile(join(this.#dir, name), "utf8"));
+    for (const name of names) {
+      const paths = parseJson(await readFile(join(this.#dir, name), "utf8"));
+      // A crash may have cut the list short. The copy is then kept until the cache is cleared.
+      this.#paths.set(name, new Set(Array.isArray(paths) ? paths : []));
+    }
   }
 
   has(name: string): boolean {
@@ -36,28 +43,33 @@ export class KeptCopies implements OnlyCopies {
   }
 
   of(path: string): readonly string[] {
-    return [...this.#paths].filter(([, of]) => of === path).map(([name]) => name);
+    return [...this.#paths].filter(([, of]) => of.has(path)).map(([name]) => name);
   }
 
   async keep(path: string, artifact: Artifact, bytes: Uint8Array | undefined, signal: AbortSignal): Promise<string | undefined> {
     // Before the first wait, so that nothing evicts the file while it is verified.
-    this.#paths.set(artifact.name, path);
+    this.#paths.set(artifact.name, new Set(this.#paths.get(artifact.name)).add(path));
     if (bytes) await this.#add(artifact, bytes, signal);
     const file = await this.#deps.artifacts().verifiedPath(artifact, signal);
-    if (file === undefined) await this.release(artifact.name);
-    // A full disk must not prevent the upload; the copy is then kept until a restart.
-    else await this.#persist(artifact.name, path).catch(() => {});
+    if (file === undefined) this.#paths.delete(artifact.name);
+    await this.#persist(artifact.name);
     return file;
   }
 
-  async release(name: string): Promise<void> {
-    this.#paths.delete(name);
-    await rm(join(this.#dir, name), { force: true });
+  async release(path: string, name: string): Promise<void> {
+    const paths = this.#paths.get(name);
+    paths?.delete(path);
+    if (paths?.size === 0) this.#paths.delete(name);
+    await this.#persist(name);
   }
 
-  async #persist(name: string, path: string): Promise<void> {
-    await makeDir(this.#dir);
-    await writeFile(join(this.#dir, name), path);
+  async #persist(name: string): Promise<void> {
+    const paths = this.#paths.get(name);
+    if (!paths) return await rm(join(this.#dir, name), { force: true });
+    // A full disk must not prevent the upload; the copy is then kept until a restart.
+    await makeDir(this.#dir)
+      .then(() => writeFile(join(this.#dir, name), JSON.stringify([...paths])))
+      .catch(() => {});
   }
 
   async #add(artifact: Artifact, bytes: Uint8Array, signal: AbortSignal): Promise<void> {

@@ -17,7 +17,8 @@ export interface OnlyCopies {
   keep(path: string, artifact: Artifact, bytes: Uint8Array | undefined, signal: AbortSignal): Promise<string | undefined>;
   /** The names of the artifacts that are kept for a repository. */
   of(path: string): readonly string[];
-  release(name: string): Promise<void>;
+  /** An artifact can be evicted once no repository keeps it. */
+  release(path: string, name: string): Promise<void>;
 }
 
 /** Which cached artifacts to erase: those of these repositories that the store no longer has. */

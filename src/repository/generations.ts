@@ -79,6 +79,9 @@ export interface PurgeResult {
 
 /** What the object store adds to a repository: its earlier generations. */
 export interface Generations {
+  /** In pages, the paths of the repositories in the store that are live or whose newest record cannot be read. */
+  storedPaths(signal: AbortSignal): AsyncIterable<readonly string[]>;
+
   /** The changes of a repository, newest first, also of a removed one. Errors: `repository_not_found`. */
   history(name: RepositoryName, from: number | undefined, limit: number, signal: AbortSignal): Promise<readonly RepositoryChange[]>;
 
@@ -91,7 +94,7 @@ export interface Generations {
 
   /**
    * Checks the chain of generations, what the store has of the newest one, this node's copy, and every object and reference. With `content`,
-   * reads every file of the store to its end. `repair` implies that, and repairs the store from the copies of all nodes. Errors:
+   * reads each of its stored files in full. `repair` implies that, and repairs the store from the copies of all nodes. Errors:
    * `repository_not_found`, `store_refuses_writes`.
    */
   check(

@@ -9,7 +9,7 @@ export { ClusteredUpkeep, type ClusteredUpkeepDeps } from "./clustered/clustered
 export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/shared-fetches.ts";
 export { LinkedPacks } from "./clustered/linked-packs.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
-export type { CopyHolder } from "./clustered/repair/copy-holders.ts";
+export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { createRepositorySource } from "./clustered/repository-source.ts";
 export type { NoticeCluster } from "./clustered/stored-notices.ts";
 export { type Conversations, createConversations, type FetchRequest } from "./conversations.ts";

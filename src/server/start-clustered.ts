@@ -13,6 +13,7 @@ import {
   ClusteredUpkeep,
   LinkedPacks,
   type NoticeCluster,
+  recordsLostToStore,
   SharedFetches,
 } from "../repository/index.ts";
 import { ownersOf } from "../routing/index.ts";
@@ -65,7 +66,10 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
 
   // A node that does not know the others yet assumes that they read only the oldest format.
   let recordFormat = () => 1;
-  const { store, storage, clusterId } = await openStorage(config, place, { node, onWaiting, recordFormat: () => recordFormat() }, signal);
+  const peers = () => copyHolders(node.views.current, storageName, credentials);
+  const lostRecords = (path: string, limited: AbortSignal) => recordsLostToStore(path, peers(), clock, limited);
+  const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords };
+  const { store, storage, clusterId } = await openStorage(config, place, storageDeps, signal);
 
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
   const cacheOptions = { dir: cacheDir, maxBytes, minFreeBytes };
@@ -95,7 +99,6 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const publicObjects = publicUrl === undefined ? undefined : openPublicObjects(publicUrl, { ...parts, store });
   if (publicObjects) node.publicObjects.set(publicObjects);
   const catalogConflict = () => databaseConflict(node.views.current);
-  const peers = () => copyHolders(node.views.current, storageName, credentials);
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = {
     hooks: await openHooks(config, { ...parts, git }),

@@ -10,13 +10,13 @@ import {
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
 import { addChecksums } from "./add-checksums.ts";
-import { areOlderThan } from "./are-older-than.ts";
 import { fetchArtifactFile } from "./artifacts.ts";
 import type { ChangeDeps } from "./change-repository.ts";
 import { changeSymbolicRef } from "./change-symbolic-ref.ts";
+import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
 import type { Collected } from "./collect/collected.ts";
-import { checkMarkersOnce } from "./collect/marker-check.ts";
+import { MarkerCheck } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import { ifDamaged } from "./damage-error.ts";
 import { type ForkRequest, forkRepository } from "./fork.ts";
@@ -33,6 +33,7 @@ import { type ProbeOptions, probeStore } from "./probe.ts";
 import { Publisher, type PublisherOptions } from "./publisher.ts";
 import { createStorePurge } from "./purge/create-store-purge.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
+import { recentArtifacts } from "./recent-artifacts.ts";
 import { RefTables } from "./ref-tables.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
@@ -79,7 +80,7 @@ export const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "wr
   epochMs: 24 * 60 * 60_000,
 };
 
-export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered"> {
+export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered">, LostRecordsDeps {
   /** Belongs to the caller, who disposes it after the storage. */
   readonly store: ObjectStore;
   readonly clock: Clock;
@@ -118,7 +119,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly #publisher: Publisher;
   readonly #writesChecksums: () => boolean;
   readonly #closing = sharedAbortController();
-  #markersChecked = false;
+  readonly #markerCheck: MarkerCheck;
   #health: StoreHealth = { state: "unproven", message: "the object store has not been tried yet", code: "store_unavailable" };
 
   constructor(options: RepositoryStorageOptions, deps: RepositoryStorageDeps) {
@@ -131,6 +132,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#refTables = new RefTables(options, deps);
     this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
+    this.#markerCheck = new MarkerCheck(this.#deps);
     this.purge = createStorePurge(options, this.#deps);
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });
   }
@@ -235,8 +237,8 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     return await addChecksums(poolId, this.#options, this.#deps, linked.signal);
   }
 
-  areOlderThan(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<boolean> {
-    return areOlderThan(poolId, artifacts, ageMs, this.#deps, signal);
+  recentArtifacts(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<readonly Artifact[]> {
+    return recentArtifacts(poolId, artifacts, ageMs, this.#deps, signal);
   }
 
   async *pools(signal: AbortSignal): AsyncGenerator<readonly string[]> {
@@ -252,8 +254,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<Collected> {
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
-    if (!this.#markersChecked) await checkMarkersOnce(this.#deps, linked.signal);
-    this.#markersChecked = true;
+    await this.#markerCheck.finish(linked.signal);
     const deps = { ...this.#deps, storeTime: await readStoreTime(this.#deps, linked.signal) };
     const options = { ...this.#options, purgedPath, ...(atOnce ? { epochMs: 0 } : {}) };
     const run = () => new PoolCollector(poolId, options, deps).run(linked.signal);

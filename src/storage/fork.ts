@@ -3,10 +3,13 @@ import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from
 import { type UploadScope, uploadBytes, uploadPack } from "./artifacts.ts";
 import { beginLife } from "./begin-life.ts";
 import type { ChangeDeps, ChangeOptions } from "./change-repository.ts";
+import { damageError } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import { artifactsOf } from "./generation-artifacts.ts";
 import { generationLimits } from "./generation-codec.ts";
+import { artifactKey } from "./keys.ts";
 import { LargeFiles } from "./large-files/large-files.ts";
+import { lackingObjects } from "./repair/check-artifact.ts";
 import { storeRefs } from "./store-refs.ts";
 import { type Content, needsUpgrade } from "./successor.ts";
 import { together } from "./together.ts";
@@ -57,6 +60,7 @@ export async function forkRepository(
     // Read after the marker was written: a collector either knows the marker, or looked at the source before it dropped any of this.
     const newest = await deps.reader.newest(source.path, limited);
     checkSource(request, newest);
+    if (!request.packs) await checkStored(request, deps, limited);
     await new LargeFiles(deps).inherit(source, scope.repoId, limited);
     return {
       head,
@@ -85,6 +89,17 @@ function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | 
   if (newest.pruneEpoch !== source.pruneEpoch || shared.some(({ name }) => !present.has(name))) {
     throw new CodedError("conflict", "the repository changed while it was forked; try again", fields, { retryAfterMs: 100 });
   }
+}
+
+/** The caller has seen the packs only in its cache. */
+async function checkStored(request: ForkRequest, { store, reader }: ChangeDeps, signal: AbortSignal): Promise<void> {
+  const { source } = request;
+  const lacking = await lackingObjects(store, source, signal);
+  if (!lacking) return;
+  // The source may have dropped the file meanwhile.
+  checkSource(request, await reader.newest(source.path, signal));
+  const fields = { relativePath: source.path, key: artifactKey(source.poolId, lacking.name) };
+  throw damageError("the store lost or truncated a file of the repository to fork", fields);
 }
 
 async function ownContent(

@@ -116,11 +116,6 @@ export function markersPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/m/`;
 }
 
-/** The key of the marker which says that the life `repoId` of a repository, begun in slot `n`, uses a pool. */
-export function markerKey(poolId: string, repoId: string, n: number, encodedPath: string): string {
-  return markersPrefix(poolId) + markerName({ repoId, n, encodedPath });
-}
-
 /** The prefix of the second markers that the forks in a pool have. Earlier versions accept only one marker per life in `markersPrefix`. */
 export function forkMarkersPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/f/`;

@@ -30,11 +30,14 @@ export class RepositoryScan {
     this.#refTables = new RefTables({ refTableCacheBytes: 1 }, deps);
   }
 
-  /** Every name in the store, also of removed repositories, in pages of up to 1000. Throws if the list cannot be read to its end. */
-  async *pages(signal: AbortSignal): AsyncGenerator<readonly ScannedRepository[]> {
-    for (let startAfter: string | undefined; ; ) {
-      const from = startAfter === undefined ? {} : { startAfter };
-      const { prefixes, next } = await this.#store.list({ prefix: repositoriesPrefix, delimiter: "/", ...from }, signal);
+  /**
+   * Every name in the store, also of removed repositories, in pages of up to 1000. With `from`, begins at that name. Throws if the list cannot
+   * be read to its end.
+   */
+  async *pages(signal: AbortSignal, from?: ScannedRepository): AsyncGenerator<readonly ScannedRepository[]> {
+    for (let startAfter = from && repositoriesPrefix + from.encodedPath; ; ) {
+      const start = startAfter === undefined ? {} : { startAfter };
+      const { prefixes, next } = await this.#store.list({ prefix: repositoriesPrefix, delimiter: "/", ...start }, signal);
       const names = prefixes.map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
       yield names.map((encodedPath) => ({ encodedPath, path: decodeRepositoryPath(encodedPath) }));
       if (next === undefined) return;

@@ -167,8 +167,8 @@ export interface StorageUpkeep {
    */
   addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
 
-  /** Whether the store has had each of a pool's artifacts for at least `ageMs`, by its own clock. Errors: `store_unavailable`. */
-  areOlderThan(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<boolean>;
+  /** Those of a pool's artifacts that the store has not had for `ageMs` yet, by its own clock. Errors: `store_unavailable`. */
+  recentArtifacts(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<readonly Artifact[]>;
 
   /** The ids of all pools, in pages of up to 1,000. */
   pools(signal: AbortSignal): AsyncIterable<readonly string[]>;

@@ -15,7 +15,7 @@ import { idByteCount } from "./keys.ts";
 import { LargeFiles } from "./large-files/large-files.ts";
 import { lastOfLife } from "./life-span.ts";
 import type { RefTables } from "./ref-tables.ts";
-import { lacksObjects } from "./repair/check-artifact.ts";
+import { hasDamageSince, lackingObjects } from "./repair/check-artifact.ts";
 import { basePastDamage } from "./repair/past-damage.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { storeRefs } from "./store-refs.ts";
@@ -38,7 +38,7 @@ export interface RestoreRequest {
 
 /**
  * Gives a repository the refs and HEAD that it had in an earlier generation, in a new generation. Objects that came later stay until they are
- * pruned. If the repository was removed, creates it anew. If the newest record is damaged or names lost files, keeps only copies of the earlier
+ * pruned. If the repository was removed, creates it anew. If the newest record is damaged or names lost or damaged files, keeps only copies of the earlier
  * generation's packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected;
  * `failed_precondition` if another repository has taken its place that cannot hold its content.
  */
@@ -81,7 +81,8 @@ export async function restoreRepository(
     );
   }
   const scope = { ...newest, txid: randomHex(deps.random, idByteCount) };
-  const startsOver = await lacksObjects(deps.store, newest, signal);
+  const startsOver =
+    (await lackingObjects(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal));
   const { packs, ...stored } = await upload(
     refs,
     startsOver ? earlier.packs : missingPacks(newest, earlier),

@@ -2,15 +2,17 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, packageRoot, systemClock, systemRandom, unknownCaller } from "../../src/base/index.ts";
+import { openClient } from "../../src/cli/open-client.ts";
 import type { Notice } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import { Attachments } from "../../src/repository/clustered/attachments.ts";
 import { StoredNotices } from "../../src/repository/clustered/stored-notices.ts";
-import { artifactsOf, type Generation, type ObjectStore } from "../../src/storage/index.ts";
+import { artifactsOf, attachmentKey, type Generation, type ObjectStore } from "../../src/storage/index.ts";
 import * as storeKeys from "../../src/storage/keys.ts";
 import { readOrCreateUrlSecret } from "../../src/storage/recorded-id.ts";
 import { type Damage, damage, damages, type KeyKind, keyKinds, kindOf } from "../support/damage/key-kinds.ts";
 import { collect, type DamageNode, DamageScene, keysOf, named, newestOf, type Reads } from "../support/damage/scene.ts";
+import { runFakeCli } from "../support/fake-cli.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
 import { readAll } from "../support/read-all.ts";
 import { provenStorage } from "../support/scratch-storage.ts";
@@ -101,7 +103,7 @@ test("the table covers every kind of key", () => {
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
     "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
-      "generationsPrefix inheritanceKey largeFileKey largeFileLocksPrefix largeFileUploadsPrefix largeFilesPrefix lifePrefix markerKey " +
+      "generationsPrefix inheritanceKey largeFileKey largeFileLocksPrefix largeFileUploadsPrefix largeFilesPrefix lifePrefix " +
       "markersCheckedKey markersPrefix noticesPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix slotKey urlSecretKey",
   );
 });
@@ -226,7 +228,7 @@ describe("without a copy on the node that was asked", () => {
   test.each(["record", "pack"])("a restore gets past a newest generation that lost its %s", async (lost) => {
     const { dir, store } = await scene.copyStore();
     const key = lost === "record" ? slotOf(source.n) : storeKeys.artifactKey(source.poolId, source.packs.at(-1)?.pack.name as string);
-    await damage(store, key, "truncate");
+    await damage(store, key, "flip");
     await using cold = await scene.start(dir, "cold");
     await expect(cold.client.commit.findCommit({ ...named("a.git"), revision: Buffer.from("main") })).rejects.toMatchObject({
       code: "corrupt",
@@ -242,4 +244,41 @@ describe("without a copy on the node that was asked", () => {
     expect(await scene.read(cold)).toEqual({ ...intact, clone: expect.stringContaining("refs/heads/main") });
     expect(await scene.push(cold)).toBe(true);
   });
+});
+
+test("a collection leaves the slot of a lost record to the node that has it, and a check fails while that node is down", async () => {
+  const { dir, store } = await scene.copyStore();
+  await using warm = await scene.start(dir, "warm", {}, "witness");
+  await damage(store, slotOf(source.n), "delete");
+  await using other = await scene.start(dir, "cold", { "join-addr": `http://${warm.grpc}` });
+  await expect.poll(async () => (await other.client.cluster.listMembers({})).members.length).toBe(2);
+  await expect(other.client.cluster.collectGarbage({ ...named("fork.git"), atOnce: true })).rejects.toMatchObject({
+    message: expect.stringContaining("the store lost a record that another node has read"),
+  });
+  expect(await keysOf(store)).not.toContain(slotOf(source.n));
+  await warm[Symbol.asyncDispose]();
+  expect((await fsck(other, false, ["a.git"])).problems).toEqual([expect.stringContaining("node witness could not be searched")]);
+});
+
+test("repo fsck --all finds a damaged attachment, and a damaged repository that the catalog lacks", async () => {
+  const { dir, store } = await scene.copyStore();
+  await damage(store, slotOf(source.n), "flip");
+  await store.put(attachmentKey(fork, "custom-hooks"), Buffer.from("1 x\n{}"), neverAborted);
+  await using cold = await scene.start(dir, "cold");
+  const { code, stdout } = await runFakeCli(`repo fsck --all --json --addr http://${cold.grpc}`, { deps: { connect: openClient } });
+  expect([code, JSON.parse(stdout).toSorted((a: { relative_path: string }) => (a.relative_path === "a.git" ? -1 : 1))]).toMatchObject([
+    1,
+    [
+      { relative_path: "a.git", problems: [expect.stringContaining("is damaged")] },
+      { relative_path: "fork.git", problems: [expect.stringContaining("SetCustomHooks")] },
+    ],
+  ]);
+});
+
+test("a collection names the fork whose damage stops it", async () => {
+  const { dir, store } = await scene.copyStore();
+  const key = storeKeys.slotKey(storeKeys.encodeRepositoryPath("fork.git"), fork.n);
+  await damage(store, key, "flip");
+  await using cold = await scene.start(dir, "cold");
+  await expect(cold.client.cluster.collectGarbage(named("a.git"))).rejects.toMatchObject({ message: expect.stringContaining(key) });
 });

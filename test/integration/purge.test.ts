@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
@@ -146,4 +146,16 @@ test("a pack that nobody accounts for, and that cannot be searched, leaves the p
   const key = `pools/${pool}/p/${"e".repeat(32)}.0.${"f".repeat(32)}.${"0".repeat(64)}.pack`;
   await writeFile(join(store(), key), "leftover");
   expect(await purge("a.git", blob)).toMatchObject({ code: 1, stdout: expect.stringContaining(`the store keeps ${key}`) });
+});
+
+test("a retained pack of a fork that has lost its index leaves the purge incomplete", async () => {
+  const [pool] = await readdir(join(store(), "pools"));
+  const artifacts = join(store(), "pools", `${pool}`, "p");
+  const indexes = (await readdir(artifacts)).filter((name) => name.endsWith(".idx"));
+  await fork("a.git", "removed.git");
+  await client.repository.removeRepository({ repository: repositoryAt("removed.git") });
+  await rewrite("a.git");
+  await client.cluster.collectGarbage({ repository: repositoryAt("a.git"), atOnce: true });
+  for (const name of indexes) await rm(join(artifacts, name));
+  expect(await purge("a.git", blob)).toMatchObject({ code: 1, stdout: expect.stringContaining("cannot be searched without its index") });
 });

@@ -261,10 +261,11 @@ export class ServicesFixture {
       repair: {
         ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },
         dropOptional: notFaked,
+        paths: async function* () {},
         refTableBytes: () => undefined,
       },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
-      areOlderThan: notFaked,
+      recentArtifacts: notFaked,
       purge: {
         poolsOf: notFaked,
         mark: notFaked,

@@ -47,10 +47,7 @@ async function checkAll(options: FsckOptions, context: CliContext): Promise<numb
   const reports: Report[] = [];
   const checkEach = async (client: CliClient, signal: AbortSignal) => {
     const { name: storageName } = await askStorage(options, client, signal);
-    const paths: string[] = [];
-    for await (const { repositories } of client.cluster.listRepositories({ storageName }, { signal })) {
-      paths.push(...repositories.map(({ relativePath }) => relativePath));
-    }
+    const { paths, catalogError } = await allPaths(storageName, client, signal);
     for (const [i, relativePath] of paths.entries()) {
       progress.show(() => ({ share: i / paths.length, text: `${i} of ${paths.length} repositories checked` }));
       using deadline = startDeadline(context.deps.clock, longCommandTimeoutMs, signal);
@@ -64,13 +61,43 @@ async function checkAll(options: FsckOptions, context: CliContext): Promise<numb
       progress.end();
       context.io.stdout(describe(report));
     }
+    return catalogError;
   };
-  await withClient(options, context, checkEach, allTimeoutMs).finally(() => progress.end());
+  const catalogError = await withClient(options, context, checkEach, allTimeoutMs).finally(() => progress.end());
   const failed = reports.filter(({ problems }) => problems.length > 0).length;
   const repaired = reports.filter(({ problems, repairs }) => problems.length === 0 && repairs.length > 0).length;
   const summary = `${reports.length} checked: ${reports.length - failed - repaired} sound, ${repaired} repaired, ${failed} with problems\n`;
   context.io.stdout(options.json ? formatJson(reports) : summary);
-  return failed === 0 ? 0 : 1;
+  if (catalogError !== undefined) {
+    context.io.stderr(
+      `gitaly: only the store was listed, so a repository that lost all its records would be missed: ${plain(catalogError)}\n`,
+    );
+  }
+  return failed === 0 && catalogError === undefined ? 0 : 1;
+}
+
+/**
+ * The catalog may lack a repository of the store, and is the only trace of one that has lost all its records. A failing catalog must not
+ * prevent a repair, so its error is returned.
+ */
+async function allPaths(
+  storageName: string,
+  client: CliClient,
+  signal: AbortSignal,
+): Promise<{ readonly paths: readonly string[]; readonly catalogError: string | undefined }> {
+  const paths = new Set<string>();
+  const add = async (scanStore: boolean) => {
+    for await (const { repositories } of client.cluster.listRepositories({ storageName, scanStore }, { signal })) {
+      for (const { relativePath } of repositories) paths.add(relativePath);
+    }
+    return undefined;
+  };
+  await add(true);
+  const catalogError = await add(false).catch((error: unknown) => {
+    if (signal.aborted || !CodedError.is(error)) throw error;
+    return error.message;
+  });
+  return { paths: [...paths], catalogError };
 }
 
 interface Repository {
@@ -111,7 +138,12 @@ async function hasHistory(repository: Repository, client: CliClient, signal: Abo
 function describe({ relative_path, problems, repairs, repaired_files, generations, artifacts }: Report): string {
   const fetched = repaired_files === 0 ? "" : `; ${repaired_files} damaged files of this node were fetched again`;
   const sound = repairs.length === 0 ? "is sound" : "is repaired";
-  const verdict = problems.length === 0 ? sound : `has ${problems.length} ${problems.length === 1 ? "problem" : "problems"}`;
-  const summary = `${relative_path} ${verdict}: ${generations} generations, ${artifacts} files in the store${fetched}`;
+  const verdict = problems.length === 0 ? sound : `has ${counted(problems.length, "problem")}`;
+  const counts = generations === 0 ? "" : `: ${counted(generations, "generation")}, ${counted(artifacts, "file")} in the store`;
+  const summary = `${relative_path} ${verdict}${counts}${fetched}`;
   return [...repairs, ...problems, summary].map((line) => `${plain(line)}\n`).join("");
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

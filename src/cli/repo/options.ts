@@ -77,7 +77,7 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .description("Verify a repository in the store and on the node, and replace corrupt cached files")
     .argument("[repo]", repoHelp)
     .option("--all", "check every repository")
-    .option("--content", "also read every file in the store in full")
+    .option("--content", "also read each stored file of the newest generation in full")
     .option("--repair", "repair the store from the copies of all nodes; implies --content")
     .action((path: string | undefined, options: FsckOptions) => submit((context) => runRepoFsck(path, options, context)));
   addRepoOptions(repo.command("gc"))

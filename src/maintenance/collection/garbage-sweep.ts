@@ -88,13 +88,13 @@ export class GarbageSweep {
     for await (const page of storage.pools(signal)) {
       for (const poolId of page.filter(isMine)) {
         try {
-          await storage.addChecksums(poolId, signal);
           const { deleted, deletedBytes, unaccounted } = await storage.collect(poolId, { atOnce: false }, signal);
           this.#deletedFiles.add(deleted);
           this.#deletedBytes.add(deletedBytes);
           allUnaccounted += unaccounted;
           if (unaccounted > 0)
             logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
+          await storage.addChecksums(poolId, signal);
         } catch (error) {
           signal.throwIfAborted();
           this.#failures.add();

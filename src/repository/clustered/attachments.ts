@@ -45,6 +45,18 @@ export class Attachments {
     return { value: JSON.parse(json.toString()) as T, digest };
   }
 
+  /** One line for each attachment that is damaged. */
+  async problems(life: Generation, signal: AbortSignal): Promise<readonly string[]> {
+    const problems: string[] = [];
+    for (const kind of Object.keys(replacedBy) as Kind[]) {
+      await this.get(life, kind, signal).catch((error: unknown) => {
+        if (!CodedError.is(error, "corrupt")) throw error;
+        problems.push(error.message);
+      });
+    }
+    return problems;
+  }
+
   async put(life: Generation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
     const json = Buffer.from(JSON.stringify(value));
     await this.#deps.store.put(attachmentKey(life, kind), Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]), signal);

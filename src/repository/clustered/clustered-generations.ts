@@ -23,6 +23,7 @@ import type {
   RepositoryChange,
 } from "../generations.ts";
 import { generationSizeBytes } from "./generation-size.ts";
+import { locateDamage } from "./locate-damage.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
@@ -44,6 +45,10 @@ export class ClusteredGenerations implements Generations {
 
   constructor(deps: ClusteredGenerationsDeps) {
     this.#deps = deps;
+  }
+
+  storedPaths(signal: AbortSignal): AsyncIterable<readonly string[]> {
+    return this.#deps.storage.repair.paths(signal);
   }
 
   async history(
@@ -77,14 +82,15 @@ export class ClusteredGenerations implements Generations {
     const copies = async (packs: readonly Pack[], limited: AbortSignal) => {
       const quarantine = await cache.quarantine(generationSizeBytes({ ...earlier, packs }));
       quarantines.push(quarantine);
-      return await this.#download(earlier, packs, quarantine.dir, limited);
+      return await this.#download(earlier, packs, quarantine.dir, limited).catch(withRestoreRemedy);
     };
     try {
       const restored = await storage.restore({ path, earlier, copies }, signal);
       this.#deps.onChanged(restored);
       return restored.n;
     } catch (error) {
-      throw CodedError.is(error, "artifact_missing") ? tooOld(earlier, error) : error;
+      if (CodedError.is(error, "artifact_missing")) throw tooOld(earlier, error);
+      return locateDamage(error);
     } finally {
       // After a lost race there is more than one.
       for (const quarantine of quarantines) await quarantine[Symbol.asyncDispose]();
@@ -104,12 +110,14 @@ export class ClusteredGenerations implements Generations {
     const [newest] = await storage.history(relativePath, { limit: 1 }, signal);
     if (!newest) throw notFound(relativePath);
     if (options.atOnce && newest.generation.state === "live") await this.#deps.prune(relativePath, signal);
-    const { deleted, deletedBytes, heldBack, unaccounted } = await storage.collect(newest.generation.poolId, options, signal);
+    const { deleted, deletedBytes, heldBack, unaccounted } = await storage
+      .collect(newest.generation.poolId, options, signal)
+      .catch(locateDamage);
     return { deletedFiles: deleted, deletedBytes, heldBackFiles: heldBack, unaccountedFiles: unaccounted };
   }
 
   purge({ relativePath }: RepositoryName, request: PurgeRequest, signal: AbortSignal): Promise<PurgeResult> {
-    return purgeRepository(relativePath, request, this.#deps, signal);
+    return purgeRepository(relativePath, request, this.#deps, signal).catch(locateDamage);
   }
 
   purgeCache(relativePath: string, signal: AbortSignal): Promise<void> {
@@ -153,10 +161,17 @@ function changeOf(entry: HistoryEntry | UnreadableEntry): RepositoryChange {
 function tooOld({ path, n }: Generation, cause: CodedError): CodedError {
   return new CodedError(
     "not_found",
-    "the generation is no longer retained: it was replaced longer ago than storage.retention, or the store has lost one of its files",
+    "the generation is no longer retained: it was replaced longer ago than storage.retention, it was purged, or the store has lost one of its files",
     { relativePath: path, generation: n },
     { cause },
   );
+}
+
+/** A check covers only the files of the newest generation, so it is no remedy here. */
+function withRestoreRemedy(cause: unknown): never {
+  if (!CodedError.is(cause, "corrupt")) throw cause;
+  const message = "a file of that generation is damaged; copy it from a backup, or choose another generation";
+  throw new CodedError("corrupt", message, cause.fields, { cause });
 }
 
 function notFound(relativePath: string): CodedError {

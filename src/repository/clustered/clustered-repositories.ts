@@ -125,7 +125,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
-    this.generations = new ClusteredGenerations({ ...deps, onChanged: (generation) => this.#note(generation, Promise.resolve()) });
+    this.generations = new ClusteredGenerations({
+      ...deps,
+      attachments,
+      onChanged: (generation) => this.#note(generation, Promise.resolve()),
+    });
   }
 
   get storages(): readonly StorageStatus[] {

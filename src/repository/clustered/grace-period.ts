@@ -17,7 +17,7 @@ const minPrunedBytes = 10 * 1024 ** 2;
 const minPrunedShare = 0.2;
 
 export interface GraceDeps {
-  readonly storage: Pick<StorageUpkeep, "areOlderThan">;
+  readonly storage: Pick<StorageUpkeep, "recentArtifacts">;
   readonly git: Git;
 }
 
@@ -32,9 +32,8 @@ export interface KeptObjects {
 }
 
 /** Whether the grace period of everything in these packs is over. */
-export function isPastGrace({ poolId }: Generation, packs: readonly Pack[], { storage }: GraceDeps, signal: AbortSignal): Promise<boolean> {
-  // The newest pack is the most likely to decide.
-  return storage.areOlderThan(poolId, packs.map(({ pack }) => pack).reverse(), graceMs, signal);
+export async function isPastGrace(generation: Generation, packs: readonly Pack[], deps: GraceDeps, signal: AbortSignal): Promise<boolean> {
+  return (await packsWithin(graceMs, { ...generation, packs }, deps, signal)).length === 0;
 }
 
 /**
@@ -67,10 +66,25 @@ export async function keptObjects(
 }
 
 /** The packs whose unreachable objects a requested prune keeps. */
-export async function recentPacks({ poolId, packs }: Generation, { storage }: GraceDeps, signal: AbortSignal): Promise<readonly Pack[]> {
-  const recent: Pack[] = [];
-  for (const one of packs) if (!(await storage.areOlderThan(poolId, [one.pack], requestedGraceMs, signal))) recent.push(one);
-  return recent;
+export function recentPacks(generation: Generation, deps: GraceDeps, signal: AbortSignal): Promise<readonly Pack[]> {
+  return packsWithin(requestedGraceMs, generation, deps, signal);
+}
+
+async function packsWithin(
+  ageMs: number,
+  { poolId, packs }: Generation,
+  { storage }: GraceDeps,
+  signal: AbortSignal,
+): Promise<readonly Pack[]> {
+  const recent = new Set(
+    await storage.recentArtifacts(
+      poolId,
+      packs.map(({ pack }) => pack),
+      ageMs,
+      signal,
+    ),
+  );
+  return packs.filter(({ pack }) => recent.has(pack));
 }
 
 /** Decides what a requested prune keeps: the unreachable objects of recent packs, with everything that they reach. Errors: `git_failed`. */

@@ -13,6 +13,7 @@ export interface OpenStorageDeps {
   readonly onWaiting: (reason: string) => void;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
+  readonly lostRecords: (path: string, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
 /** A proven object store and the cluster in it. The node closes both parts. */
@@ -29,7 +30,7 @@ export interface OpenedStorage {
 export async function openStorage(
   config: Config,
   place: ClusterPlace,
-  { node, onWaiting, recordFormat }: OpenStorageDeps,
+  { node, onWaiting, recordFormat, lostRecords }: OpenStorageDeps,
   signal: AbortSignal,
 ): Promise<OpenedStorage> {
   const { clock, random, logger, metrics, tracer, closing, dataDir, name } = node;
@@ -42,7 +43,7 @@ export async function openStorage(
   const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
   const storage = closing.use(
     "storage",
-    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, gathered: endOfTurn }),
+    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, lostRecords, gathered: endOfTurn }),
     disposeAsync,
   );
   const clusterId = await proveStore({ ...deps, store, storage, namedByMember: place.clusterId !== undefined }, signal);

@@ -20,6 +20,14 @@ export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view
   return async function* (request: ListRepositoriesRequest__Output, call: CallContext): AsyncGenerator<ListRepositoriesResponse> {
     const storageName = request.storageName || (deps.storageNames[0] ?? "");
     checkStorageName(storageName, deps.storageNames);
+    const { generations } = deps.repositories.value;
+    if (request.scanStore && generations) {
+      for await (const paths of generations.storedPaths(call.signal)) {
+        for (const chunk of chunked(paths, (path) => 3 * path.length))
+          yield { repositories: chunk.map((relativePath) => ({ relativePath })) };
+      }
+      return;
+    }
     const prefix = checkText("prefix", request.prefix);
     let after = checkText("page_token", request.paginationParams?.pageToken ?? "");
     const limit = request.paginationParams?.limit ?? 0;

@@ -6,6 +6,7 @@ import { unneededLargeFiles } from "../large-files/unneeded-large-files.ts";
 import { markEnded, markerKeys, writeMarkers } from "../markers.ts";
 import type { ListedObject } from "../object-store.ts";
 import { gcEpochSlack } from "../transaction-life.ts";
+import { checkNotLost } from "./check-not-lost.ts";
 import type { Collected } from "./collected.ts";
 import { inBatches } from "./in-batches.ts";
 import { listPoolFiles, type PoolFiles } from "./pool-files.ts";
@@ -91,6 +92,7 @@ export class PoolCollector {
     // The store's times are exact to a second only, so they are not asked where there is nothing to wait for.
     const raisedAtMs = epochMs === 0 ? 0 : await writtenAtMs(path, bumpGen || member.marker.n, member, this.#deps, signal);
     if (raisedAtMs + epochMs > this.#deps.storeTime()) return;
+    await checkNotLost(path, this.#deps, signal);
     const change = (base: Generation) => (base.gcEpoch === gcEpoch ? { gcEpoch: gcEpoch + 1, bumpGen: base.n + 1 } : undefined);
     await changeRepository({ path, kind: "collect", life: member, change }, this.#options, this.#deps, signal).catch(ignoreRaces);
   }

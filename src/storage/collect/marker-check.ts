@@ -1,5 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { ArtifactDeps } from "../artifacts.ts";
+import { Coalescer } from "../coalescer.ts";
 import { markersCheckedKey, poolsPrefix } from "../keys.ts";
 import { missingMarkers, writeMarkers } from "../markers.ts";
 import { RepositoryScan, type ScannedRepository } from "../repository-scan.ts";
@@ -7,26 +8,48 @@ import { inBatches } from "./in-batches.ts";
 import type { RetainedDeps } from "./retained-names.ts";
 
 /**
- * Gives every repository of the store its markers, unless that has been done. Earlier versions wrote one marker for a fork, which may be
- * lost, and no end marks. So no collector may start before this has finished once.
+ * Gives every repository of the store its markers, once. Earlier versions wrote one marker for a fork, which may be lost, and no end marks.
+ * So no collector may start before this has finished.
  */
-export async function checkMarkersOnce(deps: ArtifactDeps & RetainedDeps, signal: AbortSignal): Promise<void> {
-  const { store } = deps;
-  if (await hasKey(markersCheckedKey, deps, signal)) return;
-  const scan = new RepositoryScan(deps);
-  const check = async (repository: ScannedRepository) => {
+export class MarkerCheck {
+  readonly #deps: ArtifactDeps & RetainedDeps;
+  readonly #scans = new Coalescer<void>();
+  /** The last repository that an interrupted scan has checked. */
+  #after: ScannedRepository | undefined;
+  #isDone = false;
+
+  constructor(deps: ArtifactDeps & RetainedDeps) {
+    this.#deps = deps;
+  }
+
+  /** Concurrent calls share one scan, and a call after a failure continues it. Errors: `store_unavailable`. */
+  async finish(signal: AbortSignal): Promise<void> {
+    if (!this.#isDone) await this.#scans.run("", signal, (shared) => this.#scan(shared));
+  }
+
+  async #scan(signal: AbortSignal): Promise<void> {
+    this.#isDone ||= await this.#hasKey(markersCheckedKey, signal);
+    if (this.#isDone) return;
+    const scan = new RepositoryScan(this.#deps);
+    for await (const page of scan.pages(signal, this.#after)) {
+      await inBatches(page, (repository) => this.#check(repository, scan, signal));
+      this.#after = page.at(-1) ?? this.#after;
+    }
+    await this.#deps.store.put(markersCheckedKey, new Uint8Array(), signal);
+    this.#isDone = true;
+  }
+
+  async #check(repository: ScannedRepository, scan: RepositoryScan, signal: AbortSignal): Promise<void> {
     const newest = await scan.newest(repository, signal).catch(ignoreUnreadable);
     if (!newest) return;
     // The marker of a removed repository lets the collector find the evidence of its end.
-    if (newest.state === "deleted" && !(await hasKey(`${poolsPrefix}${newest.poolId}/`, deps, signal))) return;
-    await writeMarkers(store, await missingMarkers(newest, deps, signal), newest.path, signal);
-  };
-  for await (const page of scan.pages(signal)) await inBatches(page, check);
-  await store.put(markersCheckedKey, new Uint8Array(), signal);
-}
+    if (newest.state === "deleted" && !(await this.#hasKey(`${poolsPrefix}${newest.poolId}/`, signal))) return;
+    await writeMarkers(this.#deps.store, await missingMarkers(newest, this.#deps, signal), newest.path, signal);
+  }
 
-async function hasKey(prefix: string, { store }: RetainedDeps, signal: AbortSignal): Promise<boolean> {
-  return (await store.list({ prefix, maxKeys: 1 }, signal)).objects.length > 0;
+  async #hasKey(prefix: string, signal: AbortSignal): Promise<boolean> {
+    return (await this.#deps.store.list({ prefix, maxKeys: 1 }, signal)).objects.length > 0;
+  }
 }
 
 /** The collector of that repository's pool fails on the same record. The other pools need not wait for it. */

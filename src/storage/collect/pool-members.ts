@@ -23,6 +23,7 @@ import { findMarker } from "../markers.ts";
 import type { CollectRequest } from "../repository-storage.ts";
 import { fillSlot } from "../slot.ts";
 import { successor } from "../successor.ts";
+import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
 import { readRetained, restoreMarginMs } from "./retained-names.ts";
 
@@ -33,7 +34,7 @@ export interface PoolMembersOptions extends ChangeOptions, Pick<CollectRequest, 
   readonly pendingMs: number;
 }
 
-export interface CollectDeps extends ChangeDeps {
+export interface CollectDeps extends ChangeDeps, LostRecordsDeps {
   /** The time on the store's clock; see `readStoreTime`. */
   readonly storeTime: () => number;
   /** Called for each life with the artifacts that its retained generations name. */
@@ -148,8 +149,10 @@ export class PoolMembers {
         if (keys.length === 0) return { state: "ended" };
         const path = newest?.path ?? (await this.#pathOf({ marker, keys }, signal));
         if (path === undefined) return await this.#withoutPath(marker, signal);
+        await checkNotLost(path, this.#deps, signal);
         await this.#fence(path, marker, newest, signal);
       } else if (newest.repoId === marker.repoId && isExpired(newest, storeTime())) {
+        await checkNotLost(newest.path, this.#deps, signal);
         await removeRepository(newest.path, { expiredAtMs: storeTime() }, this.#options, this.#deps, signal).catch(ignoreRaces);
       } else {
         const last = await lastOfLife(marker, newest, this.#deps, signal);

@@ -1,13 +1,25 @@
+import { inBatches } from "../collect/in-batches.ts";
 import type { Artifact, Generation } from "../generation.ts";
 import { artifactsOf } from "../generation-artifacts.ts";
 import { artifactKey, parseArtifactName } from "../keys.ts";
 import { digestOfObject } from "../large-files/digest-of-object.ts";
 import type { ObjectStore } from "../object-store.ts";
 
-/** Whether the store lacks a file of a generation's objects, or has it with another size. */
-export async function lacksObjects(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<boolean> {
-  for (const artifact of artifactsOf({ ...generation, refTables: [] })) {
-    if (await artifactDamage(store, generation.poolId, artifact, false, signal)) return true;
+/** The first file of a generation's objects that the store lacks, or has with another size. */
+export async function lackingObjects(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {
+  const artifacts = artifactsOf({ ...generation, refTables: [] });
+  const lacking = new Set<Artifact>();
+  await inBatches(artifacts, async (artifact) => {
+    if (await artifactDamage(store, generation.poolId, artifact, false, signal)) lacking.add(artifact);
+  });
+  return artifacts.find((artifact) => lacking.has(artifact));
+}
+
+/** Whether a file of the objects that came after `earlier` is damaged. Reads those files in full. */
+export async function hasDamageSince(store: ObjectStore, newest: Generation, earlier: Generation, signal: AbortSignal): Promise<boolean> {
+  const before = new Set(artifactsOf(earlier).map(({ name }) => name));
+  for (const artifact of artifactsOf({ ...newest, refTables: [] })) {
+    if (!before.has(artifact.name) && (await artifactDamage(store, newest.poolId, artifact, true, signal))) return true;
   }
   return false;
 }

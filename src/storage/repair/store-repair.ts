@@ -1,3 +1,4 @@
+import type { ArtifactDeps } from "../artifacts.ts";
 import type { ChangeDeps, ChangeOptions } from "../change-repository.ts";
 import type { Artifact, Generation } from "../generation.ts";
 import { artifactKey, encodeRepositoryPath } from "../keys.ts";
@@ -9,16 +10,19 @@ import { checkLargeFiles } from "./check-large-files.ts";
 import { checkMarkers } from "./check-markers.ts";
 import { dropOptional } from "./drop-optional.ts";
 import { type Findings, mergeFindings, problem } from "./findings.ts";
+import { pathsToCheck } from "./paths-to-check.ts";
 import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
 
 export interface CheckOptions {
-  /** Whether to read every file in the store to its end. */
+  /** Whether to read each stored file of the newest generation in full. */
   readonly content: boolean;
   readonly repair: boolean;
 }
 
 /** Finds and repairs damage in the store. Errors: `store_unavailable`; with `repair`, also `store_refuses_writes` and `conflict`. */
 export interface StoreRepair {
+  /** In pages, the paths of the repositories that are live or whose newest record cannot be read. */
+  paths(signal: AbortSignal): AsyncIterable<readonly string[]>;
   /** Compares the newest generation that this node knows with the store. With `repair`, writes its record again. */
   checkKnownRecord(path: string, repair: boolean, signal: AbortSignal): Promise<Findings>;
   /** The store's newest generation, whatever this node knows, or the problem with its record. Undefined if the path has no record. */
@@ -35,7 +39,7 @@ export interface StoreRepair {
   upload(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void>;
 }
 
-interface StoreRepairDeps extends ChangeDeps {
+interface StoreRepairDeps extends ChangeDeps, ArtifactDeps {
   readonly refTables: RefTables;
   /** Throws unless the store accepts writes. */
   readonly checkWritable: () => void;
@@ -44,6 +48,7 @@ interface StoreRepairDeps extends ChangeDeps {
 /** Creates the checks and repairs of the node `options.writer`. */
 export function createStoreRepair(options: ChangeOptions, deps: StoreRepairDeps): StoreRepair {
   return {
+    paths: (signal) => pathsToCheck(deps, signal),
     async checkKnownRecord(path, repair, signal) {
       if (repair) deps.checkWritable();
       return await checkKnownRecord(path, { node: options.writer, repair }, deps, signal);

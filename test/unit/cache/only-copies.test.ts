@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { CacheFixture, packFiles, packOf, readPacks } from "../../support/cache-fixture.ts";
 
-test("an only copy survives eviction, a discard and a restart, until it is released", async () => {
+test("an only copy survives eviction, a discard and a restart, until every repository has released it", async () => {
   await using fixture = await CacheFixture.create();
   const generation = fixture.storage.commit("a.git", { packs: [packFiles("a")] });
   const pack = packOf(generation);
@@ -17,13 +17,15 @@ test("an only copy survives eviction, a discard and a restart, until it is relea
     await using cache = await fixture.open({ maxIdleDirs: 0 });
     await readPacks(cache);
     expect(await cache.onlyCopies.keep("a.git", pack, undefined, neverAborted)).toBe(fixture.artifactFile(pack));
+    await cache.onlyCopies.keep("fork.git", pack, undefined, neverAborted);
+    await cache.onlyCopies.release("fork.git", pack.name);
     cache.discard(generation.packs);
   }
   expect(await isCachedAfterRestart()).toBe(true);
   {
     await using cache = await fixture.open();
     expect([cache.onlyCopies.of("a.git"), cache.onlyCopies.of("b.git")]).toEqual([[pack.name], []]);
-    await cache.onlyCopies.release(pack.name);
+    await cache.onlyCopies.release("a.git", pack.name);
   }
   expect(await isCachedAfterRestart()).toBe(false);
 });

@@ -10,7 +10,8 @@ const notFound = new CodedError("repository_not_found", "repository not found");
 function run(line: string, paths: readonly string[] = []) {
   const clock = new StandingClock();
   const cluster: Partial<CliClient["cluster"]> = {
-    async *listRepositories() {
+    async *listRepositories({ scanStore }) {
+      if (!scanStore && paths.includes("uncataloged")) throw new CodedError("database_unavailable", "the database is down");
       yield { repositories: paths.map((path) => fakeRepository(path)), paginationCursor: null };
     },
     async *listGenerations({ repository }) {
@@ -52,4 +53,12 @@ test.each(["damaged", "failing", "vanished"])("repo fsck --all goes on after a %
 
 test.each(["repo fsck", "repo fsck a.git --all"])("%s is a usage error", async (line) => {
   expect(await run(line)).toMatchObject({ code: 2, stderr: expect.stringContaining("either a repository or --all") });
+});
+
+test("repo fsck --all checks the store's repositories while the catalog is down, and fails", async () => {
+  expect(await run("repo fsck --all", ["uncataloged"])).toMatchObject({
+    code: 1,
+    stdout: "1 checked: 1 sound, 0 repaired, 0 with problems\n",
+    stderr: expect.stringContaining("the database is down"),
+  });
 });

@@ -317,3 +317,51 @@ test("with the shortest retention, a removed repository with LFS objects can be 
   await collect(earlier, options);
   expect(keysWith("pools/")).toEqual([]);
 });
+
+describe("a record that only another node knows", () => {
+  const lostRecords = async (path: string, signal: AbortSignal) => (await storage.repair.checkKnownRecord(path, false, signal)).problems;
+
+  test.each([
+    ["the newest one", () => pushedTwice()],
+    [
+      "the only one of a fork",
+      async () => await storage.fork({ path: "b", source: await pushedTwice(), packs: [await pack()] }, neverAborted),
+    ],
+  ])("is not written over, and its files stay: %s", async (_, write) => {
+    const newest = await write();
+    lose(recordOf(newest, newest.n));
+    nowMs += 100 * hour;
+    const collecting = provenStorage(store, {}, { lostRecords }).collect(newest.poolId, { atOnce: true }, neverAborted);
+    await expect(collecting).rejects.toMatchObject({ code: "corrupt", fields: { relativePath: newest.path } });
+    expect(lacking(newest)).toEqual([]);
+    await storage.repair.checkKnownRecord(newest.path, true, neverAborted);
+    expect(await provenStorage(store).newest(newest.path, neverAborted)).toMatchObject({ digest: newest.digest });
+  });
+});
+
+test("the marker check runs once for concurrent collections, and continues after a failure", async () => {
+  const [first] = [await create("a"), await create("b"), await create("c")];
+  const list = store.list.bind(store);
+  let fails = true;
+  store.list = async (request, signal) => {
+    if (fails && request.prefix.startsWith("repos/p.c/")) throw new CodedError("store_unavailable", "the store is down");
+    return await list(request.prefix === "repos/" ? { ...request, maxKeys: 2 } : request, signal);
+  };
+  const run = () => storage.collect(first.poolId, { atOnce: false }, neverAborted);
+  await expect(run()).rejects.toMatchObject({ code: "store_unavailable" });
+  fails = false;
+  store.requests.splice(0);
+  await Promise.all([run(), run()]);
+  const listings = (path: string) => store.requests.filter(({ key }) => key === `repos/p.${path}/g/`).length;
+  expect([listings("c"), store.objects.has(markersCheckedKey)]).toEqual([1, true]);
+  // The scan goes on at the last name that it had checked.
+  expect(store.requests.filter(({ key }) => key === "repos/")).toHaveLength(1);
+});
+
+test("a fork is refused if the store has lost a pack that it would share", async () => {
+  const source = await pushedTwice();
+  const [key = ""] = filesOf(source);
+  lose(key);
+  await expect(storage.fork({ path: "b", source }, neverAborted)).rejects.toMatchObject({ code: "corrupt", fields: { key } });
+  expect(await storage.newest("b", neverAborted)).toBeUndefined();
+});

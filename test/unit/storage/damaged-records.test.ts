@@ -128,3 +128,23 @@ test("a record without a checksum is not restored if the next one shows that it 
   await store.put(slotKey("p.a", 2), flipped, neverAborted);
   await expect(restore(cold(), 2)).rejects.toMatchObject(corrupt);
 });
+
+test("a record without a checksum that has changed in the store is reported, and the node keeps its good copy", async () => {
+  const pinned = provenStorage(store, { maxRecordFormat: 2 });
+  const { n } = (await push(pinned, await pinned.create("old", settings, neverAborted), ["main 0 2"])).generation;
+  const key = slotKey("p.old", n);
+  const changed = Buffer.from(store.objects.get(key)?.bytes as Uint8Array)
+    .toString("latin1")
+    .replace("2222", "3222");
+  await store.put(key, Buffer.from(changed, "latin1"), neverAborted);
+  expect((await pinned.repair.checkKnownRecord("old", true, neverAborted)).problems).toEqual([expect.stringContaining("has changed")]);
+  expect(await refsOf(pinned, (await pinned.newest("old", neverAborted)) as Generation)).toEqual(["main 2"]);
+});
+
+test("under a pin that hides what a record did, a check makes a node follow a restore past damage", async () => {
+  await truncate(4);
+  await restore(provenStorage(store, { maxRecordFormat: 1 }), 2);
+  await expect(newest(writer)).rejects.toMatchObject(corrupt);
+  expect(await checkKnown(writer)).toEqual(nothing);
+  expect(await refs(writer)).toEqual(["main 2"]);
+});

@@ -5,7 +5,8 @@ import {
   artifactName,
   encodeRepositoryPath,
   generationsPrefix,
-  markerKey,
+  markerName,
+  markersPrefix,
   parseArtifactName,
   slotKey,
   slotOfKey,
@@ -38,7 +39,7 @@ test("artifact and marker keys never change", () => {
   const name = artifactName({ repoId: id("a"), gcEpoch: 12, txid: id("b"), sha256: "c".repeat(64), ext: "pack" });
   expect(name).toBe(golden.artifact);
   expect(artifactKey(id("d"), name)).toBe(golden.artifactKey);
-  expect(markerKey(id("d"), id("a"), 7, encodeRepositoryPath("a/b.git"))).toBe(golden.marker);
+  expect(markersPrefix(id("d")) + markerName({ repoId: id("a"), n: 7, encodedPath: encodeRepositoryPath("a/b.git") })).toBe(golden.marker);
 });
 
 test("a newer generation's key sorts before an older one's", () => {

@@ -21,7 +21,7 @@ export async function purgeCache(path: string, { storage, cache, fetches }: Purg
   // A file of the newest generation stays even if the store has lost it: this may be its last copy.
   const newest = await storage.newest(path, signal);
   const needed = new Set(newest ? artifactsOf(newest).map(({ name }) => name) : []);
-  for (const name of cache.onlyCopies.of(path)) if (!needed.has(name)) await cache.onlyCopies.release(name);
+  for (const name of cache.onlyCopies.of(path)) if (!needed.has(name)) await cache.onlyCopies.release(path, name);
   const storedNames = async (limited: AbortSignal) =>
     new Set([...needed, ...(await ofAllPools((pool) => storage.purge.storedNames(pool, limited)))]);
   const files = await cache.purge({ repoIds, storedNames }, signal);

@@ -48,7 +48,7 @@ async function checkUnreachable(path: string, oids: readonly string[], deps: Pur
   await using version = new ClusteredVersion(await deps.cache.acquire(path, signal), deps);
   for (const oid of oids) {
     if (oid.length !== oidLength(version.objectFormat) || !(await version.describeObject(oid, {}, signal))) continue;
-    const message = "a ref still reaches the object; rewrite or delete that ref first";
+    const message = `a ref still reaches the object ${oid}; rewrite or delete that ref first (a mirror clone shows hidden refs too)`;
     throw new CodedError("failed_precondition", message, { relativePath: path, oid });
   }
 }
@@ -59,7 +59,7 @@ interface PurgedPool extends Omit<PurgeResult, "notFound"> {
 
 async function purgePool(
   pool: UsedPool,
-  { lfsObjects }: PurgeRequest,
+  { objects, lfsObjects }: PurgeRequest,
   indexes: IndexSearch,
   storage: StorageUpkeep,
   signal: AbortSignal,
@@ -71,26 +71,28 @@ async function purgePool(
   const { deleted } = await storage.collect(pool.poolId, { atOnce: true, purgedPath: pool.path }, signal);
   const after = await storage.purge.artifacts(pool, signal);
   const hits = await indexes.search(pool, after, signal);
-  const strays = [...hits.filter(({ holders }) => holders.length === 0), ...packsWithoutIndex(before, after)];
+  const keyOf = ({ name }: HeldArtifact) => `pools/${pool.poolId}/p/${name}`;
+  const strayKeys = [...hits.filter(({ holders }) => holders.length === 0).map(keyOf), ...large.strayKeys];
+  const unsearched = objects.length === 0 ? [] : packsWithoutIndex(before, after).map(keyOf);
   return {
     deletedFiles: deleted + large.contentKeys.length + large.markKeys.length,
     foundLfsObjects: large.found,
     holders: [...hits.flatMap(({ holders }) => holders), ...large.holders],
-    problems: [...strays.map(({ name }) => `pools/${pool.poolId}/p/${name}`), ...large.strayKeys].map(
-      (key) => `the store keeps ${key}, which may contain the objects although no repository uses it`,
-    ),
+    problems: [
+      ...strayKeys.map((key) => `the store keeps ${key}, which may contain the objects although no repository uses it`),
+      ...unsearched.map((key) => `the store keeps ${key}, which may contain the objects and cannot be searched without its index`),
+    ],
   };
 }
 
-/** Unused packs that outlived the collection, and cannot be searched. Newer ones are uploads of running pushes. */
+/** Packs that outlived the collection, and cannot be searched. Newer ones are uploads of running pushes. */
 function packsWithoutIndex(before: readonly HeldArtifact[], after: readonly HeldArtifact[]): readonly HeldArtifact[] {
   const old = new Set(before.map(({ name }) => name));
-  const unused = after.filter(({ holders }) => holders.length === 0);
   const txidOf = ({ name }: HeldArtifact) => parseArtifactName(name)?.txid;
   const missing = new Map<string | undefined, number>();
-  for (const artifact of unused) {
+  for (const artifact of after) {
     const step = Number(artifact.name.endsWith(".pack")) - Number(artifact.name.endsWith(".idx"));
     missing.set(txidOf(artifact), (missing.get(txidOf(artifact)) ?? 0) + step);
   }
-  return unused.filter((artifact) => artifact.name.endsWith(".pack") && old.has(artifact.name) && missing.get(txidOf(artifact)) !== 0);
+  return after.filter((artifact) => artifact.name.endsWith(".pack") && old.has(artifact.name) && missing.get(txidOf(artifact)) !== 0);
 }

@@ -2,6 +2,7 @@ import { CodedError } from "../../../base/index.ts";
 import type { RepositoryCache } from "../../../cache/index.ts";
 import { artifactsOf, type CheckOptions, type Generation, mergeFindings } from "../../../storage/index.ts";
 import type { CheckResult } from "../../generations.ts";
+import type { Attachments } from "../attachments.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../clustered-version.ts";
 import { type CopyHolder, CopyHolders } from "./copy-holders.ts";
 import { checkLocalCopies } from "./local-copies.ts";
@@ -10,6 +11,7 @@ import { checkArtifacts, type RepairArtifactsDeps } from "./repair-artifacts.ts"
 export interface CheckRepositoryDeps extends ClusteredVersionDeps {
   readonly storage: RepairArtifactsDeps["storage"];
   readonly cache: RepositoryCache;
+  readonly attachments: Pick<Attachments, "problems">;
   /** `self` is the name of this node. */
   readonly cluster: { readonly self: string };
   /** The other live nodes. Default: none. */
@@ -37,7 +39,8 @@ export async function checkRepository(
     result = { ...checked, ...mergeFindings([records, checked]) };
   } else if (records.problems.length + records.repairs.length > 0) result = { ...nothingChecked, ...records };
   else throw new CodedError("repository_not_found", "repository not found", { relativePath: path });
-  return result.problems.length === 0 ? result : { ...result, problems: [...result.problems, ...nodes.failures] };
+  // A peer that did not respond may be the only one that knows of a lost record.
+  return { ...result, problems: [...result.problems, ...nodes.failures(result.problems.length > 0)] };
 }
 
 async function checkLive(
@@ -49,7 +52,7 @@ async function checkLive(
 ): Promise<CheckResult> {
   const checked = await deps.storage.repair.check(newest, options, signal);
   const artifacts = await checkArtifacts(newest, options, nodes, deps, signal);
-  const stored = mergeFindings([checked, artifacts]);
+  const stored = mergeFindings([checked, artifacts, { problems: await deps.attachments.problems(newest, signal), repairs: [] }]);
   const counts = { generations: checked.generations, artifacts: artifactsOf(newest).length };
   try {
     const { complaints, repairedFiles } = await checkLocal(artifacts.generation, deps, signal);

@@ -16,27 +16,29 @@ const artifactsTimeoutMs = 3_600_000;
 /** The nodes that take part in one check. A peer that fails is left out from then on, so that it delays the check only once. */
 export class CopyHolders {
   readonly #path: string;
-  readonly #own: CopyHolder;
-  readonly #peers: readonly CopyHolder[];
+  readonly #own: CopyHolder | undefined;
+  readonly #nodes: readonly CopyHolder[];
   readonly #clock: Clock;
-  readonly #failures = new Map<CopyHolder, string>();
+  readonly #failures = new Map<CopyHolder, CodedError>();
 
-  constructor(path: string, own: CopyHolder, peers: readonly CopyHolder[], clock: Clock) {
+  constructor(path: string, own: CopyHolder | undefined, peers: readonly CopyHolder[], clock: Clock) {
     this.#path = path;
     this.#own = own;
-    this.#peers = peers;
+    this.#nodes = own ? [own, ...peers] : peers;
     this.#clock = clock;
   }
 
-  /** One line for each peer whose copies are unknown. */
-  get failures(): readonly string[] {
-    return Array.from(this.#failures, ([{ name }, reason]) => `node ${name} could not be searched for copies: ${reason}`);
+  /** One line for each peer whose copies are unknown. `withOld` includes those whose version takes no part in checks. */
+  failures(withOld: boolean): readonly string[] {
+    return [...this.#failures]
+      .filter(([, { code }]) => withOld || code !== "not_built_yet")
+      .map(([{ name }, { message }]) => `node ${name} could not be searched for copies: ${message}`);
   }
 
   /** Has every node compare its newest known record with the store, and release the copies that the store has again. */
   async checkRecords(repair: boolean, signal: AbortSignal): Promise<Findings> {
     const ask = (node: CopyHolder, writes: boolean) => this.#ask(node, { artifacts: [], repair: writes }, signal);
-    const results = await Promise.all([this.#own, ...this.#peers].map(async (node) => ({ node, found: await ask(node, false) })));
+    const results = await Promise.all(this.#nodes.map(async (node) => ({ node, found: await ask(node, false) })));
     const findings: Findings[] = [];
     // Repairs run in turn, so that two nodes do not race for one slot.
     for (const { node, found } of results) findings.push(repair && found.problems.length > 0 ? await ask(node, true) : found);
@@ -46,7 +48,7 @@ export class CopyHolders {
   /** By artifact, the name of a node that has a copy. Every such node keeps it; with `repair`, the first one uploads it. */
   async findArtifacts(names: readonly string[], repair: boolean, signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
     const holders = new Map<string, string>();
-    for (const node of [this.#own, ...this.#peers]) {
+    for (const node of this.#nodes) {
       const artifacts = repair ? names.filter((name) => !holders.has(name)) : names;
       if (artifacts.length === 0) break;
       for (const name of (await this.#ask(node, { artifacts, repair }, signal)).artifacts) {
@@ -65,9 +67,19 @@ export class CopyHolders {
       return await node.checkCopies(this.#path, request, deadline.signal);
     } catch (error) {
       if (signal.aborted || !CodedError.is(error)) throw error;
-      this.#failures.set(node, error.message);
+      this.#failures.set(node, error);
       // A node that has found damage must not drop out unnoticed while it repairs it.
       return request.repair ? { ...nothing, problems: [`node ${node.name} could not repair: ${error.message}`] } : nothing;
     }
   }
+}
+
+/** What the peers that respond know of a path's records, and the store has lost. */
+export async function recordsLostToStore(
+  path: string,
+  peers: readonly CopyHolder[],
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  return (await new CopyHolders(path, undefined, peers, clock).checkRecords(false, signal)).problems;
 }

@@ -29,7 +29,7 @@ export async function checkLocalCopies(
     } else if (kept.has(name) && (await store.artifactDamage(newest, artifact, true, signal))) kept.delete(name);
   }
   // The store has these again, or the repository no longer needs them.
-  for (const name of kept) await onlyCopies.release(name);
+  for (const name of kept) await onlyCopies.release(path, name);
   return { ...findings, artifacts: found };
 }
 

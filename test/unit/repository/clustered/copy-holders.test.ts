@@ -21,7 +21,7 @@ test("a peer that fails is asked once, and is named", async () => {
   expect(await nodes.checkRecords(true, neverAborted)).toEqual({ problems: [], repairs: [] });
   await nodes.findArtifacts(["x"], true, neverAborted);
   expect(calls.filter((call) => call.startsWith("down"))).toHaveLength(1);
-  expect(nodes.failures).toEqual(["node down could not be searched for copies: connection refused"]);
+  expect(nodes.failures(false)).toEqual(["node down could not be searched for copies: connection refused"]);
 });
 
 test.each([
@@ -31,4 +31,11 @@ test.each([
   const { calls, nodes } = cluster();
   expect(Object.fromEntries(await nodes.findArtifacts(["x", "y", "z"], repair, neverAborted))).toEqual({ x: "n2", y: "n3" });
   expect(calls.at(-1)).toBe(lastCall);
+});
+
+test("a peer of a version without checks is named only on request", async () => {
+  const old = { name: "old", checkCopies: () => Promise.reject(new CodedError("not_built_yet", "unknown method")) };
+  const nodes = new CopyHolders("a.git", undefined, [old], systemClock);
+  await nodes.checkRecords(false, neverAborted);
+  expect([nodes.failures(false), nodes.failures(true)]).toEqual([[], [expect.stringContaining("node old")]]);
 });

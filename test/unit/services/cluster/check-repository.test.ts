@@ -8,6 +8,7 @@ const repository = repositoryMessage("a.git");
 
 function storeHas(fixture: ServicesFixture, problems: string[]) {
   const repair: StoreRepair = {
+    paths: async function* () {},
     checkKnownRecord: async () => ({ problems: [], repairs: [] }),
     storedNewest: async (path) => fixture.repositories.get(path)?.generation,
     check: async () => ({ problems, repairs: [], generations: 7 }),

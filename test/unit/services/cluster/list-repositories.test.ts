@@ -18,7 +18,7 @@ function fixtureWith(paths: readonly string[]): ServicesFixture {
 
 async function list(fixture: ServicesFixture, prefix: string, pageToken = "", limit = 0) {
   const messages = await collect(
-    listRepositories(fixture.deps)({ prefix, storageName: "", paginationParams: { pageToken, limit } }, fixture.call()),
+    listRepositories(fixture.deps)({ prefix, storageName: "", scanStore: false, paginationParams: { pageToken, limit } }, fixture.call()),
   );
   return {
     paths: messages.flatMap(({ repositories = [] }) => repositories.map(({ relativePath }) => relativePath)),

@@ -6,10 +6,12 @@ export interface ListRepositoriesRequest {
   'prefix'?: (string);
   'paginationParams'?: (_gitaly_PaginationParameter | null);
   'storageName'?: (string);
+  'scanStore'?: (boolean);
 }
 
 export interface ListRepositoriesRequest__Output {
   'prefix': (string);
   'paginationParams': (_gitaly_PaginationParameter__Output | null);
   'storageName': (string);
+  'scanStore': (boolean);
 }

@@ -1,0 +1,25 @@
+import { CodedError } from "../../base/index.ts";
+import type { ArtifactDeps } from "../artifacts.ts";
+import { inBatches } from "../collect/in-batches.ts";
+import { RepositoryScan } from "../repository-scan.ts";
+
+/**
+ * In pages, the paths of the repositories that are live or whose newest record cannot be read. Where only that record had the path, gives
+ * the digest from its key.
+ */
+export async function* pathsToCheck(deps: ArtifactDeps, signal: AbortSignal): AsyncGenerator<readonly string[]> {
+  const scan = new RepositoryScan(deps);
+  for await (const page of scan.pages(signal)) {
+    const paths: string[] = [];
+    await inBatches(page, async (repository) => {
+      try {
+        const newest = await scan.newest(repository, signal);
+        if (newest?.state === "live") paths.push(newest.path);
+      } catch (error) {
+        if (!CodedError.is(error, "corrupt") && !CodedError.is(error, "failed_precondition")) throw error;
+        paths.push(repository.path ?? repository.encodedPath);
+      }
+    });
+    yield paths;
+  }
+}
