@@ -9,9 +9,10 @@ COPY . .
 RUN node .ci/ensure.mjs && npm prune --omit=dev --ignore-scripts --no-audit --no-fund
 
 FROM node:24-trixie-slim
-# bzip2: tar.bz2 archives. gpg, gpg-agent and openssh-client: commit signing. procps: the embedded PostgreSQL's process checks.
+# bzip2: tar.bz2 archives. git-filter-repo: RewriteHistory.
+# gpg, gpg-agent and openssh-client: commit signing. procps: the embedded PostgreSQL's process checks.
 RUN apt-get update \
-  && apt-get install -y --no-install-recommends bzip2 ca-certificates git gpg gpg-agent openssh-client procps \
+  && apt-get install -y --no-install-recommends bzip2 ca-certificates git git-filter-repo gpg gpg-agent openssh-client procps \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=build /opt/gitaly /opt/gitaly
 RUN ln -s /opt/gitaly/cmd/gitaly/gitaly.js /usr/local/bin/gitaly && install -d -o node -g node /var/lib/gitaly

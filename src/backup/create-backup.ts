@@ -1,9 +1,9 @@
 import { type ByteString, type Clock, CodedError, displayText, type RepositoryName } from "../base/index.ts";
-import { hookArchive } from "../content/index.ts";
+import { hookArchive, objectTypes } from "../content/index.ts";
 import type { RefView } from "../refs/index.ts";
 import type { Repositories, RepositoryVersion } from "../repository/index.ts";
 import { type BackupLocation, nextStep, readLatestManifest, readManifest, type Step, writeManifest } from "./manifest.ts";
-import { presentObjects, type RefList, readRefList, refLines, refListOf } from "./ref-list.ts";
+import { type RefList, readRefList, refLines, refListOf } from "./ref-list.ts";
 
 export interface BackupRequest {
   readonly name: RepositoryName;
@@ -88,7 +88,7 @@ function collides(name: ByteString, refs: RefView): boolean {
  * cannot restore a step that has refs and no bundle. On a plain disk it could also see newer refs than the version's.
  */
 async function* bundleOf(version: RepositoryVersion, refs: RefList, known: RefList, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-  const stored = await presentObjects(version, known, signal);
+  const stored = await objectTypes(version, known.values(), signal);
   const prerequisites = [...stored].filter(([, type]) => type === "commit").map(([oid]) => `-${oid} \n`);
   const signature = version.objectFormat === "sha1" ? "# v2 git bundle\n" : "# v3 git bundle\n@object-format=sha256\n";
   yield Buffer.concat([Buffer.from(signature + prerequisites.join("")), refLines(refs), Buffer.from("\n")]);

@@ -1,5 +1,4 @@
 import { type ByteString, CodedError } from "../base/index.ts";
-import { readLines } from "../content/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
 import { readWhole, type Sink } from "./sink.ts";
 
@@ -36,19 +35,4 @@ export async function readRefList(sink: Sink, key: string, signal: AbortSignal):
       return [name, oid];
     }),
   );
-}
-
-/** The types of those objects of a list that a repository or a draft has, by id. */
-export async function presentObjects(
-  repository: Pick<RepositoryVersion, "output">,
-  refs: RefList,
-  signal: AbortSignal,
-): Promise<ReadonlyMap<string, string>> {
-  const types = new Map<string, string>();
-  if (refs.size === 0) return types;
-  const input = `${[...new Set(refs.values())].join("\n")}\n`;
-  for await (const lines of readLines(repository.output({ command: "cat-file", flags: ["--batch-check"], input }, signal))) {
-    for (const [oid = "", type = "missing"] of lines.map((line) => line.split(" "))) if (type !== "missing") types.set(oid, type);
-  }
-  return types;
 }

@@ -1,12 +1,12 @@
 import { type ByteString, CodedError, toByteString } from "../base/index.ts";
-import { readHookArchive } from "../content/index.ts";
+import { objectTypes, readHookArchive } from "../content/index.ts";
 import { Draft, knownTips } from "../edits/index.ts";
 import { openBundle } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { defaultHead } from "../refs/index.ts";
 import { type HookFile, type Replica, type ReplicaTarget, replicate } from "../repository/index.ts";
 import { type BackupLocation, type Manifest, readLatestManifest, readManifest, type Step } from "./manifest.ts";
-import { presentObjects, type RefList, readRefList } from "./ref-list.ts";
+import { type RefList, readRefList } from "./ref-list.ts";
 import type { Sink } from "./sink.ts";
 
 export interface RestoreRequest {
@@ -98,7 +98,7 @@ async function unbundle(draft: Draft, { sink, steps, refs, logger }: Source, sig
     if (!file) absent ??= key;
     else for (const [name, oid] of await addBundle(draft, key, file.body, signal)) bundled.set(name, oid);
   }
-  const present = await presentObjects(draft, refs, signal);
+  const present = await objectTypes(draft, refs.values(), signal);
   const lost = [...refs].filter(([, oid]) => !present.has(oid)).map(([name]) => name);
   if (absent !== undefined && !(await hasHistory(draft, refs, signal))) {
     throw new CodedError("corrupt", "a bundle of the backup is missing", { key: absent });

@@ -9,6 +9,7 @@ import { withoutHidden } from "../refs/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
 import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
 import { UploadPack, type UploadPackLimits } from "./fetch/upload-pack.ts";
+import { filterHistory } from "./filter-history.ts";
 import type { Git } from "./git.ts";
 import { CatfilePool } from "./objects/catfile-pool.ts";
 import { indexPackFile } from "./objects/index-pack-file.ts";
@@ -133,6 +134,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       repack: (snapshot, dir, signal) => packer.repack(snapshot, dir, signal),
       packRecent: (snapshot, recent, dir, signal) => packer.packRecent(snapshot, recent, dir, signal),
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
+      filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),
       tidy: (directories, options, signal) => tidy(gate, directories, options, signal),
       unsetConfig: (directories, name, signal) => unsetConfig(gate, directories, name, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),

@@ -1,5 +1,6 @@
 import type { ByteString, CodedError } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, RefResult, RefUpdate } from "../refs/index.ts";
+import type { HistoryFilter } from "./filter-history.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
 import type { TidyOptions } from "./packing/tidy.ts";
@@ -14,6 +15,7 @@ import type { RefTransaction } from "./refs/ref-transaction.ts";
 import type { Remote } from "./remote/remote-address.ts";
 import type { RemoteBase, RemoteSession } from "./remote/remote-session.ts";
 import type { RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+import type { ScratchRepository } from "./scratch-repository.ts";
 import type { Signer } from "./signing/signer.ts";
 
 /** A push whose objects are checked. Its refs move if the store accepts them. */
@@ -324,6 +326,9 @@ export interface Git extends AsyncDisposable {
 
   /** Prepares to contact another git server. Errors: those of `RemoteSession.open`. */
   openRemote(remote: Remote, base: RemoteBase, signal: AbortSignal): Promise<RemoteSession>;
+
+  /** Writes a filtered copy of the history of all refs into a scratch repository. Errors: those of `filterHistory`. */
+  filterHistory(view: RepositoryView, filter: HistoryFilter, signal: AbortSignal): Promise<ScratchRepository>;
 
   /** Packs a plain repository of git. Errors: `git_failed`. */
   tidy(directories: RepositorySnapshot, options: TidyOptions, signal: AbortSignal): Promise<void>;

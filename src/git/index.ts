@@ -5,6 +5,7 @@ export { answerWithPacks, emptyPack, type RemotePack } from "./fetch/clone-answe
 export { type CloneRequest, openRequest } from "./fetch/clone-request.ts";
 export { type FetchCommand, readFetchRequest } from "./fetch/fetch-request.ts";
 export { Negotiation, type NegotiationStatistics } from "./fetch/negotiation.ts";
+export type { HistoryFilter } from "./filter-history.ts";
 export type {
   AdvertiseOptions,
   CheckedPush,

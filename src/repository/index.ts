@@ -33,6 +33,7 @@ export type {
   RepositoryWrite,
   StorageStatus,
 } from "./repositories.ts";
+export { rewriteHistory } from "./rewrite-history.ts";
 export { createSmartHttp, type SmartHttp, type SmartHttpRequest } from "./smart-http.ts";
 export {
   StandaloneRepositories,

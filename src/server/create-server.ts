@@ -170,6 +170,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     openStorage: (remote) =>
       storageClient(remote, { tls: tls.forCalls, maxBytes: config.git.maxPackBytes ?? defaultGitOptions.maxPackBytes }),
     openRemote: (remote, base, signal) => git.openRemote(remote, base, signal),
+    filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
     backupSink: await openBackupSink(config.backup?.goCloudUrl, gitOptions.tempDir, { ...parts, closing }),
     gitalyVersion: config.gitlab?.gitalyVersion,
     openLargeFile: await largeFileFinder(config, late.largeFiles, clock),

@@ -3,6 +3,8 @@ import { checkBlobsGenerated } from "./analysis/check-blobs-generated.ts";
 import { readLatestBackupId } from "./backup/read-latest-backup-id.ts";
 import { writeBackupId } from "./backup/write-backup-id.ts";
 import { blobService } from "./blob/blob-service.ts";
+import { applyBfgObjectMapStream } from "./cleanup/apply-bfg-object-map-stream.ts";
+import { rewriteHistory } from "./cleanup/rewrite-history.ts";
 import { clusterService } from "./cluster/cluster-service.ts";
 import { commitService } from "./commit/commit-service.ts";
 import { conflictsService } from "./conflicts/conflicts-service.ts";
@@ -32,6 +34,7 @@ export function createServices(deps: ServicesDeps): ServiceMap {
     "gitaly.ObjectPoolService": objectPoolService(deps),
     "gitaly.AnalysisService": { CheckBlobsGenerated: checkBlobsGenerated(deps) },
     "gitaly.BackupService": { WriteBackupID: writeBackupId(deps), ReadLatestBackupID: readLatestBackupId(deps) },
+    "gitaly.CleanupService": { ApplyBfgObjectMapStream: applyBfgObjectMapStream(deps), RewriteHistory: rewriteHistory(deps) },
     "gitaly.InternalGitaly": { WalkRepos: walkRepos(deps) },
     "gitaly.RemoteService": remoteService(deps),
     "gitaly.SmartHTTPService": smartHttpService(deps),

@@ -9,6 +9,9 @@ const notes = ["refs/keep-around", "refs/remotes", "refs/tmp"];
 /** GitLab writes these refs by calls, and everybody may read them. */
 const readOnly = ["refs/environments", "refs/merge-requests", "refs/pipelines"];
 
+/** The directories of all refs that GitLab keeps for itself. */
+export const internalRefPrefixes: readonly string[] = [...notes, ...readOnly];
+
 /**
  * The refs that git's client neither sees nor changes, as values of `transfer.hideRefs`. Only GitLab names repositories in `gl_repository`; those of
  * others have no such refs.

@@ -114,6 +114,7 @@ export interface ServicesDeps {
   /** Connects to a repository in another storage. Errors: `invalid_argument`. */
   openStorage(name: RemoteName): RemoteRepository;
   readonly openRemote: Git["openRemote"];
+  readonly filterHistory: Git["filterHistory"];
   /** Where server-side backups are kept, or why the configured place is unusable. Default: none is configured. */
   readonly backupSink?: Sink | CodedError | undefined;
   /** The same service that the HTTP gateway uses. */

@@ -15,8 +15,6 @@ Every call on a repository can also end with \`INVALID_ARGUMENT\` (an invalid st
 \`UNAUTHENTICATED\` or \`PERMISSION_DENIED\` (a missing or wrong token), \`RESOURCE_EXHAUSTED\` (a limit, with \`LimitError\`), \`UNAVAILABLE\` (retry), or a [redirect](../design/routing.md).
 `;
 
-const calledByGitlab: ReadonlySet<string> = new Set([...["RewriteHistory", "ApplyBfgObjectMapStream"]]);
-
 const kinds = ["unary", "server streaming", "client streaming", "bidirectional streaming"];
 
 /** The text of docs/reference/rpc.md. `served` has names such as `gitaly.RefService/ListRefs`. */
@@ -29,31 +27,12 @@ export function rpcReference(served: readonly string[]): string {
     const rows = service.methodsArray.filter(({ name }) => isServed(service, name)).map(row);
     return rows.length === 0 ? [] : [[`## ${service.fullName.slice(1)}`, "", header, ...rows, ""].join("\n")];
   });
-  const missing = (isWanted: boolean) =>
-    services.flatMap((service) => {
-      const names = service.methodsArray
-        .map(({ name }) => name)
-        .filter((name) => !isServed(service, name) && calledByGitlab.has(name) === isWanted);
-      return names.length === 0 ? [] : [`- ${service.name}: ${names.map((name) => `\`${name}\``).join(", ")}`];
-    });
-  const rest = [
-    ...[
-      "## Not built yet",
-      "",
-      "GitLab or `gitaly-backup` calls these. They return `UNIMPLEMENTED` with their name:",
-      "",
-      ...missing(true),
-      "",
-    ],
-    ...[
-      "## Not planned",
-      "",
-      "These also return `UNIMPLEMENTED`. They serve only Gitaly's or Praefect's internals, or have no known caller:",
-      "",
-      ...missing(false),
-      "",
-    ],
-  ].join("\n");
+  const missing = services.flatMap((service) => {
+    const names = service.methodsArray.map(({ name }) => name).filter((name) => !isServed(service, name));
+    return names.length === 0 ? [] : [`- ${service.name}: ${names.map((name) => `\`${name}\``).join(", ")}`];
+  });
+  const reason = "These return `UNIMPLEMENTED` with their name. They serve only Gitaly's or Praefect's internals, or have no known caller:";
+  const rest = ["## Not planned", "", reason, "", ...missing, ""].join("\n");
   return [intro, ...sections, rest].join("\n");
 }
 

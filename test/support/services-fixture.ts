@@ -156,6 +156,7 @@ export class ServicesFixture {
       openStorage: () => {
         throw new Error("this test has no other storage");
       },
+      filterHistory: () => Promise.reject(new Error("this test has no git")),
       openRemote: () => Promise.reject(new Error("this test has no remote")),
       placementOf: (path) => this.fakeCatalog().placementOf(path),
       node: {
@@ -347,7 +348,7 @@ export class ServicesFixture {
       listRefs: none,
       writeSymbolicRef: none,
       startRefTransaction: none,
-      ...{ tidy: none, openRemote: none, unsetConfig: none },
+      ...{ tidy: none, openRemote: none, filterHistory: none, unsetConfig: none },
       [Symbol.asyncDispose]: async () => {},
       ...this.git,
     };

@@ -13,6 +13,7 @@ export type GitCommand =
   | "config"
   | "diff-tree"
   | "fetch"
+  | "filter-repo"
   | "for-each-ref"
   | "format-patch"
   | "fsck"
@@ -201,6 +202,16 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     flags: ["--stdout", "--root", "--signature=GitLab", "--no-ext-diff", "--no-textconv"],
     operands: "revisions",
     readsAttributes: true,
+  },
+  "filter-repo": {
+    flags: [
+      "--partial",
+      "--force",
+      "--replace-refs=update-no-add",
+      "--quiet",
+      /^--(?:source|target|strip-blobs-with-ids|replace-text)=\/[^\0]+$/,
+    ],
+    config: { "core.fsync": "none" },
   },
   fsck: { flags: ["--full", "--no-dangling", "--no-progress"] },
   "for-each-ref": { flags: ["--include-root-refs", /^--format=[%()*a-z0-9]+$/] },

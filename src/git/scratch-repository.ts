@@ -1,0 +1,94 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type ByteString, makeDir } from "../base/index.ts";
+import { type ObjectFormat, oidLength, type RefUpdate, zeroOid } from "../refs/index.ts";
+import type { GitDirectories } from "./processes/git-environment.ts";
+import { gitFailed, type ProcessGate } from "./processes/process-gate.ts";
+import { readOutput } from "./processes/read-output.ts";
+import type { RepositoryView } from "./repository-view.ts";
+
+/** The repository that a scratch repository stands in for, or only the object format of one that does not exist yet. */
+export type ScratchBase = RepositoryView | { readonly objectFormat: ObjectFormat };
+
+export interface ScratchDeps {
+  readonly gate: ProcessGate;
+  /** A directory for private files. */
+  readonly dir: string;
+}
+
+interface ScratchOptions {
+  /** Whether it starts with the refs of its base. Otherwise it has none. */
+  readonly withRefs: boolean;
+  /** Whether it serves a call that contacts a remote. */
+  readonly isRemote: boolean;
+}
+
+/** A private repository that borrows the objects of its base, for programs that move refs themselves. Disposing removes it. */
+export class ScratchRepository implements AsyncDisposable {
+  readonly directories: GitDirectories;
+  readonly #base: ScratchBase;
+  readonly #isRemote: boolean;
+  readonly #gate: ProcessGate;
+
+  private constructor(gitDir: string, base: ScratchBase, isRemote: boolean, gate: ProcessGate) {
+    this.directories = { gitDir, objectDir: join(gitDir, "objects") };
+    this.#base = base;
+    this.#isRemote = isRemote;
+    this.#gate = gate;
+  }
+
+  static async create(base: ScratchBase, options: ScratchOptions, deps: ScratchDeps, signal: AbortSignal): Promise<ScratchRepository> {
+    const snapshot = "snapshot" in base ? await base.snapshot(signal) : undefined;
+    const borrowed = snapshot ? [snapshot.objectDir, ...(snapshot.alternates ?? [])] : [];
+    const gitDir = await mkdtemp(join(deps.dir, "scratch-"));
+    try {
+      for (const dir of ["refs", "objects/pack", "objects/info"]) await makeDir(join(gitDir, dir));
+      await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
+      const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${base.objectFormat}\n`;
+      await writeFile(join(gitDir, "config"), config);
+      await writeFile(join(gitDir, "objects/info/alternates"), borrowed.map((dir) => `${dir}\n`).join(""));
+      const refs = options.withRefs ? Array.from(refsOf(base), ([name, oid]) => `${oid} ${name}\n`) : [];
+      await writeFile(join(gitDir, "packed-refs"), refs.join(""), "latin1");
+      return new ScratchRepository(gitDir, base, options.isRemote, deps.gate);
+    } catch (error) {
+      await rm(gitDir, { recursive: true, force: true });
+      throw error;
+    }
+  }
+
+  /** The updates that would give the base the same refs. Errors: `git_failed`. */
+  async changes(signal: AbortSignal): Promise<readonly RefUpdate[]> {
+    const listing = { command: "for-each-ref", flags: ["--format=%(objectname)%(refname)"], directories: this.directories } as const;
+    const { text, exit } = await readOutput(this.#gate, listing, "", signal);
+    if (exit.code !== 0) throw gitFailed("for-each-ref", exit);
+    const [zero, length] = [zeroOid(this.#base.objectFormat), oidLength(this.#base.objectFormat)];
+    const before = refsOf(this.#base);
+    const after = new Map(Array.from(text.matchAll(/[^\n]+/g), ([line]) => [line.slice(length), line.slice(0, length)]));
+    return [...new Set([...before.keys(), ...after.keys()])]
+      .map((ref) => ({ ref, oldOid: before.get(ref) ?? zero, newOid: after.get(ref) ?? zero }))
+      .filter(({ oldOid, newOid }) => oldOid !== newOid);
+  }
+
+  /** A pack with the objects that these updates need beyond the history of the base. Errors: `git_failed`. */
+  async *pack(updates: readonly RefUpdate[], signal: AbortSignal): AsyncGenerator<Uint8Array> {
+    const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
+    await using child = await this.#gate.start(
+      { command: "pack-objects", flags, directories: this.directories, isRemote: this.#isRemote },
+      signal,
+    );
+    const known = new Set(refsOf(this.#base).values());
+    child.stdin.end([...updates.map(({ newOid }) => newOid), ...Array.from(known, (oid) => `^${oid}`), ""].join("\n"));
+    yield* child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
+    const exit = await child.exited;
+    signal.throwIfAborted();
+    if (exit.code !== 0) throw gitFailed("pack-objects", exit);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await rm(this.directories.gitDir, { recursive: true, force: true });
+  }
+}
+
+function refsOf(base: ScratchBase): ReadonlyMap<ByteString, string> {
+  return new Map("refs" in base ? Array.from(base.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]) : []);
+}
