@@ -1,15 +1,15 @@
 import { type Clock, networkOf, Semaphore } from "../base/index.ts";
 import type { Counter, Histogram, Labels, Metrics } from "../observability/index.ts";
-import { type LimitCounts, PlacesByKey, type PlacesOptions } from "./places-by-key.ts";
+import { type LimitCounts, PermitsByKey, type PermitsOptions } from "./permits-by-key.ts";
 import { RateByKey, type RateOptions } from "./rate-by-key.ts";
 
 export interface CallLimitsOptions {
   /** How many calls of a method to one repository may run at once. `method` is a full name such as `gitaly.SmartHTTPService/PostUploadPack`. */
-  readonly concurrency: readonly (PlacesOptions & { readonly method: string })[];
+  readonly concurrency: readonly (PermitsOptions & { readonly method: string })[];
   /** How often a method may be called for one repository. */
   readonly rates: readonly (RateOptions & { readonly method: string })[];
   /** How many fetches git may answer at once for one client. A `limit` of 0 means any number. */
-  readonly packObjects: PlacesOptions;
+  readonly packObjects: PermitsOptions;
 }
 
 /** No limits but those of the node itself. */
@@ -28,7 +28,7 @@ export interface CallLimitsDeps {
 const plain = (method: string) => method.replace(/(?<=UploadPack)WithSidechannel$/, "");
 
 /** Waits until a call to a repository may run. Errors: `limit_exceeded`, the signal's reason. */
-export type TakeTurn = (relativePath: string, signal: AbortSignal) => Promise<Disposable | undefined>;
+export type AcquirePermit = (relativePath: string, signal: AbortSignal) => Promise<Disposable | undefined>;
 
 /** Callers that may wait at once, at all limits together. */
 const maxWaiting = 1024;
@@ -38,12 +38,12 @@ const labelNames = ["system", "grpc_service", "grpc_method"] as const;
 /** The limits that an operator has set, shared by all listeners of a node. The metrics have Gitaly's names. */
 export class CallLimits {
   readonly #deps: CallLimitsDeps;
-  readonly #waitingRoom = new Semaphore(maxWaiting, 0);
+  readonly #sharedQueue = new Semaphore(maxWaiting, 0);
   readonly #counts: { readonly labels: Labels; readonly counts: LimitCounts }[] = [];
   readonly #dropped: Counter;
   readonly #seconds: Histogram;
-  readonly #turns = new Map<string, TakeTurn>();
-  readonly #packObjects: PlacesByKey | undefined;
+  readonly #limiters = new Map<string, AcquirePermit>();
+  readonly #packObjects: PermitsByKey | undefined;
 
   constructor({ concurrency, rates, packObjects }: CallLimitsOptions, deps: CallLimitsDeps) {
     const { metrics } = deps;
@@ -64,7 +64,7 @@ export class CallLimits {
     for (const method of new Set([...concurrency, ...rates].map((limit) => plain(limit.method)))) {
       // As in Gitaly, the last entry for a method counts.
       const isOfMethod = (limit: { readonly method: string }) => plain(limit.method) === method;
-      this.#turns.set(method, this.#turnsOf(method, concurrency.findLast(isOfMethod), rates.findLast(isOfMethod)));
+      this.#limiters.set(method, this.#limiterOf(method, concurrency.findLast(isOfMethod), rates.findLast(isOfMethod)));
     }
     if (packObjects.limit > 0) this.#packObjects = this.#limitPackObjects(packObjects);
   }
@@ -78,8 +78,8 @@ export class CallLimits {
   }
 
   /** The limits of a method; undefined if it has none. */
-  of(method: string): TakeTurn | undefined {
-    return this.#turns.get(plain(method));
+  of(method: string): AcquirePermit | undefined {
+    return this.#limiters.get(plain(method));
   }
 
   /**
@@ -92,20 +92,20 @@ export class CallLimits {
     return await this.#packObjects?.acquire(network, signal);
   }
 
-  #turnsOf(method: string, most: PlacesOptions | undefined, often: RateOptions | undefined): TakeTurn {
+  #limiterOf(method: string, concurrency: PermitsOptions | undefined, rateLimit: RateOptions | undefined): AcquirePermit {
     const { clock } = this.#deps;
     const { counts, onDropped } = this.count("gitaly", method);
     const labels = labelsOf("gitaly", method);
     const onAcquired = (seconds: number) => this.#seconds.observe(seconds, labels);
-    const places = most && new PlacesByKey(most, { clock, waitingRoom: this.#waitingRoom, counts, onAcquired, onDropped });
-    const rate = often && new RateByKey(often, { clock, onDropped: () => onDropped("rate") });
+    const permits = concurrency && new PermitsByKey(concurrency, { clock, sharedQueue: this.#sharedQueue, counts, onAcquired, onDropped });
+    const rate = rateLimit && new RateByKey(rateLimit, { clock, onDropped: () => onDropped("rate") });
     return async (relativePath, signal) => {
       rate?.take(relativePath);
-      return await places?.acquire(relativePath, signal);
+      return await permits?.acquire(relativePath, signal);
     };
   }
 
-  #limitPackObjects(options: PlacesOptions): PlacesByKey {
+  #limitPackObjects(options: PermitsOptions): PermitsByKey {
     const { clock, metrics } = this.#deps;
     const counts = { running: 0, queued: 0 };
     const dropped = metrics.counter("gitaly_pack_objects_dropped_total", "Fetches rejected by the per-client limit.", ["reason"]);
@@ -117,9 +117,9 @@ export class CallLimits {
     );
     metrics.gauge("gitaly_pack_objects_in_progress", "Fetches in flight.", [], (gauge) => gauge.set(counts.running));
     metrics.gauge("gitaly_pack_objects_queued", "Fetches queued by the per-client limit.", [], (gauge) => gauge.set(counts.queued));
-    return new PlacesByKey(options, {
+    return new PermitsByKey(options, {
       clock,
-      waitingRoom: this.#waitingRoom,
+      sharedQueue: this.#sharedQueue,
       counts,
       onDropped: (reason) => dropped.add(1, { reason }),
       onAcquired: (waited) => seconds.observe(waited),

@@ -1,1 +1,1 @@
-export { CallLimits, type CallLimitsOptions, noCallLimits, type TakeTurn } from "./call-limits.ts";
+export { type AcquirePermit, CallLimits, type CallLimitsOptions, noCallLimits } from "./call-limits.ts";

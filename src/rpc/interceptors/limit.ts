@@ -5,7 +5,7 @@ import type { Interceptor } from "../server-call.ts";
 export interface LimitOptions {
   /** Calls about repositories that may run at once. Default 1024. */
   readonly maxConcurrentCalls: number;
-  /** Calls that may wait for a place. The server refuses more. Default 1024. */
+  /** Calls that may wait for a permit. The server refuses more. Default 1024. */
   readonly maxQueuedCalls: number;
 }
 
@@ -19,15 +19,15 @@ export function limit(options: LimitOptions, limits: CallLimits): Interceptor {
   const forCallbacks = new Semaphore(options.maxConcurrentCalls, options.maxQueuedCalls);
   return ({ route, name }, next) => {
     if (route.target === undefined) return next;
-    const takeTurn = limits.of(name);
+    const acquirePermit = limits.of(name);
     const { counts, onDropped } = limits.count("node", name);
     return async (call) => {
-      // Whoever waits for a busy repository must not take a place from the callers of others.
-      using _turn = takeTurn && call.repository && (await takeTurn(call.repository.relativePath, call.signal));
-      const places = call.isCallback ? forCallbacks : forCalls;
-      using _place =
-        places.tryAcquire() ??
-        (await places.acquire(call.signal).catch((error: unknown) => {
+      // Whoever waits for a busy repository must not take a permit from the callers of others.
+      using _methodPermit = acquirePermit && call.repository && (await acquirePermit(call.repository.relativePath, call.signal));
+      const permits = call.isCallback ? forCallbacks : forCalls;
+      using _permit =
+        permits.tryAcquire() ??
+        (await permits.acquire(call.signal).catch((error: unknown) => {
           if (CodedError.is(error, "limit_exceeded")) onDropped("max_size");
           throw error;
         }));

@@ -17,8 +17,8 @@ export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositorie
   ): Promise<CreateRepositoryFromBundleResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    const wish = { bundle: body, ...expiryOf(call, deps.clock) };
-    await creating("repository", createFromBundle(deps.repositories.value, name, wish, call.signal, callerFor(call, first.repository)));
+    const options = { bundle: body, ...expiryOf(call, deps.clock) };
+    await creating("repository", createFromBundle(deps.repositories.value, name, options, call.signal, callerFor(call, first.repository)));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -12,8 +12,8 @@ export function fetchBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | 
   return async (requests: AsyncIterable<FetchBundleRequest__Output>, call: CallContext): Promise<FetchBundleResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    const wish = { bundle: body, updatesHead: first.updateHead };
-    await fetch(deps.repositories.value, name, wish, call.signal, callerFor(call, first.repository));
+    const options = { bundle: body, updatesHead: first.updateHead };
+    await fetch(deps.repositories.value, name, options, call.signal, callerFor(call, first.repository));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

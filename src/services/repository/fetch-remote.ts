@@ -23,7 +23,7 @@ export function fetchRemote(deps: Pick<ServicesDeps, "repositories" | "openRemot
     if (!remoteParams) throw new CodedError("invalid_argument", "missing remote params");
     if (remoteParams.url === "") throw new CodedError("invalid_argument", "blank or empty remote URL");
     const refmaps = remoteParams.mirrorRefmaps.length > 0 ? remoteParams.mirrorRefmaps : ["all_refs"];
-    const wish = { refspecs: refmaps.map((refmap) => namedRefspecs.get(refmap) ?? refmap), force, prune: !noPrune, tags: !noTags };
+    const options = { refspecs: refmaps.map((refmap) => namedRefspecs.get(refmap) ?? refmap), force, prune: !noPrune, tags: !noTags };
     using deadline = timeout > 0 ? startDeadline(deps.clock, timeout * 1000, call.signal) : undefined;
     const target = {
       repositories: deps.repositories.value,
@@ -31,7 +31,7 @@ export function fetchRemote(deps: Pick<ServicesDeps, "repositories" | "openRemot
       name,
       caller: callerFor(call, request.repository),
     };
-    const updates = await withoutNotFound(fetchInto(target, remoteOf(remoteParams, request), wish, deadline?.signal ?? call.signal));
+    const updates = await withoutNotFound(fetchInto(target, remoteOf(remoteParams, request), options, deadline?.signal ?? call.signal));
     await new CallerConsistency(deps, call).changed(name);
     // As in Gitaly, deletions count as no change.
     const changed = updates.filter(({ newOid }) => !isZeroOid(newOid));

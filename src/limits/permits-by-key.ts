@@ -1,7 +1,7 @@
 import { type Clock, CodedError, Semaphore, startDeadline } from "../base/index.ts";
 
-export interface PlacesOptions {
-  /** Callers of one key that may hold a place at once. */
+export interface PermitsOptions {
+  /** Callers of one key that may hold a permit at once. */
   readonly limit: number;
   /** Callers of one key that may wait. 0: as many as the node lets wait. */
   readonly maxQueueLength: number;
@@ -15,47 +15,47 @@ export interface LimitCounts {
   queued: number;
 }
 
-export interface PlacesDeps {
+export interface PermitsDeps {
   readonly clock: Clock;
   /** Callers of all limits that wait now. */
-  readonly waitingRoom: Semaphore;
+  readonly sharedQueue: Semaphore;
   readonly counts: LimitCounts;
-  /** Called with the time that a caller has waited for its place. */
+  /** Called with the time that a caller has waited for its permit. */
   readonly onAcquired: (seconds: number) => void;
   /** Called when a caller is refused, with the reason's name in Gitaly's metrics. */
   readonly onDropped: (reason: "max_size" | "max_time") => void;
 }
 
-interface Line {
-  readonly places: Semaphore;
-  /** Callers that hold a place or wait for one. */
+interface KeyLimit {
+  readonly permits: Semaphore;
+  /** Callers that hold a permit or wait for one. */
   callers: number;
 }
 
 /** Limits the callers of each key. A key that nobody uses needs no memory. */
-export class PlacesByKey {
-  readonly #options: PlacesOptions;
-  readonly #deps: PlacesDeps;
-  readonly #lines = new Map<string, Line>();
+export class PermitsByKey {
+  readonly #options: PermitsOptions;
+  readonly #deps: PermitsDeps;
+  readonly #limits = new Map<string, KeyLimit>();
 
-  constructor(options: PlacesOptions, deps: PlacesDeps) {
+  constructor(options: PermitsOptions, deps: PermitsDeps) {
     this.#options = options;
     this.#deps = deps;
   }
 
-  /** Waits for a place. Errors: `limit_exceeded` with Gitaly's messages, the signal's reason. */
+  /** Waits for a permit. Errors: `limit_exceeded` with Gitaly's messages, the signal's reason. */
   async acquire(key: string, signal: AbortSignal): Promise<Disposable> {
     const { clock, counts, onAcquired } = this.#deps;
     const { limit, maxQueueLength } = this.#options;
-    const line = this.#lines.get(key) ?? { places: new Semaphore(limit, maxQueueLength || Number.POSITIVE_INFINITY), callers: 0 };
-    this.#lines.set(key, line);
-    line.callers++;
+    const keyLimit = this.#limits.get(key) ?? { permits: new Semaphore(limit, maxQueueLength || Number.POSITIVE_INFINITY), callers: 0 };
+    this.#limits.set(key, keyLimit);
+    keyLimit.callers++;
     const startedMs = clock.monotonic();
-    let place: Disposable;
+    let permit: Disposable;
     try {
-      place = line.places.tryAcquire() ?? (await this.#wait(line.places, key, signal));
+      permit = keyLimit.permits.tryAcquire() ?? (await this.#wait(keyLimit.permits, key, signal));
     } catch (error) {
-      this.#leave(key, line);
+      this.#leave(key, keyLimit);
       throw error;
     }
     onAcquired((clock.monotonic() - startedMs) / 1000);
@@ -66,21 +66,21 @@ export class PlacesByKey {
         if (released) return;
         released = true;
         counts.running--;
-        place[Symbol.dispose]();
-        this.#leave(key, line);
+        permit[Symbol.dispose]();
+        this.#leave(key, keyLimit);
       },
     };
   }
 
-  async #wait(places: Semaphore, key: string, signal: AbortSignal): Promise<Disposable> {
-    const { clock, counts, waitingRoom } = this.#deps;
+  async #wait(permits: Semaphore, key: string, signal: AbortSignal): Promise<Disposable> {
+    const { clock, counts, sharedQueue } = this.#deps;
     const { maxQueueWaitMs } = this.#options;
-    using seat = waitingRoom.tryAcquire();
-    if (!seat) throw this.#refusal("max_size", key);
+    using slot = sharedQueue.tryAcquire();
+    if (!slot) throw this.#refusal("max_size", key);
     using deadline = maxQueueWaitMs > 0 ? startDeadline(clock, maxQueueWaitMs, signal) : undefined;
     counts.queued++;
     try {
-      return await places.acquire(deadline?.signal ?? signal);
+      return await permits.acquire(deadline?.signal ?? signal);
     } catch (error) {
       signal.throwIfAborted();
       throw this.#refusal(CodedError.is(error, "limit_exceeded") ? "max_size" : "max_time", key);
@@ -95,8 +95,8 @@ export class PlacesByKey {
     return new CodedError("limit_exceeded", message, { busy: true, limit: this.#options.limit, key }, { retryAfterMs: 1000 });
   }
 
-  #leave(key: string, line: Line): void {
-    line.callers--;
-    if (line.callers === 0) this.#lines.delete(key);
+  #leave(key: string, keyLimit: KeyLimit): void {
+    keyLimit.callers--;
+    if (keyLimit.callers === 0) this.#limits.delete(key);
   }
 }
