@@ -1,6 +1,6 @@
 import { type Clock, CodedError } from "../base/index.ts";
 import type { Metrics } from "../observability/index.ts";
-import { checkGrpcToken, type TokenVerdict } from "./grpc-token.ts";
+import { checkGrpcToken, grpcToken, type TokenVerdict } from "./grpc-token.ts";
 
 export interface GrpcAccessOptions {
   /** The secret that callers must know. */
@@ -20,6 +20,8 @@ export interface GrpcAccess {
   isOpen(service: string): boolean;
   /** Takes the header `authorization` of a call. Returns the error with which the call ends, or undefined if it may go on. */
   refusalOf(authorization: string | undefined): CodedError | undefined;
+  /** A new token for relaying a call that was admitted, whose own may have expired in a queue. Undefined if admission proves nothing. */
+  tokenToRelay(): string | undefined;
 }
 
 /** Load balancers and service managers ask for a node's health, and have no token. */
@@ -38,6 +40,7 @@ export function createGrpcAccess({ token, transitioning }: GrpcAccessOptions, { 
   };
   return {
     isOpen: (service) => service === openService,
+    tokenToRelay: () => (transitioning ? undefined : grpcToken(token, clock.now())),
     refusalOf: (authorization) => {
       const verdict = checkGrpcToken(authorization, token, clock.now());
       count(verdict);

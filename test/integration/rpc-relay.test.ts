@@ -2,7 +2,9 @@ import { randomBytes } from "node:crypto";
 import { connect } from "node:http2";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { CodedError } from "../../src/base/index.ts";
+import { createGrpcAccess, type GrpcAccess, grpcToken } from "../../src/access/index.ts";
+import { CodedError, systemClock } from "../../src/base/index.ts";
+import { noMetrics } from "../../src/observability/index.ts";
 import { serviceDefinitions } from "../../src/proto/index.ts";
 import type { CallContext, ServiceMap } from "../../src/rpc/index.ts";
 import { frameOf } from "../../src/rpc/wire/message-reader.ts";
@@ -21,8 +23,8 @@ const clone = "gitaly.SmartHTTPService/PostUploadPackWithSidechannel";
 const portOf = (address: string) => Number(address.split(":").at(-1));
 
 /** Two nodes, of which the client calls the one that is no owner. It reaches the owner through a proxy that tests can cut. */
-async function start(services: (name: string) => ServiceMap = toyServices) {
-  const cluster = await startRpcNodes(2, services, { rpc: { unawareClients: "relay" } });
+async function start(services: (name: string) => ServiceMap = toyServices, access?: GrpcAccess) {
+  const cluster = await startRpcNodes(2, services, { rpc: { unawareClients: "relay" }, ...(access && { access }) });
   const [relay, owner] = cluster.nodes;
   if (!relay || !owner) throw new Error("two nodes");
   const front = await startTcpFront(portOf(owner.address));
@@ -210,4 +212,22 @@ test("a request stream that its client cancels does not look complete to the own
   cancel.abort();
   expect(await outcome.promise).toBe("cancelled");
   session.destroy();
+});
+
+test("the owner accepts a call whose token has expired since the relaying node admitted it", async () => {
+  let nowMs = 0;
+  const clock = Object.assign(Object.create(systemClock), { now: () => nowMs });
+  const real = createGrpcAccess({ token: "secret", transitioning: false }, { clock, metrics: noMetrics });
+  const refusalOf = (authorization: string | undefined) => {
+    const refusal = real.refusalOf(authorization);
+    nowMs += 60_000;
+    return refusal;
+  };
+  await using scene = await start(toyServices, { ...real, refusalOf });
+  const { repository, relay } = scene;
+  const client = new GitalyCaller({ grpc: relay.address, http: "" }, () => ({ authorization: grpcToken("secret", 0) }));
+  expect((await client.call(read, { repository })).name.toString()).toBe("n2");
+  expect((await client.failure(read, { repository })).code).toBe(status.PERMISSION_DENIED);
+  // Such a node admits every call, so it must not vouch for one.
+  expect(createGrpcAccess({ token: "secret", transitioning: true }, { clock, metrics: noMetrics }).tokenToRelay()).toBeUndefined();
 });

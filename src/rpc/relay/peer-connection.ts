@@ -3,12 +3,15 @@ import { type ClientHttp2Session, connect as connectHttp2 } from "node:http2";
 import { connect, isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
+import type { GrpcAccess } from "../../access/index.ts";
 import { type Clock, splitHostPort, startDeadline } from "../../base/index.ts";
 import { type ClientTls, secureContextOf } from "../../network/index.ts";
 import type { MemberInfo } from "../../routing/index.ts";
 
 export interface RelayDeps {
   readonly clock: Clock;
+  /** Undefined if everyone may call. */
+  readonly access?: Pick<GrpcAccess, "tokenToRelay"> | undefined;
   /** This node's certificates for calls to other nodes. Default: it trusts what the system trusts. */
   readonly tls?: (() => ClientTls) | undefined;
 }

@@ -100,8 +100,10 @@ class Attempt {
   async #send(session: ClientHttp2Session): Promise<RelayOutcome> {
     const call = this.#call;
     const relayed = await call.toRelay();
+    const authorization = this.#deps.access?.tokenToRelay();
     const metadata = {
       ...call.metadata,
+      ...(authorization !== undefined && { authorization }),
       [relayedKey]: call.peer,
       "x-gitlab-correlation-id": call.correlationId,
       // Nodes of every version serve such a call, whatever their view of the ring.

@@ -7,7 +7,7 @@ import { frameOf, MessageReader } from "../wire/message-reader.ts";
 /** A call that another member serves. */
 export interface RelayedCall {
   readonly path: string;
-  /** The client's request headers. They include its token, so the member authenticates the client and not this node. */
+  /** The request headers, with a token that the member checks. */
   readonly metadata: IncomingHttpHeaders;
   /** The encoded first request message. */
   readonly first: Uint8Array;
