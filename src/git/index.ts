@@ -27,6 +27,7 @@ export type {
   SmallPush,
   UploadPackOptions,
 } from "./git.ts";
+export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
 export { allIds, idsInIndex } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";

@@ -1,6 +1,7 @@
-import { type FileHandle, open, readdir, readFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { type FileHandle, open, readdir } from "node:fs/promises";
+import { join } from "node:path";
 import { errnoOf } from "../../base/index.ts";
+import { allAlternates } from "./alternates.ts";
 
 /** A file with objects: a pack, its index, or a loose object. */
 export interface ObjectFile {
@@ -10,8 +11,6 @@ export interface ObjectFile {
   readonly content: AsyncIterable<Uint8Array>;
 }
 
-/** Git follows alternates of alternates no further. */
-const maxDepth = 5;
 const chunkBytes = 128 * 1024;
 /** Others may replace packs while this process opens them. */
 const maxTries = 5;
@@ -23,7 +22,7 @@ const looseFile = /^(?:[0-9a-f]{38}|[0-9a-f]{62})$/;
  * git packs the repository anew meanwhile, every object is still in one of the files.
  */
 export async function* objectFiles(objectDir: string): AsyncGenerator<ObjectFile> {
-  const directories = await withAlternates(objectDir, 0);
+  const directories = [...new Set([objectDir, ...(await allAlternates(objectDir))])];
   // An object moves from a loose file to a pack, never back.
   for (const directory of directories) yield* looseFiles(directory);
   const seen = new Set<string>();
@@ -39,13 +38,6 @@ export async function* objectFiles(objectDir: string): AsyncGenerator<ObjectFile
       await Promise.all(Array.from(packs.values(), (file) => file.close()));
     }
   }
-}
-
-async function withAlternates(objectDir: string, depth: number): Promise<readonly string[]> {
-  const text = depth < maxDepth ? await unlessMissing(readFile(join(objectDir, "info", "alternates"), "utf8"), "") : "";
-  const alternates = text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
-  const further = await Promise.all(alternates.map((path) => withAlternates(resolve(objectDir, path), depth + 1)));
-  return [...new Set([objectDir, ...further.flat()])];
 }
 
 async function* looseFiles(directory: string): AsyncGenerator<ObjectFile> {

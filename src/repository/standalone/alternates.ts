@@ -1,27 +1,15 @@
-import { link, open, readdir, readFile, rename, rm } from "node:fs/promises";
-import { dirname, join, resolve } from "node:path";
+import { link, open, readdir, rename, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { CodedError, errnoOf, makeDir } from "../../base/index.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
+import { allAlternates, alternatesFile } from "../../git/index.ts";
 import { sync } from "./migrate-pack.ts";
 
-/** Git follows alternates of alternates no further. */
-const maxDepth = 5;
 /** A repack of the lender may replace files while they are linked. */
 const maxAttempts = 5;
 
-function fileOf(objectDir: string): string {
-  return join(objectDir, "info", "alternates");
-}
-
-/** The object directories that `objectDir` borrows from, as its `alternates` file names them. */
-export async function readAlternates(objectDir: string): Promise<readonly string[]> {
-  const text = (await readFile(fileOf(objectDir), "utf8").catch(undefinedIfGone)) ?? "";
-  return text.split("\n").filter((line) => line !== "" && !line.startsWith("#"));
-}
-
 /** Lets `objectDir` borrow from one other directory, which `path` names relative to it. */
 export async function writeAlternate(objectDir: string, path: string): Promise<void> {
-  const file = fileOf(objectDir);
+  const file = alternatesFile(objectDir);
   await makeDir(dirname(file));
   {
     await using draft = await open(`${file}.new`, "w");
@@ -37,18 +25,13 @@ export async function writeAlternate(objectDir: string, path: string): Promise<v
  * `failed_precondition` if a lender is missing or on another file system.
  */
 export async function dissociate(objectDir: string, signal: AbortSignal): Promise<void> {
-  const lenders = await lendersOf(objectDir, 0);
+  const lenders = await allAlternates(objectDir);
   if (lenders.length === 0) return;
   for (const lender of lenders) await linkObjects(lender, objectDir, signal);
-  await rm(fileOf(objectDir));
-  await sync(dirname(fileOf(objectDir)));
+  await rm(alternatesFile(objectDir));
+  await sync(dirname(alternatesFile(objectDir)));
   // A push may have used an object that a lender received in the meantime.
   for (const lender of lenders) await linkObjects(lender, objectDir, signal);
-}
-
-async function lendersOf(objectDir: string, depth: number): Promise<readonly string[]> {
-  const direct = depth < maxDepth ? (await readAlternates(objectDir)).map((path) => resolve(objectDir, path)) : [];
-  return [...direct, ...(await Promise.all(direct.map((lender) => lendersOf(lender, depth + 1)))).flat()];
 }
 
 async function linkObjects(from: string, to: string, signal: AbortSignal): Promise<void> {

@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { readAlternates } from "../../git/index.ts";
 import { filesBelow, totalBytes } from "../files-below.ts";
 import type { RepositoryLayout } from "../repository-layout.ts";
-import { readAlternates } from "./alternates.ts";
 import type { DiskView } from "./disk-repository.ts";
 
 /** As in Gitaly, older loose objects count as unreachable, because a repack would have packed them otherwise. */

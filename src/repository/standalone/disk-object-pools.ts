@@ -1,9 +1,12 @@
 import { dirname, join, relative, resolve } from "node:path";
-import { CodedError, toByteString } from "../../base/index.ts";
+import { CodedError, type RepositoryName, toByteString } from "../../base/index.ts";
+import { allAlternates, readAlternates } from "../../git/index.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
-import { dissociate, readAlternates, writeAlternate } from "./alternates.ts";
+import { dissociate, writeAlternate } from "./alternates.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { missingParts } from "./is-repository.ts";
+import { listRepositories } from "./list-repositories.ts";
+import type { StorageDirectory } from "./storage-directory.ts";
 
 /** Object pools as Gitaly keeps them: a member's `alternates` file names the pool's object directory. */
 export function diskObjectPools(disk: DiskAccess): ObjectPools {
@@ -32,4 +35,26 @@ export function diskObjectPools(disk: DiskAccess): ObjectPools {
     },
     unlink: (member, signal) => disk.change(member, ({ repository }) => dissociate(join(repository.gitDir, "objects"), signal), signal),
   };
+}
+
+/**
+ * Makes all members of a pool independent of it. A pool does not know its members, so this walks the storage. Errors: those of
+ * `ObjectPools.unlink`.
+ */
+export async function unlinkMembers(
+  pools: ObjectPools,
+  storage: StorageDirectory,
+  pool: RepositoryName,
+  signal: AbortSignal,
+): Promise<void> {
+  const poolDir = await storage.locate(pool.relativePath);
+  // A missing or broken pool has nothing to lend.
+  if ((await missingParts(toByteString(poolDir))).length > 0) return;
+  for await (const relativePath of listRepositories(storage.path, { prefix: "", after: "" }, signal)) {
+    const alternates = await allAlternates(join(storage.path, relativePath, "objects"));
+    if (!alternates.includes(join(poolDir, "objects"))) continue;
+    await pools.unlink({ storageName: pool.storageName, relativePath }, signal).catch((error: unknown) => {
+      if (!CodedError.is(error, "repository_not_found")) throw error;
+    });
+  }
 }

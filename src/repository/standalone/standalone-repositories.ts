@@ -21,7 +21,7 @@ import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { isRefName, type RefUpdate } from "../../refs/index.ts";
 import type { CustomHooks } from "../custom-hooks/custom-hooks.ts";
-import type { ObjectPools } from "../object-pools.ts";
+import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import type {
   CreateOptions,
   ForkOptions,
@@ -39,7 +39,7 @@ import { ConfigReader } from "./config-reader.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { diskCustomHooks } from "./disk-custom-hooks.ts";
 import { readFailure, writeFailure } from "./disk-error.ts";
-import { diskObjectPools } from "./disk-object-pools.ts";
+import { diskObjectPools, unlinkMembers } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
 import { DiskUpkeep } from "./disk-upkeep.ts";
 import { forkStandalone } from "./fork.ts";
@@ -230,6 +230,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async remove(name: RepositoryName, signal: AbortSignal): Promise<void> {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
+    if (isObjectPool(name)) await unlinkMembers(this.objectPools, storage, name, signal);
     const free = () => this.#moving.run(repository.gitDir, () => removeRepository(storage, name.relativePath, this.#deps.random), signal);
     const deleteFiles = await this.#writing(name, free);
     this.#repositories.delete(repository.gitDir);
