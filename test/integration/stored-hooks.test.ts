@@ -52,5 +52,10 @@ test("with hooks.run_stored a cluster runs them, keeps them through a collection
   const file = join(fixture.root, stored ?? "none");
   await writeFile(file, (await readFile(file, "utf8")).replace("pre-receive", "pre-recieve"));
   expect((await node.failure("gitaly.RepositoryService/GetCustomHooks", { repository })).code).toBe(status.DATA_LOSS);
-  expect((await node.failure(commitFiles, change)).code).toBe(status.DATA_LOSS);
+  // A push reads only the digest of hooks that the node has unpacked already.
+  expect((await node.failure(commitFiles, change)).message).toContain("the stored hook ran");
+  for (const damaged of [`1 ${"0".repeat(64)}\n[]`, "[]", ""]) {
+    await writeFile(file, damaged);
+    expect((await node.failure(commitFiles, change)).code).toBe(status.DATA_LOSS);
+  }
 });

@@ -1,8 +1,9 @@
+import { text } from "node:stream/consumers";
 import { CodedError, type RepositoryName } from "../../base/index.ts";
 import { attachmentKey, digestOfBytes, type Generation, type ObjectStore, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface AttachmentsDeps {
-  readonly store: Pick<ObjectStore, "get" | "put" | "delete">;
+  readonly store: Pick<ObjectStore, "get" | "open" | "put" | "delete">;
   readonly storage: Pick<RepositoryStorage, "newest">;
 }
 
@@ -11,6 +12,8 @@ const replacedBy = { "custom-hooks": "SetCustomHooks", "object-pool": "Disconnec
 type Kind = keyof typeof replacedBy;
 
 const format = "1";
+const headerPattern = new RegExp(`^${format} ([0-9a-f]{64})\n$`);
+const headerBytes = format.length + 66;
 const maxBytes = 128 * 1024 ** 2;
 
 /**
@@ -39,9 +42,7 @@ export class Attachments {
     const bytes = Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength);
     const json = bytes.subarray(bytes.indexOf("\n") + 1);
     const digest = digestOfBytes(json);
-    if (bytes.toString("latin1", 0, bytes.length - json.length) !== `${format} ${digest}\n`) {
-      throw new CodedError("corrupt", `the repository's ${kind} object is damaged; replace it with ${replacedBy[kind]}`, { key });
-    }
+    if (bytes.toString("latin1", 0, bytes.length - json.length) !== `${format} ${digest}\n`) throw damaged(kind, key);
     return { value: JSON.parse(json.toString()) as T, digest };
   }
 
@@ -57,6 +58,19 @@ export class Attachments {
     return problems;
   }
 
+  /** Reads only the digest that an attachment claims to have. Undefined if there is none. Errors: `corrupt`. */
+  async digestOf(life: Generation, kind: Kind, signal: AbortSignal): Promise<string | undefined> {
+    const key = attachmentKey(life, kind);
+    await using stream = await this.#deps.store.open(key, signal, { from: 0, to: headerBytes }).catch((error: unknown) => {
+      // The object is empty.
+      throw CodedError.is(error, "invalid_argument") ? damaged(kind, key) : error;
+    });
+    if (!stream) return undefined;
+    const digest = headerPattern.exec(await text(stream.body))?.[1];
+    if (digest === undefined) throw damaged(kind, key);
+    return digest;
+  }
+
   async put(life: Generation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
     const json = Buffer.from(JSON.stringify(value));
     await this.#deps.store.put(attachmentKey(life, kind), Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]), signal);
@@ -65,4 +79,8 @@ export class Attachments {
   async remove(life: Generation, kind: Kind, signal: AbortSignal): Promise<void> {
     await this.#deps.store.delete(attachmentKey(life, kind), signal);
   }
+}
+
+function damaged(kind: Kind, key: string): CodedError {
+  return new CodedError("corrupt", `the repository's ${kind} object is damaged; replace it with ${replacedBy[kind]}`, { key });
 }

@@ -51,10 +51,13 @@ export class StoredCustomHooks implements CustomHooks {
     const { storedHooksDir, clock, random } = this.#deps;
     if (storedHooksDir === undefined) return undefined;
     using deadline = startDeadline(clock, readTimeoutMs);
+    const digest = await this.#digestOf(name, deadline.signal);
+    if (digest === undefined) return undefined;
+    if (await stat(join(storedHooksDir, digest)).catch(() => undefined)) return join(storedHooksDir, digest);
+    // The hooks may have been replaced since.
     const stored = await this.#read(name, deadline.signal);
     if (!stored) return undefined;
     const dir = join(storedHooksDir, stored.digest);
-    if (await stat(dir).catch(() => undefined)) return dir;
     const files = decode(stored.value);
     checkHookFiles(files);
     const draft = `${dir}.${randomHex(random, 8)}`;
@@ -76,12 +79,17 @@ export class StoredCustomHooks implements CustomHooks {
     if (storedHooksDir !== undefined || clock.monotonic() - checkedAtMs < warnEveryMs) return;
     this.#checkedAtMs.set(name.relativePath, clock.monotonic());
     using deadline = startDeadline(clock, readTimeoutMs);
-    if (await this.#read(name, deadline.signal).catch(() => undefined)) this.#warn(name);
+    if (await this.#digestOf(name, deadline.signal).catch(() => undefined)) this.#warn(name);
   }
 
   async #read(name: RepositoryName, signal: AbortSignal): Promise<{ readonly value: StoredFile[]; readonly digest: string } | undefined> {
     const { attachments } = this.#deps;
     return await attachments.get<StoredFile[]>(await attachments.lifeOf(name, signal), "custom-hooks", signal);
+  }
+
+  async #digestOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
+    const { attachments } = this.#deps;
+    return await attachments.digestOf(await attachments.lifeOf(name, signal), "custom-hooks", signal);
   }
 
   #warn({ relativePath }: RepositoryName): void {

@@ -1,4 +1,4 @@
-import { rename, rm } from "node:fs/promises";
+import { lstat, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { type Random, randomHex } from "../../base/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
@@ -12,14 +12,9 @@ import { draftPrefix } from "./repository-life.ts";
 export function diskCustomHooks(disk: DiskAccess, random: Random): CustomHooks {
   const replace = async ({ storage, repository: { gitDir } }: FoundRepository, files: readonly HookFile[]) => {
     const draft = join(storage.tempDir, `${draftPrefix}${randomHex(random, 8)}`);
-    const [current, next, previous] = [join(gitDir, "custom_hooks"), join(draft, "next"), join(draft, "previous")];
     try {
-      await writeHookDirectory(next, files);
-      await rename(current, previous).catch(undefinedIfGone);
-      await rename(next, current).catch(async (error: unknown) => {
-        await rename(previous, current).catch(undefinedIfGone);
-        throw error;
-      });
+      await writeHookDirectory(draft, files);
+      await moveOver(draft, join(gitDir, "custom_hooks"));
       await sync(gitDir);
     } finally {
       await rm(draft, { recursive: true, force: true });
@@ -32,4 +27,21 @@ export function diskCustomHooks(disk: DiskAccess, random: Random): CustomHooks {
       await disk.change(name, (found) => replace(found, files), signal);
     },
   };
+}
+
+/**
+ * Gives `to` the content of `from`. No system call that Node offers swaps two directories, so each file replaces its predecessor atomically,
+ * and obsolete files go last. A push during the swap, or after a crash in it, finds every hook in its old or its new version.
+ */
+async function moveOver(from: string, to: string): Promise<void> {
+  const [next, current] = await Promise.all([lstat(from), lstat(to).catch(undefinedIfGone)]);
+  if (!next.isDirectory() || !current?.isDirectory()) {
+    if (current && next.isDirectory() !== current.isDirectory()) await rm(to, { recursive: true });
+    return await rename(from, to);
+  }
+  const names = new Set(await readdir(from));
+  for (const name of names) await moveOver(join(from, name), join(to, name));
+  await sync(to);
+  for (const name of await readdir(to)) if (!names.has(name)) await rm(join(to, name), { recursive: true });
+  await sync(to);
 }
