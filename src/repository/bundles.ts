@@ -1,6 +1,7 @@
-import { type ByteString, type Caller, CodedError, neverAborted, type RepositoryName } from "../base/index.ts";
+import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle, type PushReport, pushOf } from "../git/index.ts";
 import { defaultHead, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
+import { createFilled } from "./create-filled.ts";
 import type { CreateOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 const branches = "refs/heads/";
@@ -28,7 +29,7 @@ export async function fetchBundle(
   if (head !== undefined) await repositories.setHead(name, head, signal, caller);
 }
 
-/** Creates a repository with all that a git bundle has. Errors: `repository_exists`, and those of `fetchBundle` and `Repositories.create`. */
+/** Creates a repository with all that a git bundle has. Errors: those of `createFilled` and `fetchBundle`. */
 export async function createFromBundle(
   repositories: Repositories,
   name: RepositoryName,
@@ -42,15 +43,11 @@ export async function createFromBundle(
   const open = await openBundle(bundle);
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
-  await repositories.create(name, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, signal, caller);
-  try {
+  const fill = async () => {
     await using write = await repositories.write(name, signal, caller);
     await push(write, open, signal);
-  } catch (error) {
-    // Also if the caller has given up. The first error says more than that of a store that refuses this too.
-    await repositories.remove(name, neverAborted, caller).catch(() => {});
-    throw error;
-  }
+  };
+  await createFilled({ repositories, name, caller }, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, fill, signal);
 }
 
 async function push(write: RepositoryWrite, { refs, objectFormat, prerequisites, pack }: OpenBundle, signal: AbortSignal): Promise<void> {

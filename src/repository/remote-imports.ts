@@ -1,7 +1,8 @@
-import { type Caller, CodedError, neverAborted, type RepositoryName } from "../base/index.ts";
+import { type Caller, CodedError, type RepositoryName } from "../base/index.ts";
 import { type Git, type PushReport, pushOf, type Remote, type RemoteFetch } from "../git/index.ts";
 import { defaultHead, isRefName, isZeroOid, type RefUpdate } from "../refs/index.ts";
 import { checkReport } from "./bundles.ts";
+import { createFilled } from "./create-filled.ts";
 import type { Repositories } from "./repositories.ts";
 
 /** A repository that gets refs from a remote. */
@@ -19,19 +20,19 @@ export interface ImportTarget {
 export async function fetchRemote(
   target: ImportTarget,
   remote: Remote,
-  wish: RemoteFetch,
+  options: RemoteFetch,
   signal: AbortSignal,
 ): Promise<readonly RefUpdate[]> {
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   await using session = await target.openRemote(remote, await version.read(async (view) => view, signal), signal);
-  const updates = (await session.fetch(wish, signal)).filter(({ ref }) => isRefName(ref) && !version.symbolicRefs.has(ref));
+  const updates = (await session.fetch(options, signal)).filter(({ ref }) => isRefName(ref) && !version.symbolicRefs.has(ref));
   await importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
   return updates;
 }
 
 /**
  * Creates a repository with the branches and tags of a remote, or with `mirror` all its refs. A failure leaves no repository. Errors:
- * `repository_exists`, those of `fetchRemote`.
+ * those of `createFilled` and `fetchRemote`.
  */
 export async function createFromRemote(
   target: ImportTarget,
@@ -39,7 +40,7 @@ export async function createFromRemote(
   { mirror }: { readonly mirror: boolean },
   signal: AbortSignal,
 ): Promise<void> {
-  const { repositories, openRemote, name, caller } = target;
+  const { repositories, openRemote, name } = target;
   if (await repositories.exists(name, signal)) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
@@ -53,15 +54,9 @@ export async function createFromRemote(
   // Without the remote's word, HEAD is the first branch that has its commit.
   const head = targets.get("HEAD") ?? [...refs].find(([ref, oid]) => ref.startsWith("refs/heads/") && oid === refs.get("HEAD"))?.[0];
   const headChosen = head !== undefined && isRefName(head);
-  await repositories.create(name, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, signal, caller);
-  try {
-    const updates = fetched.filter(({ ref }) => isRefName(ref));
-    await importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
-  } catch (error) {
-    // Also if the caller has given up. The first error says more than that of a store that refuses this too.
-    await repositories.remove(name, neverAborted, caller).catch(() => {});
-    throw error;
-  }
+  const updates = fetched.filter(({ ref }) => isRefName(ref));
+  const fill = () => importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
+  await createFilled(target, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, fill, signal);
 }
 
 /**

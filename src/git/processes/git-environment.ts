@@ -32,12 +32,22 @@ export interface GitEnvironmentOptions {
   readonly directories?: GitDirectories | undefined;
   /** Whether to set GIT_DIR. Commands that take the repository as an argument do not need it. */
   readonly setGitDir: boolean;
+  /** Whether the child contacts another server. */
+  readonly isRemote?: boolean | undefined;
   readonly protocol?: string | undefined;
   /** A key with several values gets them all, in their order. */
   readonly config: Readonly<Record<string, string | readonly string[]>>;
 }
 
-/** The complete environment of a git child. Only PATH comes from this process. */
+/** The variables of this process that select a proxy and the trusted authorities, each with the names under which git gets it. */
+const networkVariables: readonly (readonly [string, ...string[]])[] = [
+  ...["all_proxy", "http_proxy", "HTTP_PROXY", "https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY"].map((name) => [name] as const),
+  // A libcurl that is built with GnuTLS, as Debian's is, ignores OpenSSL's variables.
+  ["SSL_CERT_FILE", "GIT_SSL_CAINFO"],
+  ["SSL_CERT_DIR", "GIT_SSL_CAPATH"],
+];
+
+/** The complete environment of a git child. Only PATH comes from this process, and the network settings if the child contacts a remote. */
 export function gitEnvironment(options: GitEnvironmentOptions): Record<string, string> {
   const env: Record<string, string> = {
     PATH: searchPath(),
@@ -49,6 +59,10 @@ export function gitEnvironment(options: GitEnvironmentOptions): Record<string, s
     GIT_CONFIG_GLOBAL: "/dev/null",
     GIT_TERMINAL_PROMPT: "0",
   };
+  for (const names of options.isRemote ? networkVariables : []) {
+    const value = process.env[names[0]];
+    if (value) for (const name of names) env[name] = value;
+  }
   const { directories } = options;
   if (directories) {
     if (options.setGitDir) env["GIT_DIR"] = directories.gitDir;

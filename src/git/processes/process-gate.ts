@@ -77,11 +77,11 @@ export interface GitChild extends AsyncDisposable {
 export class ProcessGate {
   readonly #options: ProcessGateOptions;
   readonly #deps: ProcessGateDeps;
-  readonly #places: Semaphore;
+  readonly #permits: Semaphore;
   /** Of their own: a slow hook, or one that fetches from this node, must not keep git waiting. */
-  readonly #hookPlaces: Semaphore;
+  readonly #hookPermits: Semaphore;
   /** Also separate: a slow remote must not keep git waiting, and the remote may be this node. */
-  readonly #remotePlaces: Semaphore;
+  readonly #remotePermits: Semaphore;
   readonly #running: Gauge;
   readonly #started: Counter;
   readonly #waitingSeconds: Histogram;
@@ -90,9 +90,9 @@ export class ProcessGate {
   constructor(options: ProcessGateOptions, deps: ProcessGateDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#places = new Semaphore(options.maxChildren, options.maxWaiting);
-    this.#hookPlaces = new Semaphore(options.maxChildren, options.maxWaiting);
-    this.#remotePlaces = new Semaphore(options.maxChildren, options.maxWaiting);
+    this.#permits = new Semaphore(options.maxChildren, options.maxWaiting);
+    this.#hookPermits = new Semaphore(options.maxChildren, options.maxWaiting);
+    this.#remotePermits = new Semaphore(options.maxChildren, options.maxWaiting);
     const buckets = [0.001, 0.002, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 10];
     this.#running = deps.metrics.gauge("gitaly_commands_running", "Running git processes");
     this.#started = deps.metrics.counter("gitaly_cluster_git_commands_total", "Git processes started", ["command"]);
@@ -107,7 +107,7 @@ export class ProcessGate {
 
   /** The children of single calls that run now. */
   get running(): number {
-    return this.#places.held;
+    return this.#permits.held;
   }
 
   /** Starts a child, which ends when `signal` aborts. Errors: `limit_exceeded`, `git_failed`, the signal's reason. */
@@ -129,6 +129,7 @@ export class ProcessGate {
       directories,
       setGitDir: command !== "upload-pack" && command !== "upload-archive",
       protocol,
+      isRemote: invocation.isRemote,
       config: mark === undefined ? config : { ...config, "gitaly.mark": mark },
     });
     const file = program ?? this.#deps.program.path;
@@ -139,9 +140,9 @@ export class ProcessGate {
       cwd: directories?.gitDir ?? "/",
       ...(background ? { background } : {}),
     });
-    // A filter works for another child. If it had to wait for a place, both could wait for ever.
-    const places = longLived || background || isFilter ? undefined : invocation.isRemote ? this.#remotePlaces : this.#places;
-    return await this.#launch(request, { label: command, places, hasDeadline: !longLived, onStderr }, signal);
+    // A filter works for another child. If it had to wait for a permit, both could wait for ever.
+    const permits = longLived || background || isFilter ? undefined : invocation.isRemote ? this.#remotePermits : this.#permits;
+    return await this.#launch(request, { label: command, permits, hasDeadline: !longLived, onStderr }, signal);
   }
 
   /** Starts a hook, which ends when `signal` aborts. Errors: those of `start`. */
@@ -153,7 +154,7 @@ export class ProcessGate {
       cwd: hook.directories.gitDir,
       mayLeavePrograms: true,
     });
-    return await this.#launch(request, { label: "hook", places: this.#hookPlaces, hasDeadline: true, onStderr: hook.onStderr }, signal);
+    return await this.#launch(request, { label: "hook", permits: this.#hookPermits, hasDeadline: true, onStderr: hook.onStderr }, signal);
   }
 
   async #launch(request: () => SpawnRequest, options: LaunchOptions, signal: AbortSignal): Promise<GitChild> {
@@ -161,7 +162,7 @@ export class ProcessGate {
     const askedMs = clock.monotonic();
     // A child without a deadline serves later calls as well.
     const span = options.hasDeadline ? this.#deps.tracer?.begin(`git ${options.label}`) : undefined;
-    const place = await options.places?.acquire(signal).catch((error: unknown) => {
+    const permit = await options.permits?.acquire(signal).catch((error: unknown) => {
       span?.end(error);
       throw error;
     });
@@ -179,9 +180,9 @@ export class ProcessGate {
         span?.end();
       });
       const deadline = options.hasDeadline ? startDeadline(clock, this.#options.deadlineMs, signal) : undefined;
-      return new GatedChild(this.#options, { clock, child, place, deadline, signal: deadline?.signal ?? signal });
+      return new GatedChild(this.#options, { clock, child, permit, deadline, signal: deadline?.signal ?? signal });
     } catch (error) {
-      place?.[Symbol.dispose]();
+      permit?.[Symbol.dispose]();
       span?.end(error);
       throw error;
     }
@@ -191,7 +192,7 @@ export class ProcessGate {
 interface LaunchOptions {
   /** The child's name in the metrics. */
   readonly label: string;
-  readonly places: Semaphore | undefined;
+  readonly permits: Semaphore | undefined;
   readonly hasDeadline: boolean;
   readonly onStderr: ((chunk: Uint8Array) => void) | undefined;
 }
@@ -199,7 +200,7 @@ interface LaunchOptions {
 interface GatedChildDeps {
   readonly clock: Clock;
   readonly child: SpawnedChild;
-  readonly place: Disposable | undefined;
+  readonly permit: Disposable | undefined;
   readonly deadline: Deadline | undefined;
   readonly signal: AbortSignal;
 }
@@ -229,7 +230,7 @@ class GatedChild implements GitChild {
       signal.removeEventListener("abort", this.#onAbort);
       deps.deadline?.[Symbol.dispose]();
       for (const timer of this.#timers) timer[Symbol.dispose]();
-      deps.place?.[Symbol.dispose]();
+      deps.permit?.[Symbol.dispose]();
     });
     if (signal.aborted) this.#end();
     else signal.addEventListener("abort", this.#onAbort, { once: true });

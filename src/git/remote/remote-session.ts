@@ -7,6 +7,7 @@ import { type GitInvocation, gitFailed, type ProcessGate } from "../processes/pr
 import { readOutput } from "../processes/read-output.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import type { RepositoryView } from "../repository-view.ts";
+import { FetchErrors } from "./fetch-errors.ts";
 import { type Remote, remoteAddress } from "./remote-address.ts";
 import { sshCommand } from "./ssh-command.ts";
 
@@ -109,19 +110,15 @@ export class RemoteSession implements AsyncDisposable {
   async fetch({ refspecs, force, prune, tags }: RemoteFetch, signal: AbortSignal): Promise<readonly RefUpdate[]> {
     if (refspecs.some((refspec) => /\p{Cc}/u.test(refspec))) throw new CodedError("invalid_argument", "a refspec has a control character");
     const flags = ["--no-recurse-submodules", tags ? "--tags" : "--no-tags", ...(force ? ["--force"] : []), ...(prune ? ["--prune"] : [])];
-    let [said, hasRejected] = ["", false];
-    const onStderr = (chunk: Uint8Array) => {
-      said = said.slice(-20) + Buffer.from(chunk).toString("latin1");
-      hasRejected ||= said.includes(" ! [rejected]");
-    };
+    const stderr = new FetchErrors();
+    const onStderr = (chunk: Uint8Array) => stderr.push(chunk);
     const stop = new AbortController();
     using linked = linkSignals(signal, stop.signal);
     this.#watchSize(linked.signal).catch((error: unknown) => stop.abort(error));
     try {
       const config = { "remote.origin.fetch": refspecs };
       const { exit } = await this.#contact({ command: "fetch", flags: [...flags, "origin"], config, onStderr }, linked.signal);
-      // Git also exits with 1 if it has only left some refs alone.
-      if (exit.code !== 0 && !(exit.code === 1 && hasRejected)) throw remoteFailure(exit);
+      if (exit.code !== 0 && !(exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure(exit);
     } finally {
       stop.abort();
     }

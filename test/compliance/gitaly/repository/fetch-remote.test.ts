@@ -52,6 +52,21 @@ onEachKindOfNode((node) => {
     expect(await refsOn(node, repository)).toEqual({ "refs/remotes/upstream/main": tip });
   });
 
+  test("a ref that is no fast-forward does not hide the failure of another", async () => {
+    await using remote = await startRemote();
+    const { work, url } = remote;
+    await work.commit("a", "1");
+    await work.git("branch", "topic");
+    const request = { repository: await node.create(), remoteParams: { url }, noPrune: true };
+    await node.call(method, request);
+    await work.git("commit", "-q", "--amend", "-m", "Rewritten");
+    await work.git("branch", "-m", "topic", "topic/below");
+    expect(await node.failure(method, request)).toMatchObject({
+      code: status.FAILED_PRECONDITION,
+      message: expect.stringContaining("topic/below"),
+    });
+  });
+
   test("gives up on a silent remote after the timeout", async () => {
     await using silent = await listenHttp(() => {});
     const request = { repository: await node.create(), remoteParams: { url: silent.url }, timeout: 1 };
