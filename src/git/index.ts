@@ -50,4 +50,6 @@ export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
 export type { RemoteFetch, RemoteRefs, RemoteSession } from "./remote/remote-session.ts";
 export type { ObjectSnapshot, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+export type { Verify } from "./signing/openpgp-keyring.ts";
+export { readSignatureClaims } from "./signing/openpgp-signature.ts";
 export type { Signer, SignerOptions } from "./signing/signer.ts";

@@ -323,7 +323,7 @@ export class ServicesFixture {
       throw new Error("not expected in this test");
     };
     return {
-      signer: { committer: undefined, sign: async () => undefined, hasSigned: async () => false },
+      signer: { committer: undefined, sign: async () => undefined, hasSigned: async () => false, openKeyring: none },
       version: "2.45.0",
       running: 0,
       advertise: none,

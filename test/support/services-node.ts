@@ -96,7 +96,7 @@ export async function startServicesNode(
   repositories.set(clustered);
   const smartHttp = createSmartHttp(repositories);
   const conversations = createConversations(repositories, { clock: systemClock });
-  const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, conversations };
+  const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, conversations, filterHistory: git.filterHistory };
   const front = await startSmartHttpFront(smartHttp, change.caller);
   return {
     deps,

@@ -1,20 +1,32 @@
 import { CodedError } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
+import { readLines } from "../read-lines.ts";
 
 /**
  * Makes a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns for which there is no ref do
  * not count. Errors: `failed_precondition` if the bundle would be empty, `git_failed`.
  */
 export async function* bundle(
-  version: Pick<RepositoryVersion, "output">,
+  version: Pick<RepositoryVersion, "output" | "refs">,
   patterns: AsyncIterable<Uint8Array> | undefined,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const flags = ["create", "-", ...(patterns ? ["--ignore-missing", "--stdin"] : ["--single-worktree", "--all"])];
   try {
-    yield* version.output({ command: "bundle", flags, withRefs: true, ...(patterns ? { input: patterns } : {}) }, signal);
+    yield* version.output(
+      { command: "bundle", flags, withRefs: true, ...(patterns ? { input: withoutAll(version, patterns) } : {}) },
+      signal,
+    );
   } catch (error) {
     if (!CodedError.is(error, "git_failed") || !/refusing to create empty bundle/i.test(String(error.fields["stderr"]))) throw error;
     throw new CodedError("failed_precondition", "create bundle: refusing to create empty bundle", {}, { cause: error });
+  }
+}
+
+/** Replaces `--all`, which gitaly-backup sends for an increment, by the names of the refs. Git takes it on its standard input only from 2.42 on. */
+async function* withoutAll({ refs }: Pick<RepositoryVersion, "refs">, patterns: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const all = () => `${Array.from(refs.withPrefix("refs/"), ({ name }) => `${name}\n`).join("")}HEAD`;
+  for await (const lines of readLines(patterns)) {
+    for (const line of lines) yield Buffer.from(`${line === "--all" ? all() : line}\n`, "latin1");
   }
 }

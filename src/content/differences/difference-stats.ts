@@ -1,7 +1,7 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
-import { readDiffTree, type TreePair } from "./diff-tree.ts";
+import { type DifferenceOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
 
 /** How many lines of a file changed. */
 export interface FileStats {
@@ -17,10 +17,10 @@ export interface FileStats {
 /** Counts the changed lines of each file that differs between two trees. Errors: `git_failed`. */
 export function differenceStats(
   version: Pick<RepositoryVersion, "output">,
-  { oldTree, newTree }: TreePair,
+  { oldTree, newTree, ignoredSpace }: TreePair & Pick<DifferenceOptions, "ignoredSpace">,
   signal: AbortSignal,
 ): AsyncGenerator<FileStats> {
-  const command = { flags: ["-z", "--numstat", "--find-renames=50%"], revisions: [oldTree, newTree] };
+  const command = { flags: ["-z", "--numstat", "--find-renames=50%", ...patchFlags({ ignoredSpace })], revisions: [oldTree, newTree] };
   const read = async function* (stream: ByteStream) {
     for (let file = await readStats(stream); file; file = await readStats(stream)) yield file;
   };

@@ -30,7 +30,8 @@ export async function openPgpKey(key: ByteString, { signing, checking }: KeyDire
   };
 }
 
-function flagsOf({ dir }: KeyUse, ...flags: ByteString[]): ByteString[] {
+/** The flags for gpg in the directory of a use. */
+export function flagsOf({ dir }: KeyUse, ...flags: ByteString[]): ByteString[] {
   return [`--homedir=${dir}`, ...gpgFlags, ...flags];
 }
 

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { type ByteString, CodedError, errnoOf, toByteString } from "../../base/index.ts";
 import { KeyDirectory, type KeyDirectoryDeps } from "./key-directory.ts";
 import { openPgpKey } from "./openpgp-key.ts";
+import { openKeyring, type Verify } from "./openpgp-keyring.ts";
 import type { SigningKey } from "./signing-key.ts";
 import { openSshKey } from "./ssh-key.ts";
 
@@ -25,6 +26,8 @@ export interface Signer {
   sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString | undefined>;
   /** Whether the current key or a rotated one made `signature` for `text`. Errors: those of `sign`. */
   hasSigned(text: Uint8Array, signature: ByteString, signal: AbortSignal): Promise<boolean>;
+  /** Prepares to verify signatures against the armored OpenPGP public keys of others. Errors: those of `sign`. */
+  openKeyring(keys: readonly ByteString[], signal: AbortSignal): Promise<Verify>;
 }
 
 /** Reads the keys and tries the current one. `dir` is for private files. Errors: `bad_config`. */
@@ -50,7 +53,9 @@ export async function openSigner(
   };
   const current = signingKey === undefined ? undefined : await add(signingKey, "git.signing_key");
   for (const path of rotatedSigningKeys) await add(path, "git.rotated_signing_keys");
+  const verifying = new KeyDirectory({ path: resolve(options.dir, "verify") }, deps);
   return {
+    openKeyring: (publicKeys, signal) => openKeyring(publicKeys, verifying, signal),
     committer: name?.trim() && email?.trim() ? { name: toByteString(name), email: toByteString(email) } : undefined,
     publicKey: current?.publicKey,
     sign: async (text, signal) => await current?.sign(text, signal),

@@ -69,6 +69,7 @@ import type { UserFFBranchResponse as _gitaly_UserFFBranchResponse, UserFFBranch
 import type { UserMergeBranchError as _gitaly_UserMergeBranchError, UserMergeBranchError__Output as _gitaly_UserMergeBranchError__Output } from './gitaly/UserMergeBranchError.ts';
 import type { UserMergeBranchRequest as _gitaly_UserMergeBranchRequest, UserMergeBranchRequest__Output as _gitaly_UserMergeBranchRequest__Output } from './gitaly/UserMergeBranchRequest.ts';
 import type { UserMergeBranchResponse as _gitaly_UserMergeBranchResponse, UserMergeBranchResponse__Output as _gitaly_UserMergeBranchResponse__Output } from './gitaly/UserMergeBranchResponse.ts';
+import type { UserMergeToRefError as _gitaly_UserMergeToRefError, UserMergeToRefError__Output as _gitaly_UserMergeToRefError__Output } from './gitaly/UserMergeToRefError.ts';
 import type { UserMergeToRefRequest as _gitaly_UserMergeToRefRequest, UserMergeToRefRequest__Output as _gitaly_UserMergeToRefRequest__Output } from './gitaly/UserMergeToRefRequest.ts';
 import type { UserMergeToRefResponse as _gitaly_UserMergeToRefResponse, UserMergeToRefResponse__Output as _gitaly_UserMergeToRefResponse__Output } from './gitaly/UserMergeToRefResponse.ts';
 import type { UserRebaseConfirmableError as _gitaly_UserRebaseConfirmableError, UserRebaseConfirmableError__Output as _gitaly_UserRebaseConfirmableError__Output } from './gitaly/UserRebaseConfirmableError.ts';
@@ -192,6 +193,7 @@ export interface ProtoGrpcType {
     UserMergeBranchError: MessageTypeDefinition<_gitaly_UserMergeBranchError, _gitaly_UserMergeBranchError__Output>
     UserMergeBranchRequest: MessageTypeDefinition<_gitaly_UserMergeBranchRequest, _gitaly_UserMergeBranchRequest__Output>
     UserMergeBranchResponse: MessageTypeDefinition<_gitaly_UserMergeBranchResponse, _gitaly_UserMergeBranchResponse__Output>
+    UserMergeToRefError: MessageTypeDefinition<_gitaly_UserMergeToRefError, _gitaly_UserMergeToRefError__Output>
     UserMergeToRefRequest: MessageTypeDefinition<_gitaly_UserMergeToRefRequest, _gitaly_UserMergeToRefRequest__Output>
     UserMergeToRefResponse: MessageTypeDefinition<_gitaly_UserMergeToRefResponse, _gitaly_UserMergeToRefResponse__Output>
     UserRebaseConfirmableError: MessageTypeDefinition<_gitaly_UserRebaseConfirmableError, _gitaly_UserRebaseConfirmableError__Output>

@@ -48,6 +48,7 @@ import type { FsckRequest as _gitaly_FsckRequest, FsckRequest__Output as _gitaly
 import type { FsckResponse as _gitaly_FsckResponse, FsckResponse__Output as _gitaly_FsckResponse__Output } from './gitaly/FsckResponse.ts';
 import type { GenerateBundleURIRequest as _gitaly_GenerateBundleURIRequest, GenerateBundleURIRequest__Output as _gitaly_GenerateBundleURIRequest__Output } from './gitaly/GenerateBundleURIRequest.ts';
 import type { GenerateBundleURIResponse as _gitaly_GenerateBundleURIResponse, GenerateBundleURIResponse__Output as _gitaly_GenerateBundleURIResponse__Output } from './gitaly/GenerateBundleURIResponse.ts';
+import type { GetArchiveError as _gitaly_GetArchiveError, GetArchiveError__Output as _gitaly_GetArchiveError__Output } from './gitaly/GetArchiveError.ts';
 import type { GetArchiveRequest as _gitaly_GetArchiveRequest, GetArchiveRequest__Output as _gitaly_GetArchiveRequest__Output } from './gitaly/GetArchiveRequest.ts';
 import type { GetArchiveResponse as _gitaly_GetArchiveResponse, GetArchiveResponse__Output as _gitaly_GetArchiveResponse__Output } from './gitaly/GetArchiveResponse.ts';
 import type { GetConfigRequest as _gitaly_GetConfigRequest, GetConfigRequest__Output as _gitaly_GetConfigRequest__Output } from './gitaly/GetConfigRequest.ts';
@@ -206,6 +207,7 @@ export interface ProtoGrpcType {
     FsckResponse: MessageTypeDefinition<_gitaly_FsckResponse, _gitaly_FsckResponse__Output>
     GenerateBundleURIRequest: MessageTypeDefinition<_gitaly_GenerateBundleURIRequest, _gitaly_GenerateBundleURIRequest__Output>
     GenerateBundleURIResponse: MessageTypeDefinition<_gitaly_GenerateBundleURIResponse, _gitaly_GenerateBundleURIResponse__Output>
+    GetArchiveError: MessageTypeDefinition<_gitaly_GetArchiveError, _gitaly_GetArchiveError__Output>
     GetArchiveRequest: MessageTypeDefinition<_gitaly_GetArchiveRequest, _gitaly_GetArchiveRequest__Output>
     GetArchiveResponse: MessageTypeDefinition<_gitaly_GetArchiveResponse, _gitaly_GetArchiveResponse__Output>
     GetConfigRequest: MessageTypeDefinition<_gitaly_GetConfigRequest, _gitaly_GetConfigRequest__Output>

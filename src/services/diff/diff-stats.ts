@@ -6,6 +6,7 @@ import { chunkedAsync } from "../chunked.ts";
 import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
+import { ignoredSpaces } from "./ignored-space.ts";
 
 /** DiffStats: how many lines of each file differ between two commits. */
 export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -15,7 +16,7 @@ export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageName
     await using version = await openForRead(deps, name, call);
     checkCompared(request);
     const trees = await comparedTrees(request, version, call.signal);
-    const files = differenceStats(version, trees, call.signal);
+    const files = differenceStats(version, { ...trees, ignoredSpace: ignoredSpaces[request.whitespaceChanges] }, call.signal);
     for await (const group of chunkedAsync(files, ({ path, oldPath = "" }) => path.length + oldPath.length + 24)) {
       const stats = group.map(({ path, oldPath, linesAdded, linesRemoved }) => ({
         path: Buffer.from(path, "latin1"),

@@ -18,7 +18,8 @@ export function getPatchId(deps: Pick<ServicesDeps, "repositories" | "storageNam
     for (const revision of revisions) checkRevision(splitRevisionPath(revision).revision);
     await using version = await openForRead(deps, name, call);
     const [from, to] = await Promise.all(revisions.map((revision) => findSide(version, revision, call.signal)));
-    return { patchId: await patchId(version, [from as PatchSide, to as PatchSide], { withContext: !request.contextFree }, call.signal) };
+    const options = { withContext: !request.contextFree, asWhole: request.wholeDiffHash };
+    return { patchId: await patchId(version, [from as PatchSide, to as PatchSide], options, call.signal) };
   };
 }
 

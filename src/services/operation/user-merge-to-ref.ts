@@ -2,7 +2,7 @@ import { CodedError, displayText } from "../../base/index.ts";
 import { Draft, MergeConflict, mergeCommits } from "../../edits/index.ts";
 import type { UserMergeToRefRequest__Output } from "../../proto/gen/gitaly/UserMergeToRefRequest.ts";
 import type { UserMergeToRefResponse } from "../../proto/gen/gitaly/UserMergeToRefResponse.ts";
-import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { callerAs } from "../caller-of.ts";
 import { checkFilled } from "../check-filled.ts";
@@ -36,7 +36,18 @@ export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const commitId = await mergeCommits(draft, merge, signal).catch((error: unknown) => {
       if (!(error instanceof MergeConflict || CodedError.is(error, "git_failed"))) throw error;
       const what = `source_sha ${theirs} and target_sha ${ours} at ${displayText(ref)}`;
-      throw new CodedError("failed_precondition", `Failed to create merge commit for ${what}`, error.fields);
+      const text = `Failed to create merge commit for ${what}`;
+      if (!(error instanceof MergeConflict)) throw new CodedError("failed_precondition", text, error.fields);
+      const mergeConflict = {
+        conflictingFiles: error.files.map((file) => Buffer.from(file, "latin1")),
+        conflictingCommitIds: [ours, theirs],
+      };
+      throw new DetailedError(
+        "failed_precondition",
+        text,
+        { type: "gitaly.UserMergeToRefError", message: { mergeConflict } },
+        error.fields,
+      );
     });
     await moveTargetRef(write, { ref, oldOid, newOid: commitId }, await draft.toPush(commitId, [ours, theirs], signal), "Could", signal);
     await new CallerConsistency(deps, call).changed(name);

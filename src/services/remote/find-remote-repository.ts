@@ -6,9 +6,12 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 /** FindRemoteRepository: whether a URL leads to a repository with a HEAD. */
 export function findRemoteRepository(deps: Pick<ServicesDeps, "openRemote">) {
-  return async ({ remote: url }: FindRemoteRepositoryRequest__Output, { signal }: CallContext): Promise<FindRemoteRepositoryResponse> => {
+  return async (
+    { remote: url, resolvedAddress }: FindRemoteRepositoryRequest__Output,
+    { signal }: CallContext,
+  ): Promise<FindRemoteRepositoryResponse> => {
     if (url === "") throw new CodedError("invalid_argument", "empty remote can't be checked.");
-    await using session = await deps.openRemote({ url }, { objectFormat: "sha1" }, signal);
+    await using session = await deps.openRemote({ url, resolvedAddress }, { objectFormat: "sha1" }, signal);
     try {
       return { exists: (await session.list({ headOnly: true }, signal)).refs.has("HEAD") };
     } catch (error) {

@@ -5,7 +5,7 @@ import type { GetArchiveRequest__Output } from "../../proto/gen/gitaly/GetArchiv
 import type { GetArchiveResponse } from "../../proto/gen/gitaly/GetArchiveResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { type CallContext, targetRepository } from "../../rpc/index.ts";
+import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { inStep } from "../named-step.ts";
 import { openForRead } from "../open-for-read.ts";
 import { quoted } from "../quoted.ts";
@@ -31,7 +31,7 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     inStep("invalid commitId", () => checkRevision(revision));
     if (!format) throw new CodedError("invalid_argument", "invalid format");
     await using version = await openForRead(deps, name, call);
-    const chosen = await choose(version, revision, { path, exclude, elide: request.elidePath }, call.signal);
+    const chosen = await choose(version, revision, { path, exclude, request }, call.signal);
     const project = { ...name, glRepository: request.repository?.glRepository ?? "" };
     const options = {
       format,
@@ -63,7 +63,11 @@ function cleanPath(path: ByteString): ByteString {
 async function choose(
   version: RepositoryVersion,
   revision: ByteString,
-  { path, exclude, elide }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly elide: boolean },
+  {
+    path,
+    exclude,
+    request,
+  }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly request: GetArchiveRequest__Output },
   signal: AbortSignal,
 ): Promise<Choice & { readonly oid: string }> {
   const isRoot = path === ".";
@@ -71,11 +75,15 @@ async function choose(
     (await version.describeObject(revision, { as: "commit" }, signal)) ?? (await version.describeObject(revision, { as: "tree" }, signal));
   const at = (below: ByteString) => version.describeObject(revision, { as: "tree", ...(below === "." ? {} : { path: below }) }, signal);
   const found = root && (await at(path));
-  if (!found || (isRoot && found.sizeBytes === 0)) throw new CodedError("failed_precondition", "path doesn't exist", { path });
+  const missing = (text: string, message: object, one: ByteString) =>
+    new DetailedError("failed_precondition", `${text} doesn't exist`, { type: "gitaly.GetArchiveError", message }, { path: one });
+  if (!root) throw new CodedError("failed_precondition", "path doesn't exist", { path });
+  if (!found) throw missing("path", { archivePathNotFound: { path: request.path } }, path);
+  if (isRoot && found.sizeBytes === 0) throw missing("path", { emptyRootTree: {} }, path);
   for (const [index, one] of exclude.entries()) {
-    if (!(await at(one))) throw new CodedError("failed_precondition", `exclude[${index}] doesn't exist`, { path: one });
+    if (!(await at(one))) throw missing(`exclude[${index}]`, { excludePathNotFound: { index, path: request.exclude[index] } }, one);
   }
-  if (!elide || isRoot) return { oid: root.oid, path: isRoot ? undefined : path, exclude };
+  if (!request.elidePath || isRoot) return { oid: root.oid, path: isRoot ? undefined : path, exclude };
   const stray = exclude.find((one) => !one.startsWith(`${path}/`));
   if (stray !== undefined) {
     throw new CodedError("invalid_argument", `invalid exclude: ${quoted(stray)} is not a subdirectory of ${quoted(path)}`);

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
@@ -135,6 +136,53 @@ onEachKindOfNode((node) => {
       ["1700000000", undefined],
       [undefined, undefined],
     ]);
+  });
+
+  test("GetArchive says which path is missing", async () => {
+    const detailOf = async (request: object) =>
+      (await node.failure("gitaly.RepositoryService/GetArchive", { repository, commitId: "main", ...request })).detail;
+    expect(await detailOf({ path: bytes("./none") })).toMatchObject({
+      type: "gitaly.GetArchiveError",
+      message: { archivePathNotFound: { path: bytes("./none") } },
+    });
+    expect(await detailOf({ exclude: [bytes("a"), bytes("none/")] })).toMatchObject({
+      message: { excludePathNotFound: { index: 1, path: bytes("none/") } },
+    });
+    expect(await detailOf({ commitId: "4b825dc642cb6eb9a060e54bf8d69288fbee4904" })).toMatchObject({ message: { emptyRootTree: {} } });
+    expect(await detailOf({ commitId: "unknown" })).toBeUndefined();
+  });
+
+  test("DiffStats ignores white space, and GetPatchID hashes the whole diff", async () => {
+    await using changes = await TempRepo.create();
+    for (const name of ["amount", "any"]) await changes.commit(name, "a b\n");
+    const leftCommitId = await changes.commit("binary", "\0 1");
+    await changes.commit("amount", "a   b\n");
+    await changes.commit("any", "ab\n");
+    const rightCommitId = await changes.commit("binary", "\0 2");
+    const target = { repository: await node.publish(changes) };
+    const changed = async (whitespaceChanges: string) =>
+      (await all("DiffService/DiffStats", { ...target, leftCommitId, rightCommitId, whitespaceChanges }, "stats")).map(({ path }) =>
+        String(path),
+      );
+    expect(await changed("WHITESPACE_CHANGES_UNSPECIFIED")).toEqual(["amount", "any", "binary"]);
+    expect(await changed("WHITESPACE_CHANGES_IGNORE")).toEqual(["any", "binary"]);
+    expect(await changed("WHITESPACE_CHANGES_IGNORE_ALL")).toEqual(["binary"]);
+
+    const text = (name: string, line: string) => `diff --git a/${name} b/${name}\n--- a/${name}\n+++ b/${name}\n-a b\n+${line}\n`;
+    const blobIds = (await changes.git("rev-parse", `${leftCommitId}:binary`, "HEAD:binary")).replace("\n", "");
+    const hashed = `${text("amount", "a   b")}${text("any", "ab")}diff --git a/binary b/binary\n${blobIds}`;
+    const request = { ...target, oldRevision: bytes(leftCommitId), newRevision: bytes(rightCommitId), wholeDiffHash: true };
+    expect(await node.call("gitaly.DiffService/GetPatchID", request)).toEqual({
+      patchId: createHash("sha256").update(hashed).digest("hex"),
+    });
+    expect(await codeOf("DiffService/GetPatchID", { ...request, oldRevision: bytes("main") })).toBe(status.FAILED_PRECONDITION);
+  });
+
+  test("CreateRepository takes only the files backend", async () => {
+    await node.create({ referenceBackend: "REFERENCE_BACKEND_FILES" });
+    for (const referenceBackend of ["REFERENCE_BACKEND_REFTABLE", "REFERENCE_BACKEND_MVCC"]) {
+      await expect(node.create({ referenceBackend })).rejects.toMatchObject({ code: invalid });
+    }
   });
 
   test("UserRebaseConfirmable leaves out the history of base_commit_id", async () => {

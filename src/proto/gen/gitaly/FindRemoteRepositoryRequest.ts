@@ -4,9 +4,11 @@
 export interface FindRemoteRepositoryRequest {
   'remote'?: (string);
   'storageName'?: (string);
+  'resolvedAddress'?: (string);
 }
 
 export interface FindRemoteRepositoryRequest__Output {
   'remote': (string);
   'storageName': (string);
+  'resolvedAddress': (string);
 }

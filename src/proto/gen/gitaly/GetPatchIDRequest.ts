@@ -7,6 +7,7 @@ export interface GetPatchIDRequest {
   'oldRevision'?: (Buffer | Uint8Array | string);
   'newRevision'?: (Buffer | Uint8Array | string);
   'contextFree'?: (boolean);
+  'wholeDiffHash'?: (boolean);
 }
 
 export interface GetPatchIDRequest__Output {
@@ -14,4 +15,5 @@ export interface GetPatchIDRequest__Output {
   'oldRevision': (Buffer);
   'newRevision': (Buffer);
   'contextFree': (boolean);
+  'wholeDiffHash': (boolean);
 }

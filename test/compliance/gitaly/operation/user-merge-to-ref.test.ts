@@ -66,7 +66,12 @@ onEachKindOfNode((node) => {
     expect(await node.failure(method, { ...request, firstParentRef: bytes("clash"), targetRef: bytes(target) })).toEqual({
       code: status.FAILED_PRECONDITION,
       message: `Failed to create merge commit for source_sha ${theirs} and target_sha ${clash} at ${target}`,
-      detail: undefined,
+      detail: {
+        type: "gitaly.UserMergeToRefError",
+        message: expect.objectContaining({
+          mergeConflict: { conflictingFiles: [expect.any(Buffer)], conflictingCommitIds: [clash, theirs] },
+        }),
+      },
     });
   });
 

@@ -12,6 +12,7 @@ onEachKindOfNode((node) => {
     expect(await exists(remote.url)).toBe(false);
     await remote.work.commit("a", "1");
     expect([await exists(remote.url), await exists(`${remote.origin}/none.git`)]).toEqual([true, false]);
+    expect(await node.call(method, { remote: remote.unresolvableUrl, resolvedAddress: "127.0.0.1" })).toEqual({ exists: true });
     expect((await node.failure(method, { remote: remote.work.dir })).code).toBe(status.INVALID_ARGUMENT);
   });
 });

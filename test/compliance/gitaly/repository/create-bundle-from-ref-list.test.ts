@@ -22,6 +22,11 @@ onEachKindOfNode((node) => {
     await writeFile(join(target.dir, "some.bundle"), Buffer.concat(messages.map(({ data }: Message) => data)));
     expect(await target.git("bundle", "list-heads", "some.bundle")).toBe(`${second} refs/heads/main`);
     expect((await target.tryGit("bundle", "verify", "some.bundle")).stderr).toContain(first);
+
+    const increment = await node.messages(method, [{ repository, patterns: lines("--all", `^${first}`) }]);
+    await writeFile(join(target.dir, "all.bundle"), Buffer.concat(increment.map(({ data }: Message) => data)));
+    const heads = ["refs/heads/main", "refs/heads/other", "HEAD"].map((name) => `${second} ${name}`);
+    expect(await target.git("bundle", "list-heads", "all.bundle")).toBe(heads.join("\n"));
   });
 
   test("errors", async () => {

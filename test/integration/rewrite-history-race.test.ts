@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { neverAborted, unknownCaller } from "../../src/base/index.ts";
+import { rewriteHistory } from "../../src/repository/index.ts";
+import { startServicesNode } from "../support/services-node.ts";
+import { tempDir } from "../support/temp-dir.ts";
+import { TempRepo } from "../support/temp-repo.ts";
+
+test("a rewrite changes nothing if a branch with the old history is pushed meanwhile", async () => {
+  await using dir = await tempDir();
+  await using node = await startServicesNode(dir.path);
+  await using work = await TempRepo.create();
+  const repositories = node.deps.repositories.value;
+  const name = { storageName: "default", relativePath: "app.git" };
+  await repositories.create(name, { objectFormat: "sha1", head: "refs/heads/main", headChosen: true }, neverAborted);
+  const oid = await work.commit("config", "secret");
+  await work.git("push", "-q", `${node.url}/app.git`, "main");
+
+  const filterHistory: typeof node.deps.filterHistory = async (...args) => {
+    await work.git("push", "-q", `${node.url}/app.git`, "main:late");
+    return await node.deps.filterHistory(...args);
+  };
+  await using version = await repositories.open(name, neverAborted);
+  const filter = { blobs: [], redactions: [Buffer.from("secret")] };
+  const rewriting = rewriteHistory({ repositories, name, caller: unknownCaller, filterHistory }, version, filter, neverAborted);
+  await expect(rewriting).rejects.toMatchObject({ code: "conflict" });
+  expect(await work.git("ls-remote", "--heads", `${node.url}/app.git`)).toBe(`${oid}\trefs/heads/late\n${oid}\trefs/heads/main`);
+});
