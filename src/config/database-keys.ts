@@ -32,16 +32,16 @@ export const databaseKeys = {
   "database.replicas": key("list", list(databaseUrl), "Read replicas of the primary.", []),
   "database.pool_size": key("integer", integer(1, 1000), "Maximum connections from one node to each server.", 10),
   "database.connect_timeout": key("duration", duration(10, hourMs), "Timeout for acquiring a pooled or new connection.", "2s"),
-  "database.statement_timeout": key("duration", duration(10, 24 * hourMs), "The server cancels statements that take longer.", "30s"),
+  "database.statement_timeout": key(
+    "duration",
+    duration(0, 24 * hourMs),
+    "Statements that take longer are cancelled; `0s`: no limit. The default never lengthens the role's `statement_timeout`.",
+    "30s",
+  ),
   "database.idle_timeout": key("duration", duration(10, 24 * hourMs), "Idle connections are closed after this time.", "10s"),
   "database.max_lifetime": key("duration", duration(1000, 24 * hourMs), "Maximum lifetime of a connection.", "30m"),
   "database.application_name": key("string", text(63), "Application name shown in `pg_stat_activity`.", "gitaly"),
-  "database.read_only_replicas": key(
-    "boolean",
-    flag,
-    "Opens replica connections read-only. Disable it behind a pooler that rejects startup options.",
-    true,
-  ),
+  "database.read_only_replicas": key("boolean", flag, "Opens replica connections read-only, except through a pooler.", true),
   "database.replica_choice": key(
     "string",
     oneOf("least_outstanding", "random"),

@@ -28,7 +28,7 @@ const share: Rule = { least: 0, most: 1 };
 const rules: Readonly<Record<NumberKeys<Omit<LoadBalancerOptions, "followsLateWork">>, Rule>> = {
   poolSize: atLeastOne,
   connectTimeoutMs: wait,
-  statementTimeoutMs: wait,
+  statementTimeoutMs: waitOrNone,
   idleTimeoutMs: wait,
   maxLifetimeMs: wait,
   maxOutstandingPerReplica: atLeastOne,

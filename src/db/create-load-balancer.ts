@@ -3,6 +3,7 @@ import { noMetrics, silentLogger } from "../observability/index.ts";
 import { checkOptions } from "./check-options.ts";
 import type { DiscoveryLoop } from "./discovery/discovery-loop.ts";
 import { prepareDiscovery } from "./discovery/start-discovery.ts";
+import { checkDriverInternals } from "./hosts/driver-internals.ts";
 import type { HostOptions, NewConnections } from "./hosts/host.ts";
 import { HostMonitor, type HostMonitorOptions } from "./hosts/host-monitor.ts";
 import { listServers } from "./hosts/listed-server.ts";
@@ -40,6 +41,7 @@ export async function createLoadBalancer(given: GivenLoadBalancerOptions, some: 
   const { secret, audience, expirationMs } = options.sticking;
   // All options are checked before anything is opened.
   checkOptions(options);
+  checkDriverInternals();
   const tokens = secret === undefined ? undefined : new PositionTokens({ secret, audience, expirationMs }, deps);
   const servers = listServers(options.primary, options.replicas);
   for (const { address } of servers) checkDriverTakes(address);

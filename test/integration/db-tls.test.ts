@@ -242,3 +242,13 @@ test("TLS settings may be an object, which applies to statements and checks", as
   await using strict = await open({ ca: await readFile(foreign, "utf8"), checkServerIdentity: () => undefined });
   expect(await failureOf(strict.query("SELECT 1"))).toMatchObject({ fields: { reason: "config" } });
 });
+
+test("sslmode=require still verifies the certificate, and errors name the remedy", async () => {
+  await using strict = await open("app", { sslmode: "require" });
+  await expect(strict.query("SELECT 1")).rejects.toThrow(/sslrootcert=FILE.*uselibpqcompat=true/);
+  await using plain = await open("app", {});
+  await expect(plain.query("SELECT 1")).rejects.toThrow("add sslmode=verify-full");
+  await expect(open("app", { sslrootcert: "system" })).rejects.toThrow("replace sslrootcert=system by sslmode=verify-full");
+  await using lenient = await open("app", { sslmode: "require", uselibpqcompat: "true" });
+  expect((await lenient.query("SELECT 1 AS n")).rows).toEqual([{ n: 1 }]);
+});

@@ -1,9 +1,14 @@
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { createServer } from "node:tls";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { neverAborted } from "../../src/base/index.ts";
 import { connectRedis, createLoadBalancer, type LoadBalancer } from "../../src/db/index.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import { peerSuite } from "../support/peer-suite.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
 import { type RedisServer, redisMissing, startRedis } from "../support/redis-server.ts";
+import { startTcpFront } from "../support/tcp-front.ts";
 import { until } from "../support/until.ts";
 
 const { missing, required } = peerSuite("db-redis", redisMissing());
@@ -126,4 +131,39 @@ describe.skipIf(missing !== undefined)("two processes that share what sessions w
     });
     expect(await has(8, 4000)).toBe(true);
   });
+});
+
+test.skipIf(missing !== undefined)("a store follows its name to the new primary when its server is demoted", async () => {
+  await using old = await startRedis();
+  await using promoted = await startRedis();
+  await using name = await startTcpFront(old.port);
+  await using store = await connectRedis(`redis://127.0.0.1:${name.port}`, { prefix: "" });
+  const written = (key: string) =>
+    store.write([key], { systemId: "1", timeline: 1, lsn: 5n }, neverAborted).then(
+      () => true,
+      () => false,
+    );
+  await until("it is connected", () => written("before"));
+  await old.client.replicaof("127.0.0.1", promoted.port);
+  name.lead(promoted.port);
+  await until("writes work again", () => written("after"));
+  expect(await promoted.client.get("after")).toBe("1:1:0/5");
+});
+
+test("rediss:// sends the host as SNI", async () => {
+  const names: string[] = [];
+  const server = createServer({
+    SNICallback: (name, done) => {
+      names.push(name);
+      done(new Error("no certificate"));
+    },
+  });
+  await once(server.listen(0, "localhost"), "listening");
+  try {
+    await using _store = await connectRedis(`rediss://localhost:${(server.address() as AddressInfo).port}`);
+    await until("a handshake has a name", () => names.length > 0);
+    expect(names[0]).toBe("localhost");
+  } finally {
+    server.close();
+  }
 });

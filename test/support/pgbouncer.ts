@@ -3,7 +3,7 @@ import { freePort } from "./free-port.ts";
 import { PeerHome, programsMissing } from "./peer-home.ts";
 import { until } from "./until.ts";
 
-/** A PgBouncer in transaction mode that knows one database, `app`. */
+/** A PgBouncer whose database `app` leads to one server. */
 export interface Pgbouncer extends AsyncDisposable {
   readonly port: number;
   /** URL of the database, through the pooler. */
@@ -17,13 +17,20 @@ export function pgbouncerMissing(): string | undefined {
   return programsMissing(["pgbouncer", "psql"]);
 }
 
+interface PgbouncerOptions {
+  readonly serverPort?: number;
+  readonly mode?: "session" | "transaction";
+  /** Further lines of `[databases]`. */
+  readonly more?: string;
+}
+
 /** Starts PgBouncer on loopback. It leads to `serverPort` there, or nowhere yet. */
-export async function startPgbouncer({ serverPort = 1 }: { serverPort?: number } = {}): Promise<Pgbouncer> {
+export async function startPgbouncer({ serverPort = 1, mode = "transaction", more = "" }: PgbouncerOptions = {}): Promise<Pgbouncer> {
   const home = await PeerHome.open();
   try {
     const port = await freePort();
-    const databases = await home.write("databases.ini", databasesIni("127.0.0.1", String(serverPort)));
-    const file = await home.write("pgbouncer.ini", configuration(port, databases));
+    const databases = await home.write("databases.ini", databasesIni("127.0.0.1", String(serverPort)) + more);
+    const file = await home.write("pgbouncer.ini", configuration(port, databases, mode));
     const { child } = home.spawn("pgbouncer", [file]);
     const admin = `postgres://postgres@127.0.0.1:${port}/pgbouncer`;
     await until("PgBouncer answers", async () => {
@@ -55,7 +62,7 @@ const databasesIni = (host: string, port: string) => `[databases]
 app = host=${host} port=${port} dbname=postgres user=postgres
 `;
 
-const configuration = (port: number, databases: string) => `
+const configuration = (port: number, databases: string, mode: string) => `
 %include ${databases}
 [pgbouncer]
 listen_addr = 127.0.0.1
@@ -63,11 +70,10 @@ listen_port = ${port}
 unix_socket_dir =
 auth_type = any
 admin_users = postgres
-pool_mode = transaction
+pool_mode = ${mode}
 server_login_retry = 0.2
 server_connect_timeout = 1
 query_wait_timeout = 60
-ignore_startup_parameters = extra_float_digits, statement_timeout, options
 `;
 
 async function answers(admin: string): Promise<boolean> {

@@ -1,4 +1,5 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
+import { tlsRemedy } from "./tls-remedy.ts";
 
 /**
  * What an error of the driver or the server means for routing.
@@ -73,13 +74,16 @@ const tlsCode =
 // PgBouncer sends these to an accepted client if it has no server for it. The statement was not passed on.
 const poolerHasNoServer = /^(server login has been failing|query_wait_timeout|client_login_timeout)/;
 
+const poolerRefusesSettings = /^(unsupported startup parameter|SSL required|no such (database|user))/;
+
 /** No connection could be obtained. Nothing was sent, so the call may be repeated on any server. */
 export class NotConnectedError extends CodedError {
   readonly reason: ErrorClass;
 
   constructor(host: string, reason: ErrorClass, cause: unknown) {
     const message = reason === "overload" ? "every connection to the database server is in use" : "cannot connect to the database server";
-    super("database_unavailable", message, { host, reason }, { cause, retryAfterMs: 1000 });
+    const remedy = tlsRemedy(cause);
+    super("database_unavailable", remedy ? `${message}: ${remedy}` : message, { host, reason }, { cause, retryAfterMs: 1000 });
     this.reason = reason;
   }
 }
@@ -114,6 +118,7 @@ export function connectErrorClass(error: unknown): ErrorClass {
   const code = errnoOf(error);
   const { syscall } = error as { syscall?: string };
   if (code !== undefined && (tlsCode.test(code) || (fileErrnos.has(code) && (syscall === "open" || syscall === "read")))) return "config";
+  if (code === "08P01" && poolerRefusesSettings.test((error as Error).message)) return "config";
   const kind = errorClass(error);
   // We refused the server, or the connect was interrupted or timed out.
   return kind === "lost" || kind === "slow" || kind === "statement" ? "connect_failed" : kind;

@@ -147,7 +147,11 @@ export class HostMonitor implements AsyncDisposable {
   #add(listed: ListedServer): void {
     const probe = new ServerProbe(listed.address, this.#options, this.#deps);
     const openHost = (role: "primary" | "replica", { address }: ListedServer) =>
-      new Host(role, address, this.#options, { ...this.#deps, onRoleDoubt: () => this.wake() });
+      new Host(role, address, this.#options, {
+        ...this.#deps,
+        onRoleDoubt: () => this.wake(),
+        sessionDefaults: () => probe.sessionDefaults,
+      });
     this.#servers.set(listed.address.name, new Server(listed, this.#options, { clock: this.#deps.clock, probe, openHost }));
   }
 

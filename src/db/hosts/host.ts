@@ -6,12 +6,15 @@ import type { Position } from "../position/position.ts";
 import { requestCancel } from "./cancel-request.ts";
 import { ConnectionPool, type PooledConnection, type Waiter } from "./connection-pool.ts";
 import type { ServerAddress } from "./connection-url.ts";
+import { internalsOf } from "./driver-internals.ts";
 import { connectErrorClass, errorClass, isClientTimeout, NotConnectedError, poisonsConnection, poolTimeoutMessage } from "./error-class.ts";
 import { LatencyWindow } from "./latency-window.ts";
+import { OverdueStatements } from "./overdue-statements.ts";
 import { defaultPreparedOptions, type PreparedOptions, PreparedTexts } from "./prepared-texts.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
 import { type AnnouncedRole, type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, writtenPosition } from "./server-facts.ts";
+import { defaultStatementTimeoutMs, type SessionDefaults, startupSettings } from "./session-defaults.ts";
 import { Statement, type StatementDeps } from "./statement.ts";
 
 /** How connections to one server behave. */
@@ -20,7 +23,10 @@ export interface HostOptions extends PreparedOptions, ClientOptions {
   readonly poolSize: number;
   /** Time limit for a free or new connection. Default 2000 ms. */
   readonly connectTimeoutMs: number;
-  /** The server cancels statements that take longer. The client gives up one second later. Default 30000 ms. */
+  /**
+   * Statements that take longer are cancelled, and the client gives up one second later. 0: no limit. Default 30000 ms;
+   * this value never lengthens the timeout of the role or server.
+   */
   readonly statementTimeoutMs: number;
   /** Idle connections are closed after this. Default 10000 ms. */
   readonly idleTimeoutMs: number;
@@ -30,7 +36,7 @@ export interface HostOptions extends PreparedOptions, ClientOptions {
   readonly applicationName: string;
   /**
    * Sets `default_transaction_read_only=on` on connections to replicas, so that a replica that was promoted unnoticed
-   * refuses writes. Turn it off behind a pooler that refuses unknown start-up options. Default true.
+   * refuses writes. Has no effect behind a pooler. Default true.
    */
   readonly readOnlyReplicas: boolean;
   /**
@@ -51,7 +57,7 @@ export interface HostOptions extends PreparedOptions, ClientOptions {
 export const defaultHostOptions: HostOptions = {
   poolSize: 10,
   connectTimeoutMs: 2000,
-  statementTimeoutMs: 30_000,
+  statementTimeoutMs: defaultStatementTimeoutMs,
   idleTimeoutMs: 10_000,
   maxLifetimeMs: 30 * 60_000,
   applicationName: "gitaly",
@@ -63,6 +69,8 @@ export const defaultHostOptions: HostOptions = {
 
 // By this time a connect to a dead server has failed and taken it out of use. A live server is avoided only briefly.
 const avoidedAfterLossMs = 250;
+// Time for the response to a cancelled statement.
+const cancelGraceMs = 1000;
 
 /** Called with each new connection to any server, before its first statement. */
 export type NewConnections = Set<(client: pg.Client) => void>;
@@ -72,6 +80,8 @@ export interface HostDeps {
   readonly logger: Logger;
   /** Called when a connection shows that the server may have another role. */
   readonly onRoleDoubt?: (host: Host) => void;
+  /** The defaults of the server's sessions, as of its last check. */
+  readonly sessionDefaults?: () => SessionDefaults | undefined;
   readonly newConnections?: NewConnections;
   readonly tracer?: Tracer | undefined;
 }
@@ -82,7 +92,7 @@ export interface Lease extends Disposable {
   /** I: idle, T: in a transaction, E: in a failed transaction, null: unknown. */
   readonly transactionStatus: "I" | "T" | "E" | null;
   /** The driver's client, for cursors, COPY and notifications. */
-  readonly driver: pg.Client;
+  readonly driver: RoleClient;
   /** The connection is closed instead of reused when it is returned. */
   discard(): void;
 }
@@ -107,21 +117,24 @@ export class Host {
   #doubted = false;
   /** When a connection was last lost; undefined if that is long ago. */
   #lostAtMs: number | undefined;
-  #patience: Disposable | undefined;
+  readonly #toCancel: OverdueStatements;
+  readonly #toFail: OverdueStatements;
 
   constructor(role: "primary" | "replica", address: ServerAddress, options: HostOptions, deps: HostDeps) {
     this.role = role;
     this.name = address.name;
     this.#options = options;
     this.#deps = deps;
-    const config = { ...clientConfig(address, options), statement_timeout: options.statementTimeoutMs };
-    const readOnly = role === "replica" && options.readOnlyReplicas;
+    const limitMs = options.statementTimeoutMs;
+    const cancel = (client: pg.ClientBase) => this.#cancel(client);
+    this.#toCancel = new OverdueStatements(this.#running, limitMs, (statement) => statement.cancel(cancel), deps.clock);
+    this.#toFail = new OverdueStatements(this.#running, limitMs + cancelGraceMs, (statement) => statement.timeOut(), deps.clock);
     const { poolSize: size, connectTimeoutMs: waitMs, idleTimeoutMs, maxLifetimeMs } = options;
     this.#pool = new ConnectionPool(
       { size, waitMs, idleTimeoutMs, maxLifetimeMs },
       {
         clock: deps.clock,
-        create: () => new RoleClient(config, { readOnly }),
+        create: () => this.#newClient(address),
         verify: (client) => this.#verify(client),
         onIdleError: (error) => deps.logger.debug("idle database connection lost", { host: this.name, error }),
       },
@@ -137,8 +150,10 @@ export class Host {
       ),
       running: this.#running,
       single: role === "replica",
-      onSend: () => {
-        this.#patience ??= this.#startPatience(options.statementTimeoutMs + 1000);
+      onSend: ({ client }) => {
+        if (limitMs === 0) return;
+        if (!client.hasOurTimeout) this.#toCancel.watch();
+        this.#toFail.watch();
       },
       refusal: (error) => this.#refusal(error),
       onFailure: (connection, error, startedMs, signal) => this.#onFailure(connection, error, startedMs, signal),
@@ -209,7 +224,8 @@ export class Host {
   /** Waits for running statements, then closes all connections. */
   async close(): Promise<void> {
     await this.#pool.end();
-    this.#patience?.[Symbol.dispose]();
+    this.#toCancel[Symbol.dispose]();
+    this.#toFail[Symbol.dispose]();
     await Promise.all(this.#cancels);
   }
 
@@ -242,6 +258,13 @@ export class Host {
     const sql = factsSql("full", { origins: this.originsReadable, legacy: false });
     const { rows } = await this.query<FactsRow>({ text: sql, values: undefined }, { discard: false, prepare: false }, signal);
     return rows[0] && factsOf(rows[0], this.#deps.clock.monotonic());
+  }
+
+  #newClient(address: ServerAddress): RoleClient {
+    const { statementTimeoutMs, readOnlyReplicas } = this.#options;
+    const defaults = this.#deps.sessionDefaults?.();
+    const settings = startupSettings({ statementTimeoutMs, readOnly: this.role === "replica" && readOnlyReplicas }, defaults);
+    return new RoleClient(clientConfig(address, this.#options), { ...settings, defaults });
   }
 
   /** Checks the role of a new connection's server, which may have changed since the last check. */
@@ -337,7 +360,9 @@ export class Host {
     }
     if (signal.aborted || poisonsConnection(error)) connection.broken = true;
     // The server would continue a statement that nobody waits for.
-    if (signal.aborted || isClientTimeout(error)) this.#cancel(client);
+    const cancelling = signal.aborted || isClientTimeout(error) ? this.#cancel(client) : undefined;
+    // A pooler forgets a client's cancel key when that client disconnects.
+    if (signal.aborted && !client.direct) await cancelling;
     // A primary that refuses writes was demoted. Its name may already lead to another server.
     if (this.role === "primary" && kind === "misroute") {
       connection.broken = true;
@@ -346,26 +371,9 @@ export class Host {
     if (!connection.broken && !(await this.#isReady(client, signal))) connection.broken = true;
   }
 
-  /** Fails the statements that the server should have cancelled. All statements have the same time limit, so one timer is enough. */
-  #startPatience(waitMs: number): Disposable {
-    return this.#deps.clock.timer(waitMs, () => {
-      const limitMs = this.#options.statementTimeoutMs + 1000;
-      const nowMs = this.#deps.clock.monotonic();
-      this.#patience = undefined;
-      for (const running of this.#running) {
-        const leftMs = running.startedMs + limitMs - nowMs;
-        if (leftMs > 0) {
-          this.#patience = this.#startPatience(leftMs);
-          return;
-        }
-        running.timeOut();
-      }
-    });
-  }
-
   /** Waits for the end of the server's answer. An error arrives before the message that tells the connection's state. */
-  async #isReady(client: pg.ClientBase & { readonly readyForQuery?: boolean }, signal: AbortSignal): Promise<boolean> {
-    if (client.readyForQuery !== false) return true;
+  async #isReady(client: pg.ClientBase, signal: AbortSignal): Promise<boolean> {
+    if (internalsOf(client).readyForQuery !== false) return true;
     using deadline = startDeadline(this.#deps.clock, this.#options.connectTimeoutMs, signal);
     return await once(client, "drain", { signal: deadline.signal }).then(
       () => true,
@@ -373,9 +381,10 @@ export class Host {
     );
   }
 
-  #cancel(client: pg.ClientBase): void {
+  #cancel(client: pg.ClientBase): Promise<void> {
     const { clock } = this.#deps;
     const cancel = requestCancel(client, this.#options.connectTimeoutMs, clock).finally(() => this.#cancels.delete(cancel));
     this.#cancels.add(cancel);
+    return cancel;
   }
 }

@@ -1,4 +1,5 @@
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
+import { errorClass } from "./error-class.ts";
 import type { ReplicaState } from "./host-list.ts";
 import type { Topology } from "./topology.ts";
 
@@ -19,7 +20,8 @@ export class MonitorLog {
 
   /** Logs a server's first missed check. */
   missed(host: string, error: unknown): void {
-    this.#logger.debug("database server does not respond to a health check", { host, error });
+    if (errorClass(error) === "config") this.#logger.warn("database server rejects the connection settings", { host, error });
+    else this.#logger.debug("database server does not respond to a health check", { host, error });
   }
 
   topology({ primary, verified, conflict, roles, identity }: Topology): void {

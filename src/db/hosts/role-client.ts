@@ -1,9 +1,10 @@
-import type { Socket } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import pg from "pg";
 import { CodedError } from "../../base/index.ts";
 import type { ServerAddress } from "./connection-url.ts";
+import { internalsOf } from "./driver-internals.ts";
 import { DriverSocket } from "./driver-socket.ts";
+import type { SessionDefaults, StartupSettings } from "./session-defaults.ts";
 
 /** A server that hangs does not answer the request to close, so the connection is destroyed after this. */
 const farewellMs = 500;
@@ -17,7 +18,10 @@ export function checkDriverTakes({ url, name }: ServerAddress): void {
     new pg.Client({ connectionString: url });
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new CodedError("bad_config", "the driver rejects the settings of a connection URL", { server: name, reason });
+    const remedy = /[?&]sslrootcert=system(&|$)/.test(url)
+      ? "; for Node's trusted CAs, replace sslrootcert=system by sslmode=verify-full"
+      : "";
+    throw new CodedError("bad_config", `the driver rejects the settings of a connection URL: ${reason}${remedy}`, { server: name, reason });
   }
 }
 
@@ -51,10 +55,8 @@ export interface AnnouncedRole {
   readonly readOnly: boolean | undefined;
 }
 
-/** Parts of the driver's client that its types omit. */
-interface DriverInternals {
-  readonly connection: NodeJS.EventEmitter & { readonly stream: Socket };
-  readonly connectionParameters: { options: string | undefined };
+interface RoleClientSettings extends StartupSettings {
+  readonly defaults: SessionDefaults | undefined;
 }
 
 /**
@@ -62,17 +64,27 @@ interface DriverInternals {
  * with the next answer.
  */
 export class RoleClient extends pg.Client {
+  /** No pooler stands before the server, so the connection is one session. */
+  readonly direct: boolean;
+  /** The server enforces the library's statement timeout. Never true through a pooler. */
+  readonly hasOurTimeout: boolean;
+  /** The statement timeout that the session would have without ours. 0: none. */
+  readonly defaultTimeoutMs: number;
   #announced: AnnouncedRole = { inRecovery: undefined, readOnly: undefined };
   /** Called at each announcement. */
   onAnnounced: (announced: AnnouncedRole) => void = () => {};
 
-  /** `readOnly`: the server refuses writes on this connection, whatever settings the URL or `PGOPTIONS` contain. */
-  constructor(config: pg.ClientConfig, { readOnly = false }: { readonly readOnly?: boolean } = {}) {
+  /** With `readOnly` the server refuses writes on this connection, whatever settings the URL or `PGOPTIONS` contain. */
+  constructor(config: pg.ClientConfig, { readOnly = false, statementTimeoutMs, defaults }: Partial<RoleClientSettings> = {}) {
+    const timeout = statementTimeoutMs === undefined ? {} : { statement_timeout: statementTimeoutMs };
     // A call that uses the connection keeps the process alive, not the connection itself.
-    super({ ...config, stream: () => new DriverSocket().unref() });
+    super({ ...config, ...timeout, stream: () => new DriverSocket().unref() });
+    this.direct = defaults?.pooled === false;
+    this.defaultTimeoutMs = defaults?.statementTimeoutMs ?? 0;
+    this.hasOurTimeout = statementTimeoutMs !== undefined;
     // For the driver even a URL without a password has one.
-    if (typeof config.password === "function") this.password = config.password as unknown as string;
-    const { connection, connectionParameters } = this as unknown as DriverInternals;
+    if (typeof config.password === "function") internalsOf(this).password = config.password;
+    const { connection, connectionParameters } = internalsOf(this);
     if (readOnly) {
       // The driver takes `options` from the URL, else from `config`, else from `PGOPTIONS`, and never merges them. In
       // the server the last setting wins.
@@ -95,7 +107,7 @@ export class RoleClient extends pg.Client {
   override end(): Promise<void>;
   override end(callback: (error: Error) => void): void;
   override end(callback?: (error: Error) => void): Promise<void> | void {
-    const { stream } = (this as unknown as DriverInternals).connection;
+    const { stream } = internalsOf(this).connection;
     stream.setTimeout(farewellMs, () => stream.destroy());
     return callback ? super.end(callback) : super.end();
   }

@@ -4,6 +4,7 @@ import { connectErrorClass, NotConnectedError } from "./error-class.ts";
 import { patiently } from "./patience.ts";
 import { type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts } from "./server-facts.ts";
+import { querySessionDefaults, type SessionDefaults } from "./session-defaults.ts";
 
 /** Options of the checks. */
 export interface ProbeOptions extends ClientOptions {
@@ -21,6 +22,7 @@ interface Connected {
   readonly sinceMs: number;
   /** Whether the progress of replication origins is readable. Undefined until the server was asked. */
   origins: boolean | undefined;
+  defaults: SessionDefaults | undefined;
 }
 
 // Limits the age of the probe's connection: the name may lead to another server by then, and a healthy server accepts new connections.
@@ -28,6 +30,8 @@ const maxLifetimeMs = 60_000;
 
 /** Asks one server for its state. Uses its own connection, so that checks and requests do not delay each other. */
 export class ServerProbe implements AsyncDisposable {
+  /** As the latest connection showed them. Undefined until the server has responded. */
+  sessionDefaults: SessionDefaults | undefined;
   readonly #address: ServerAddress;
   readonly #options: ProbeOptions;
   readonly #clock: Clock;
@@ -83,7 +87,7 @@ export class ServerProbe implements AsyncDisposable {
     const client = new RoleClient(clientConfig(this.#address, { ...this.#options, applicationName }));
     client.on("error", () => this.#forget(client));
     await client.connect();
-    return { client, sinceMs: this.#clock.monotonic(), origins: undefined };
+    return { client, sinceMs: this.#clock.monotonic(), origins: undefined, defaults: undefined };
   }
 
   #forget(client: RoleClient): void {
@@ -98,6 +102,8 @@ export class ServerProbe implements AsyncDisposable {
 
   async #ask(connected: Connected, depth: ProbeDepth): Promise<ServerFacts> {
     const { client } = connected;
+    connected.defaults ??= await querySessionDefaults(client);
+    this.sessionDefaults = connected.defaults;
     if (depth === "full" && connected.origins === undefined) {
       connected.origins = (await client.query(privilegesSql)).rows[0].origins === true;
     }

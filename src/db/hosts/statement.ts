@@ -2,6 +2,7 @@ import pg from "pg";
 import { type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
 import type { Span, Tracer } from "../../observability/index.ts";
 import type { ConnectionPool, PooledConnection, Waiter } from "./connection-pool.ts";
+import { internalsOf } from "./driver-internals.ts";
 import { readTimeoutMessage } from "./error-class.ts";
 import type { LatencyWindow } from "./latency-window.ts";
 import type { PreparedTexts } from "./prepared-texts.ts";
@@ -21,7 +22,7 @@ export interface StatementDeps {
   /** Uses the extended protocol, which accepts only a single statement. */
   readonly single: boolean;
   /** Called before a statement is sent. */
-  readonly onSend: () => void;
+  readonly onSend: (connection: PooledConnection) => void;
   /** Converts an error of the pool into the caller's error. */
   readonly refusal: (error: unknown) => unknown;
   /** Handles a failed statement. The caller receives the error afterwards. */
@@ -40,14 +41,19 @@ export interface StatementCall {
 
 /** Whether the driver has noted that the server prepared the statement. */
 function isParsed(client: pg.ClientBase, name: string): boolean {
-  const { connection } = client as unknown as { connection: { parsedStatements: Readonly<Record<string, string>> } };
-  return connection.parsedStatements[name] !== undefined;
+  return internalsOf(client).connection.parsedStatements[name] !== undefined;
 }
 
 /** The driver's query object for a statement whose caller asks more of the driver. */
 function driverQuery({ text, values, form }: SqlQuery, name: string | undefined, single: boolean): pg.QueryConfig {
   const query = { ...form, text, values, ...(name === undefined ? {} : { name }), ...(single ? { queryMode: "extended" } : {}) };
   return query as unknown as pg.QueryConfig;
+}
+
+/** The server attributes our cancel request to the user. */
+function asTimeout(error: unknown): unknown {
+  if (error instanceof pg.DatabaseError && error.code === "57014") error.message = "canceling statement due to statement timeout";
+  return error;
 }
 
 /** One statement on its way to a server. Every call creates one, so it avoids further objects and promises. */
@@ -58,6 +64,8 @@ export class Statement implements Waiter {
   #connection: PooledConnection | undefined;
   #options: ConnectionUse | undefined;
   #startedMs = 0;
+  /** The cancel request for its timeout, once that is sent. */
+  #cancelling: Promise<void> | undefined;
   readonly #span: Span | undefined;
 
   constructor(call: StatementCall, deps: StatementDeps) {
@@ -96,7 +104,7 @@ export class Statement implements Waiter {
     running.add(this);
     try {
       if (this.#call.query.text.includes("\0")) throw new CodedError("invalid_argument", "an SQL text must not contain a NUL character");
-      onSend();
+      onSend(connection);
       this.#send(connection, this.#options?.prepare === true);
     } catch (error) {
       this.#fail(error);
@@ -112,7 +120,10 @@ export class Statement implements Waiter {
     // `error` may be anything, since type parsers and values can throw.
     const answered = (error: Error | null | undefined, result: pg.QueryResult | undefined) => {
       if (name !== undefined && isParsed(client, name)) connection.prepared.add(name);
-      if (!error && result) {
+      if (this.#cancelling) {
+        // The cancel request must not hit the next statement of a caller that keeps the connection.
+        void this.#cancelling.then(() => (!error && result ? this.#done(result) : this.#fail(asTimeout(error))));
+      } else if (!error && result) {
         this.#done(result);
       } else if (error && name !== undefined && this.#deps.running.has(this) && prepared.isRefused(name, error)) {
         connection.unwanted = true;
@@ -134,6 +145,14 @@ export class Statement implements Waiter {
     forgetAbort(this.#call.signal, this.#giveUp);
     this.#span?.end(error);
     this.#call.reject(this.#deps.refusal(error));
+  }
+
+  /** Enforces the statement timeout where the server does not. */
+  cancel(request: (client: pg.ClientBase) => Promise<void>): void {
+    const connection = this.#connection;
+    if (!connection || connection.client.hasOurTimeout || this.#cancelling) return;
+    connection.unwanted = true;
+    this.#cancelling = request(connection.client);
   }
 
   /** Fails the statement, because the server should have cancelled it by now. */

@@ -1,5 +1,5 @@
-import type { EventEmitter } from "node:events";
 import type pg from "pg";
+import { internalsOf } from "../hosts/driver-internals.ts";
 import type { Lease } from "../hosts/host.ts";
 
 /** A query that speaks the protocol itself: a cursor, a stream of rows, COPY, or the driver's own `Query`. */
@@ -32,21 +32,22 @@ export interface AnswerListener {
   onEnd(answer: Answer): void;
 }
 
-const untimed = "SELECT current_setting('statement_timeout') AS before, set_config('statement_timeout', '0', false)";
+const untimed = "SELECT current_setting('statement_timeout') AS before, set_config('statement_timeout', $1, false)";
 const timedAgain = "SELECT set_config('statement_timeout', $1, false)";
 
 /**
  * Runs the query on a connection. Resolves when the connection is free again, or lost: the query itself reports rows,
- * success and errors to its owner. Rejects if the query was not sent. Its owner may read as slowly as it likes, so outside of transactions the server's time limit for statements
- * does not apply.
+ * success and errors to its owner. Rejects if the query was not sent. Its owner may read as slowly as it likes, so outside
+ * of transactions the library's statement timeout does not apply.
  */
 export async function submitOn(lease: Lease, query: Submittable, signal: AbortSignal, listener: AnswerListener): Promise<void> {
   const { driver } = lease;
-  const timed = lease.transactionStatus === "I";
+  const timed = driver.hasOurTimeout && lease.transactionStatus === "I";
   // The driver does not say when it refuses a query on a lost connection. This statement fails there.
-  const { rows } = await lease.query<{ before: string }>({ text: timed ? untimed : "", values: undefined }, signal);
+  const first = timed ? { text: untimed, values: [String(driver.defaultTimeoutMs)] } : { text: "", values: undefined };
+  const { rows } = await lease.query<{ before: string }>(first, signal);
   // The driver's own listeners, which call the query, come after these.
-  const { connection } = driver as unknown as { readonly connection: EventEmitter };
+  const { connection } = internalsOf(driver);
   let error: Error | undefined;
   const failed = (message: Error) => {
     error = message;

@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import { CodedError } from "../../base/index.ts";
 import { type Logger, silentLogger } from "../../observability/index.ts";
 import type { SwitchValues } from "../switches.ts";
@@ -34,10 +35,20 @@ export async function connectRedis(
     enableOfflineQueue: false,
     maxRetriesPerRequest: 0,
     retryStrategy: (tries) => Math.min(50 * 2 ** Math.min(tries, 10), maxReconnectDelayMs),
+    // After a failover the connection leads to a replica, and the name to the new primary.
+    reconnectOnError: (error) => error.message.includes("READONLY"),
+    ...serverName(url),
   });
   redis.on("error", (error) => logger.debug("redis connection failed", { error }));
   const store = new RedisStickingStore(options, { redis, ...(switches ? { switches } : {}) });
   return Object.assign(store, {
     [Symbol.asyncDispose]: async () => redis.disconnect(),
   });
+}
+
+/** TLS settings that send the URL's host as SNI, by which hosted services route. */
+function serverName(url: string): { tls?: { servername: string } } {
+  const parsed = URL.canParse(url) ? new URL(url) : undefined;
+  if (parsed?.protocol !== "rediss:" || parsed.hostname.startsWith("[") || isIP(parsed.hostname)) return {};
+  return { tls: { servername: parsed.hostname } };
 }

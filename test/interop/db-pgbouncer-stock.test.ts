@@ -1,0 +1,73 @@
+import { beforeAll, describe, expect, test } from "vitest";
+import { CodedError } from "../../src/base/index.ts";
+import { asPool, createLoadBalancer } from "../../src/db/index.ts";
+import { DrivenClock } from "../support/driven-clock.ts";
+import { failureOf } from "../support/failure-of.ts";
+import { allUsable, patientDatabase } from "../support/patient-database.ts";
+import { peerSuite } from "../support/peer-suite.ts";
+import { pgbouncerMissing, startPgbouncer } from "../support/pgbouncer.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
+import { readPort } from "../support/reading-servers.ts";
+import { until } from "../support/until.ts";
+
+const { missing, required } = peerSuite("db-pgbouncer-stock", pgbouncerMissing());
+if (missing !== undefined && required) {
+  test("the peer of this suite is installed", () => {
+    expect(missing).toBeUndefined();
+  });
+}
+
+describe.skipIf(missing !== undefined)("PgBouncer with its default startup parameters", () => {
+  let cluster: PostgresCluster;
+  let standby: PostgresServer;
+  beforeAll(async () => {
+    cluster = await startPostgresCluster({ replicas: 1 });
+    [standby] = cluster.replicas as [PostgresServer];
+    await cluster.sql(cluster.primary, "CREATE TABLE t (id int)");
+    await cluster.caughtUp();
+    return async () => await cluster[Symbol.asyncDispose]();
+  });
+
+  const sleeping = async () => (await cluster.sql(cluster.primary, "SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'")).length;
+  const slowInsert = "INSERT INTO t SELECT -1 FROM pg_sleep(600)";
+
+  describe.each(["session", "transaction"] as const)("in %s mode", (mode) => {
+    test("reads and writes work, and no setting of ours reaches the servers", async () => {
+      await using first = await startPgbouncer({ serverPort: cluster.primary.port, mode });
+      await using second = await startPgbouncer({ serverPort: standby.port, mode });
+      await using lb = await createLoadBalancer({ ...patientDatabase, primary: first.url, replicas: [second.url] });
+      await allUsable(lb);
+      expect(await readPort(lb)).toBe(standby.port);
+      expect((await asPool(lb).query("INSERT INTO t VALUES (1)")).rowCount).toBe(1);
+      const settings = "SELECT current_setting('statement_timeout') AS timeout, current_setting('default_transaction_read_only') AS ro";
+      expect((await lb.query(settings)).rows).toEqual([{ timeout: "0", ro: "off" }]);
+      expect((await lb.usePrimary(() => lb.query(settings))).rows).toEqual([{ timeout: "0", ro: "off" }]);
+    });
+
+    test("the statement timeout cancels the statement at the server", async () => {
+      await using pooler = await startPgbouncer({ serverPort: cluster.primary.port, mode });
+      await using clock = new DrivenClock();
+      await using lb = await createLoadBalancer({ ...patientDatabase, primary: pooler.url, statementTimeoutMs: 500 }, { clock });
+      await allUsable(lb);
+      clock.stepMs = 0;
+      const failure = lb.query(slowInsert).catch((error: unknown) => error);
+      await until("the statement runs", async () => (await sleeping()) === 1);
+      await clock.advance(600);
+      expect(await failure).toMatchObject({ code: "57014", message: "canceling statement due to statement timeout" });
+      expect(await sleeping()).toBe(0);
+      expect((await lb.query("SELECT id FROM t WHERE id < 0")).rows).toEqual([]);
+      clock.stepMs = 2;
+    });
+
+    test("an abort cancels the statement at the server", async () => {
+      await using pooler = await startPgbouncer({ serverPort: cluster.primary.port, mode });
+      await using lb = await createLoadBalancer({ ...patientDatabase, primary: pooler.url });
+      const stop = new AbortController();
+      const failure = failureOf(lb.query(slowInsert, [], { signal: stop.signal }));
+      await until("the statement runs", async () => (await sleeping()) === 1);
+      stop.abort(new CodedError("cancelled", "enough"));
+      expect((await failure).code).toBe("cancelled");
+      await until("the statement has ended", async () => (await sleeping()) === 0);
+    });
+  });
+});
