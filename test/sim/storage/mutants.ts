@@ -168,7 +168,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork reads its source before it writes its marker",
     theme: "forks",
-    seed: 1365,
+    seed: 5223,
     shows: missing,
     edits: [
       edit(
@@ -182,7 +182,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork that lost its slot tries the next one with what it read before",
     theme: "forks",
-    seed: 312,
+    seed: 528,
     shows: missing,
     edits: [
       edit("begin-life.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
@@ -196,21 +196,21 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector ignores repositories that have no generation yet",
     theme: "forks",
-    seed: 83,
+    seed: 176,
     shows: missing,
     edits: [edit(members, "if (mayBePending) return undefined;", 'return { state: "ended" };')],
   },
   {
     title: "the collector lists repositories only once",
     theme: "forks",
-    seed: 3714,
+    seed: 3776,
     shows: missing,
     edits: [edit(members, "if (fresh.length === 0) return true;", "return true;")],
   },
   {
     title: "the collector knows repositories by their path",
     theme: "networks",
-    seed: 3049,
+    seed: 4158,
     shows: /which is not in the store|which was deleted|stays for ever/,
     edits: [
       edit(
@@ -244,7 +244,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a prune drops objects that a new ref needs",
     theme: "prunes",
-    seed: 10,
+    seed: 19,
     shows: missing,
     edits: [edit("replace-packs.ts", "if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks))", "if (true)")],
   },
