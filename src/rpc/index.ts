@@ -1,5 +1,5 @@
 export { createRpcServer, type RpcDeps, type RpcServer } from "./create-rpc-server.ts";
-export { DetailedError } from "./errors.ts";
+export { callStatusOf, DetailedError } from "./errors.ts";
 export {
   type BidiHandler,
   type CallContext,

@@ -4,7 +4,7 @@ import { readLines } from "../read-lines.ts";
 
 /**
  * Makes a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns for which there is no ref do
- * not count. Errors: `failed_precondition` if the bundle would be empty, `git_failed`.
+ * not count. Errors: `failed_precondition` with `isEmpty` if the bundle would be empty, `git_failed`.
  */
 export async function* bundle(
   version: Pick<RepositoryVersion, "output" | "refs">,
@@ -19,7 +19,7 @@ export async function* bundle(
     );
   } catch (error) {
     if (!CodedError.is(error, "git_failed") || !/refusing to create empty bundle/i.test(String(error.fields["stderr"]))) throw error;
-    throw new CodedError("failed_precondition", "create bundle: refusing to create empty bundle", {}, { cause: error });
+    throw new CodedError("failed_precondition", "create bundle: refusing to create empty bundle", { isEmpty: true }, { cause: error });
   }
 }
 

@@ -1,11 +1,9 @@
 import { CodedError } from "../../base/index.ts";
-import { bundle } from "../../content/index.ts";
 import type { CreateBundleFromRefListRequest__Output } from "../../proto/gen/gitaly/CreateBundleFromRefListRequest.ts";
 import type { CreateBundleFromRefListResponse } from "../../proto/gen/gitaly/CreateBundleFromRefListResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { dataMessages } from "../smart-http/byte-messages.ts";
+import { bundleMessages } from "./bundle-messages.ts";
 
 /** CreateBundleFromRefList: a git bundle of the refs that the messages name, without the history below those with `^`. */
 export function createBundleFromRefList(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -17,8 +15,7 @@ export function createBundleFromRefList(deps: Pick<ServicesDeps, "repositories" 
     const first = await messages.next();
     if (first.done) throw new CodedError("invalid_argument", "no request message");
     const name = targetRepository(first.value.repository, deps.storageNames);
-    await using version = await openForRead(deps, name, call);
-    yield* dataMessages(bundle(version, linesOf(first.value, messages), call.signal));
+    yield* bundleMessages(deps, name, linesOf(first.value, messages), call);
   };
 }
 

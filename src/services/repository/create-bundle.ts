@@ -1,16 +1,13 @@
-import { bundle } from "../../content/index.ts";
 import type { CreateBundleRequest__Output } from "../../proto/gen/gitaly/CreateBundleRequest.ts";
 import type { CreateBundleResponse } from "../../proto/gen/gitaly/CreateBundleResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { dataMessages } from "../smart-http/byte-messages.ts";
+import { bundleMessages } from "./bundle-messages.ts";
 
 /** CreateBundle: all refs with their history, as a git bundle. */
 export function createBundle(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: CreateBundleRequest__Output, call: CallContext): AsyncGenerator<CreateBundleResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    await using version = await openForRead(deps, name, call);
-    yield* dataMessages(bundle(version, undefined, call.signal));
+    yield* bundleMessages(deps, name, undefined, call);
   };
 }

@@ -34,8 +34,9 @@ onEachKindOfNode((node) => {
     expect(await node.failure(method, [{ repository, patterns: lines("refs/heads/none") }])).toMatchObject({
       code: status.FAILED_PRECONDITION,
     });
+    // gitaly-backup would take FAILED_PRECONDITION for an empty bundle, and report success.
     expect(await node.failure(method, [{ repository, patterns: lines("--output=/tmp/x") }])).toMatchObject({
-      code: status.FAILED_PRECONDITION,
+      code: status.INTERNAL,
     });
     expect(await node.failure(method, [{ patterns: lines("main") }])).toMatchObject({ code: status.INVALID_ARGUMENT });
     expect(await node.failure(method, [])).toMatchObject({ code: status.INTERNAL });
