@@ -72,10 +72,15 @@ export const databaseKeys = {
   "database.max_replication_lag_time": key(
     "duration",
     duration(0, 24 * hourMs),
-    "A replica is used if the newest transaction that it replayed is at most this old, …",
+    "A replica that lacks WAL which the primary had longer ago than this is not used.",
     "60s",
   ),
-  "database.max_replication_difference": key("size", size, "… or if it lags by at most this much WAL.", "8MiB"),
+  "database.max_replication_difference": key(
+    "size",
+    size,
+    "Maximum missing WAL where time cannot decide: for logical replicas, and for WAL of unknown age.",
+    "8MiB",
+  ),
   "database.checks_down": key("integer", integer(1, 100), "Consecutive failed checks that mark a replica unhealthy.", 2),
   "database.checks_up": key("integer", integer(1, 100), "Consecutive passed checks that mark it healthy again.", 2),
   "database.slow_start": key(

@@ -36,21 +36,17 @@ const write = (bytes: number) =>
   cluster.sql(cluster.primary, `INSERT INTO t SELECT md5(random()::text) FROM generate_series(1, ${Math.ceil(bytes / 64)})`);
 
 // Uses the default limit in bytes.
-test("a replica whose replay is paused is taken out of use when it exceeds both lag limits, and comes back with a tenth of its share", async () => {
-  await using lb = await balancer({ maxReplicationLagTimeMs: 100, slowStartMs: 1e9, replicaChoice: "random" });
+test("a replica whose replay is paused is taken out of use after the time limit, and comes back with a tenth of its share", async () => {
+  await using lb = await balancer({ maxReplicationLagTimeMs: 3000, slowStartMs: 1e9, replicaChoice: "random" });
   await allUsable(lb);
   await cluster.sql(first, "SELECT pg_wal_replay_pause()");
   try {
-    await write(mebibyte);
-    await until(
-      "it exceeds the time limit and lacks 1 MiB",
-      () => (statusOf(lb, first)?.lagBytes ?? 0) > mebibyte && (statusOf(lb, first)?.lagSeconds ?? 0) > 0.2,
-    );
-    expect(statusOf(lb, first)).toMatchObject({ usable: true, reason: "" });
-    await write(8 * mebibyte);
-    await until("it is out", () => statusOf(lb, first)?.usable === false);
+    await until("only it is out", async () => {
+      await write(64);
+      return statusOf(lb, first)?.usable === false && statusOf(lb, second)?.usable === true;
+    });
     expect(statusOf(lb, first)).toMatchObject({ role: "replica", reason: "lag" });
-    expect(statusOf(lb, first)?.lagBytes).toBeGreaterThan(8 * mebibyte);
+    expect(statusOf(lb, first)?.lagBytes).toBeLessThan(8 * mebibyte);
     for (let i = 0; i < 20; i++) expect(await readPort(lb)).toBe(second.port);
   } finally {
     await cluster.sql(first, "SELECT pg_wal_replay_resume()");
@@ -63,7 +59,25 @@ test("a replica whose replay is paused is taken out of use when it exceeds both 
   expect(served).toBeLessThan(50);
 }, 60_000);
 
-test("a replica that has replayed no transaction since its start is judged only by its missing bytes", async () => {
+test("a replica that has lost its WAL receiver is out after the time limit, however little it lacks", async () => {
+  await write(64);
+  await cluster.caughtUp();
+  await using lb = await balancer({ maxReplicationLagTimeMs: 200 });
+  await allUsable(lb);
+  await first.follow({ ...cluster.primary, port: await freePort() });
+  try {
+    await until("it is out", async () => {
+      await write(64);
+      return statusOf(lb, first)?.reason === "lag";
+    });
+    expect(statusOf(lb, first)?.lagBytes).toBeLessThan(mebibyte);
+  } finally {
+    await first.follow(cluster.primary);
+  }
+  await until("it is back", () => statusOf(lb, first)?.usable === true);
+}, 60_000);
+
+test("a replica that has replayed no transaction since its start is also judged by its missing bytes", async () => {
   const replayed = async () => (await cluster.sql(first, "SELECT pg_last_xact_replay_timestamp() AS at"))[0]?.["at"];
   // The replica restarts behind all transactions and receives nothing.
   await cluster.caughtUp();
@@ -105,6 +119,7 @@ describe.each(["refuses connections", "accepts connections and never answers"])(
     const session = <T>(work: () => Promise<T>) => lb.session({ stick: [["user", 1]] }, work);
     await session(() => lb.query("INSERT INTO t VALUES ('mine')"));
     await cluster.caughtUp();
+    await until("both are seen as caught up", () => lb.status.slice(1).every(({ usable, lagBytes }) => usable && lagBytes === 0));
     if (how === "refuses connections") await cluster.primary.stop();
     else front.swallow();
     try {

@@ -9,10 +9,11 @@ import { addFound, type FoundServer, type ListedServer } from "./listed-server.t
 import type { MonitorLog } from "./monitor-log.ts";
 import { defaultOutlierOptions, findOutliers, type OutlierOptions, outlierMinSamples } from "./outliers.ts";
 import { Server } from "./server.ts";
-import { writtenPosition } from "./server-facts.ts";
+import type { ServerFacts } from "./server-facts.ts";
 import { type ProbeOptions, ServerProbe } from "./server-probe.ts";
 import { decideTopology, type Topology } from "./topology.ts";
 import { defaultLagOptions, type KnownPrimary, type LagOptions, type LagSwitches } from "./verdict.ts";
+import { WalHistory } from "./wal-history.ts";
 
 /** How servers are monitored. */
 export interface HostMonitorOptions extends LagOptions, LagSwitches, HealthOptions, OutlierOptions, Omit<ProbeOptions, keyof HostOptions> {
@@ -61,6 +62,7 @@ export class HostMonitor implements AsyncDisposable {
   readonly #deps: HostMonitorDeps;
   readonly #configured: readonly ListedServer[];
   readonly #servers = new Map<string, Server>();
+  readonly #history = new WalHistory();
   readonly #stop = sharedAbortController();
   readonly #closing = new Set<Promise<void>>();
   readonly #loop: Promise<void>;
@@ -251,21 +253,25 @@ export class HostMonitor implements AsyncDisposable {
     this.#topology = decided;
     if (decided.verified) this.#verifiedAtMs = this.#deps.clock.monotonic();
     const facts = decided.primary === undefined ? undefined : this.#servers.get(decided.primary)?.facts;
-    const end = facts ? writtenPosition(facts) : this.#cascadingEnd();
-    if (end) this.#primaryEnd = end;
+    const source = facts ?? this.#cascadingSource();
+    if (source) this.#noteEnd(source);
   }
 
   /** If no primary is known at all, replicas are compared with the standby that feeds them. */
-  #cascadingEnd(): Position | undefined {
+  #cascadingSource(): ServerFacts | undefined {
     if (this.#topology.identity) return undefined;
-    const facts = [...this.#servers.values()].find(({ listed, facts }) => listed.hint === "primary" && facts?.inRecovery)?.facts;
-    if (facts?.writeLsn === undefined || facts.systemId === "") return undefined;
-    return { systemId: facts.systemId, timeline: facts.timeline, lsn: facts.writeLsn };
+    return [...this.#servers.values()].find(({ listed, facts }) => listed.hint === "primary" && facts?.inRecovery)?.facts;
+  }
+
+  #noteEnd({ systemId, timeline, writeLsn, flushLsn, checkedAtMs }: ServerFacts): void {
+    if (writeLsn === undefined || systemId === "") return;
+    this.#primaryEnd = { systemId, timeline, lsn: writeLsn };
+    this.#history.record({ systemId, timeline, lsn: flushLsn ?? writeLsn }, writeLsn, checkedAtMs);
   }
 
   get #knownPrimary(): KnownPrimary {
     const server = this.#topology.primary === undefined ? undefined : this.#servers.get(this.#topology.primary);
-    return { position: this.#primaryEnd, answers: server?.facts !== undefined && server.misses === 0 };
+    return { position: this.#primaryEnd, answers: server?.facts !== undefined && server.misses === 0, history: this.#history };
   }
 
   #ejectOutliers(): void {

@@ -11,6 +11,8 @@ export interface ServerFacts {
   readonly timeline: number;
   /** End of the server's log. Only a primary and a standby that feeds others have one. */
   readonly writeLsn: bigint | undefined;
+  /** End of a primary's flushed WAL. Replicas receive nothing beyond it. */
+  readonly flushLsn?: bigint | undefined;
   /** What a standby has received and replayed since its start; undefined if nothing. */
   readonly receiveLsn: bigint | undefined;
   readonly replayLsn: bigint | undefined;
@@ -56,6 +58,7 @@ const fullSql = (legacy: boolean, origins: boolean) => `SELECT recovering AS in_
     ELSE ('x' || substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8))::bit(32)::int END AS timeline,
   (CASE WHEN NOT recovering THEN pg_current_wal_insert_lsn()
     ${legacy ? "" : "WHEN EXISTS (SELECT pid FROM pg_stat_get_wal_senders()) THEN pg_last_wal_replay_lsn()"} END)::text AS write_lsn,
+  CASE WHEN NOT recovering THEN pg_current_wal_flush_lsn()::text END AS flush_lsn,
   CASE WHEN recovering THEN pg_last_wal_receive_lsn()::text END AS receive_lsn,
   CASE WHEN recovering THEN pg_last_wal_replay_lsn()::text END AS replay_lsn,
   CASE WHEN recovering THEN (extract(epoch FROM now() - pg_last_xact_replay_timestamp()) * 1000)::float8 END AS replay_delay_ms,
@@ -89,6 +92,7 @@ export interface FactsRow {
   readonly system_id?: string;
   readonly timeline?: number;
   readonly write_lsn?: string | null;
+  readonly flush_lsn?: string | null;
   readonly receive_lsn?: string | null;
   readonly replay_lsn?: string | null;
   readonly replay_delay_ms?: number | null;
@@ -108,6 +112,7 @@ export function factsOf(row: FactsRow, checkedAtMs: number): ServerFacts {
     systemId: row.system_id ?? "",
     timeline: row.timeline ?? 0,
     writeLsn: lsn(row.write_lsn),
+    flushLsn: lsn(row.flush_lsn),
     receiveLsn: lsn(row.receive_lsn),
     replayLsn: lsn(row.replay_lsn),
     // The clocks of two servers differ a little, so the age may be negative.

@@ -1,11 +1,12 @@
 import type { Position } from "../position/position.ts";
 import { reachedPosition, type ServerFacts } from "./server-facts.ts";
+import type { WalHistory } from "./wal-history.ts";
 
-/** Limits of replica lag. A replica is usable if it meets the limit in time or the limit in bytes. */
+/** Limits of replica lag. Bytes decide only where time cannot. */
 export interface LagOptions {
-  /** Maximum age of the newest replayed transaction. Default 60000 ms. */
+  /** A replica that lacks WAL which the primary had longer ago than this is not used. Default 60000 ms. */
   readonly maxReplicationLagTimeMs: number;
-  /** Maximum number of missing bytes of the primary's log. Default 8 MiB. */
+  /** Maximum bytes of missing WAL, for logical replicas and for WAL of unknown age. Default 8 MiB. */
   readonly maxReplicationDifferenceBytes: number;
 }
 
@@ -23,6 +24,7 @@ export interface LagSwitches {
 export interface KnownPrimary {
   readonly position: Position | undefined;
   readonly answers: boolean;
+  readonly history?: WalHistory;
 }
 
 /** Whether a replica may serve reads. */
@@ -39,11 +41,13 @@ export interface Verdict {
 
 /** Judges a replica by its latest answer and the primary's. Unknown values never count as good. */
 export function judge(facts: ServerFacts, primary: KnownPrimary, before: Verdict | undefined, limits: LagOptions & LagSwitches): Verdict {
-  const lagBytes = bytesBehind(facts, primary.position);
+  const lagBytes = bytesBehind(facts, (facts.inRecovery && primary.history?.flushed) || primary.position);
   const measured = { stale: !primary.answers, lagBytes, lagMs: facts.replayDelayMs };
   const usable: Verdict = { usable: true, reason: "", ...measured };
   // The check asked only for the role, since there is no other server to compare with.
-  if (facts.systemId === "" || passesByTime(facts, limits)) return usable;
+  if (facts.systemId === "") return usable;
+  const inTime = isInTime(facts, lagBytes === undefined ? undefined : primary.history, limits);
+  if (inTime !== undefined) return inTime ? usable : { usable: false, reason: "lag", ...measured };
   if (lagBytes !== undefined && lagBytes <= limits.maxReplicationDifferenceBytes) return usable;
   // The lag is measured against the primary's own log, so it is valid even if the primary does not answer now.
   if (lagBytes !== undefined) return { usable: false, reason: "lag", ...measured };
@@ -59,11 +63,20 @@ export function judge(facts: ServerFacts, primary: KnownPrimary, before: Verdict
   return before?.reason === "lag" && behindReceived > 0 ? { ...before, ...measured } : usable;
 }
 
-function passesByTime({ replayDelayMs, inRecovery }: ServerFacts, limits: LagOptions & LagSwitches): boolean {
-  if (!inRecovery) return false;
+/** Whether a standby meets the time limit. Undefined if time cannot decide. `history` is that of the WAL which the standby follows. */
+function isInTime(facts: ServerFacts, history: WalHistory | undefined, limits: LagOptions & LagSwitches): boolean | undefined {
+  const { inRecovery, replayLsn, replayDelayMs, checkedAtMs } = facts;
+  if (!inRecovery) return undefined;
   if (limits.ignoreReplicationLagTime) return true;
   const limitMs = limits.maxReplicationLagTimeMs * (limits.doubleReplicationLagTime ? 2 : 1);
-  return replayDelayMs !== undefined && replayDelayMs <= limitMs;
+  const lag = replayLsn === undefined ? undefined : history?.lagOf(replayLsn, checkedAtMs);
+  if (lag && lag.ms > limitMs) return false;
+  // It has replayed no transaction since its start, and may never have reached the primary.
+  if (replayDelayMs === undefined) return undefined;
+  if (lag?.exact) return true;
+  // The missing WAL is younger than the newest replayed transaction.
+  const silentMs = history?.flushed ? Math.max(0, checkedAtMs - history.respondedAtMs) : 0;
+  return replayDelayMs - silentMs <= limitMs ? true : undefined;
 }
 
 /** Bytes between a replica's position and the primary's last known end. Undefined if their logs cannot be compared. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { ServerFacts } from "../../../../src/db/hosts/server-facts.ts";
 import { defaultLagOptions, judge, type KnownPrimary, type Verdict } from "../../../../src/db/hosts/verdict.ts";
+import { WalHistory } from "../../../../src/db/hosts/wal-history.ts";
 import { standbyFacts, subscriberFacts } from "../../../support/server-facts.ts";
 
 const MiB = 1024n * 1024n;
@@ -123,4 +124,35 @@ test("a server that was asked only for its role is not judged by its log", () =>
 
 test("the verdict contains the measured lag", () => {
   expect(judge(standbyFacts({ replayDelayMs: 5 }), at(3000n), undefined, limits)).toMatchObject({ lagBytes: 2000, lagMs: 5 });
+});
+
+describe("with the history of the primary's WAL", () => {
+  type Response = [seconds: number, flushed: bigint, inserted?: bigint];
+  const big = 100n * MiB + 8n;
+  // biome-ignore format: a table
+  test.each<[string, Response[], number, bigint, string]>([
+    ["few bytes that are older than the limit", [[0, 1000n], [2, 1008n], [63, 1008n]], 63, 1000n, "lag"],
+    ["few bytes at the limit", [[0, 1000n], [2, 1008n], [62, 1008n]], 62, 1000n, ""],
+    ["many young bytes after an idle hour", [[0, 1000n], [3600, big], [3602, big]], 3602, 1000n, ""],
+    ["WAL that is not flushed", [[0, 1000n, big], [3600, 1000n, big]], 3600, 1000n, ""],
+    ["a record that is only partly flushed", [[0, 1000n], [2, 8192n, 8300n], [99, 8192n, 8300n]], 99, 1000n, ""],
+    ["a bulk load that always ends inside a record", [[0, 1000n], [2, 8192n, big], [4, 16384n, big], [99, 24576n, big]], 99, 1000n, "lag"],
+    ["a segment switch", [[0, 1000n], [2, MiB, MiB + 40n], [99, MiB, MiB + 40n]], 99, 1000n, "lag"],
+    ["a primary that has not responded for an hour", [[0, 1000n], [2, big], [30, big]], 3600, 1000n, ""],
+    ["few bytes of unknown age", [[0, 1008n]], 0, 1000n, ""],
+    ["many bytes of unknown age", [[0, big]], 0, 1000n, "lag"],
+    ["few bytes of unknown age that stay missing", [[0, 1008n], [61, 1008n]], 61, 1000n, "lag"],
+    ["WAL that a failover has lost", [[0, 1000n], [2, 5000n], [9, 2000n], [99, 2000n]], 99, 2000n, ""],
+  ])("%s", (_title, responses, seconds, replayLsn, reason) => {
+    const history = new WalHistory();
+    for (const [at, lsn, inserted = lsn] of responses) history.record({ systemId: "7000", timeline: 1, lsn }, inserted, at * 1000);
+    const facts = standbyFacts({ replayLsn, replayDelayMs: 9e6, checkedAtMs: seconds * 1000 });
+    expect(judge(facts, at(big, { history }), undefined, limits)).toMatchObject({ usable: reason === "", reason });
+  });
+
+  test("a long history keeps its oldest and its recent samples", () => {
+    const history = new WalHistory();
+    for (let i = 0; i <= 20_000; i++) history.record({ systemId: "7000", timeline: 1, lsn: BigInt(i + 1) }, 0n, i);
+    expect([history.lagOf(0n, 20_000)?.ms, history.lagOf(19_000n, 20_000)?.ms]).toEqual([20_000, 1000]);
+  });
 });
