@@ -7,6 +7,7 @@ import { encodePkt, flushPkt } from "../../src/git/protocol/pkt-line.ts";
 import type { RunningNode } from "../../src/server/running-node.ts";
 import { deferred } from "../support/deferred.ts";
 import { commitRequests, create } from "../support/file-changes.ts";
+import { startGitaly } from "../support/gitaly-process.ts";
 import { GitalyCaller, type Message, type RepositoryMessage } from "../support/gitaly-scene.ts";
 import { jane } from "../support/operation-user.ts";
 import { ServerFixture, type ServerNode, until } from "../support/server-fixture.ts";
@@ -28,19 +29,24 @@ const callerOf = ({ server }: ServerNode, metadata = {}) =>
   new GitalyCaller(server.info, () => ({ authorization: grpcToken(token, Date.now()), ...metadata }));
 const at = (index: number) => callerOf(nodes[index] as ServerNode);
 
+const settings = () => ({
+  GITALY_GITLAB_URL: gitlab.url,
+  GITALY_GITLAB_SECRET: secret,
+  GITALY_GITLAB_GITALY_VERSION: "19.6.1",
+  GITALY_AUTH_TOKEN: token,
+});
+
 /** Starts a node and waits until all nodes list it as ready. */
 async function join(name: string): Promise<ServerNode> {
-  const env = {
-    GITALY_GITLAB_URL: gitlab.url,
-    GITALY_GITLAB_SECRET: secret,
-    GITALY_GITLAB_GITALY_VERSION: "19.6.1",
-    GITALY_AUTH_TOKEN: token,
-  };
   const flags = { "node-name": name, ...(nodes[0] && { "join-addr": [`http://${nodes[0].server.info.grpc}`] }) };
-  const node = await fixture.start(name, flags, { env });
+  const node = await fixture.start(name, flags, { env: settings() });
   await node.server.whenReady(neverAborted);
-  for (const other of nodes) await until(async () => (await statusOf(name, other)) === "ready");
+  await listedAsReady(name);
   return node;
+}
+
+async function listedAsReady(name: string): Promise<void> {
+  for (const other of nodes) await until(async () => (await statusOf(name, other)) === "ready");
 }
 
 async function statusOf(name: string, node: ServerNode): Promise<string> {
@@ -173,14 +179,17 @@ test("a quarantine's name works only for its repository, with the token, and dur
   expect(await idOf(at(1), repository, tip)).toBeUndefined();
 });
 
-test("if the node dies during the check, callbacks fail, nothing is stored, and the push succeeds on another node", async () => {
-  const victim = await join("victim");
+test("if the node is killed during the check, callbacks fail, nothing is stored, and the push succeeds on another node", async () => {
+  const args = ["--node-name", "victim", "--join-addr", `http://${nodes[0]?.server.info.grpc}`];
+  await using victim = startGitaly(`${fixture.root}/victim`, args, settings());
+  const caller = new GitalyCaller(await victim.ready(), () => ({ authorization: grpcToken(token, Date.now()) }));
+  await listedAsReady("victim");
   const repository = await newProject();
   const check = holdCheck(repository);
-  const pushing = push(callerOf(victim), repository).catch(() => "lost");
+  const pushing = push(caller, repository).catch(() => "lost");
   const { quarantined } = await check.asked;
   expect(await idOf(at(1), quarantined, tip)).toBe(tip);
-  await victim.server.destroy();
+  expect(await victim.stop("SIGKILL")).toBe("SIGKILL");
   const { code } = await at(1).failure(findCommit, { repository: quarantined, revision: bytes(tip) });
   // Which one depends on whether gossip has declared the node dead yet.
   expect([status.UNAVAILABLE, status.FAILED_PRECONDITION]).toContain(code);

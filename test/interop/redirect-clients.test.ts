@@ -1,11 +1,11 @@
-import { execFile, execFileSync, spawnSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { methodRoute, serviceDefinitions } from "../../src/proto/index.ts";
-import { buildGitalyClient, GitalyClientProgram, hasGo } from "../support/gitaly-client-program.ts";
+import { buildGitalyClient, GitalyClientProgram, hasGo, hasRuby, rubyCommand } from "../support/gitaly-client-program.ts";
 import { withoutDatabase } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { ask } from "../support/http-ask.ts";
@@ -16,8 +16,6 @@ import { git, runGit } from "../support/stock-git.ts";
 // What docs/clients gives to programs in Go and Ruby, against a cluster that loses a node.
 const run = promisify(execFile);
 const secret = "a secret";
-const rubyProgram = join(packageRoot, "test", "interop", "ruby-client.rb");
-const hasRuby = spawnSync("ruby", ["-e", "require 'grpc'"]).status === 0;
 const programs = [
   {
     language: "Go",
@@ -29,7 +27,7 @@ const programs = [
   {
     language: "Ruby",
     env: {},
-    command: ["ruby", rubyProgram],
+    command: rubyCommand,
     ownTests: ["ruby", "gitaly_redirects_test.rb"],
     ...peerSuite("redirect-clients", hasRuby ? undefined : "Debian's ruby-grpc is not installed"),
   },

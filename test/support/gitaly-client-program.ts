@@ -18,6 +18,9 @@ const sources = join(packageRoot, "test", "interop", "gitaly-client");
 const program = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "gitaly-client");
 
 export const hasGo = spawnSync("go", ["version"]).status === 0;
+export const hasRuby = spawnSync("ruby", ["-e", "require 'grpc'"]).status === 0;
+/** Calls through the initializer in docs/clients/ruby. */
+export const rubyCommand = ["ruby", join(packageRoot, "test", "interop", "ruby-client.rb")];
 
 /** Builds the program in test/interop/gitaly-client. Go keeps what has not changed. */
 export async function buildGitalyClient(): Promise<void> {
