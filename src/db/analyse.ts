@@ -1,5 +1,5 @@
 import { CodedError } from "../base/index.ts";
-import { functionKind } from "./functions.ts";
+import { functionEffect, functionKind } from "./functions.ts";
 import type { IsolationLevel } from "./isolation-level.ts";
 import { parseStatements, type SyntaxNode } from "./parser.ts";
 
@@ -19,6 +19,16 @@ export interface Analysis {
   readonly statementCount: number;
   /** Changes the state of the connection: settings, prepared statements, cursors, session locks, temporary tables. */
   readonly leavesState: boolean;
+  /** Calls a function that is not known to be stateless, so that its connection must be reset before another caller gets it. */
+  readonly needsReset?: boolean;
+  /** Why a pool's client must keep its connection from now on. Undefined if the text is proven to leave no state. */
+  readonly pinnedBy?: string | undefined;
+  /** May take a session-level advisory lock. */
+  readonly locks?: boolean;
+  /** Inserts rows or calls `nextval`. */
+  readonly advancesSequence?: boolean;
+  /** A standby has refused it before. */
+  readonly refusedByStandby?: boolean;
   /** Changes or reads the state of one connection. Sent alone, to any connection, it would be lost or read another caller's state. */
   readonly bound: boolean;
   /** Begins, ends or changes a transaction. Savepoints do not count. */
@@ -29,7 +39,7 @@ export interface Analysis {
   readonly opens: boolean;
   /** The text only ends a transaction. */
   readonly ends: boolean;
-  /** Only reads a value that an earlier statement has left on its connection, such as `lastval()`. */
+  /** Reads a value that an earlier text has left on its connection, such as `lastval()`. */
   readonly recalls: boolean;
   /** The command of a text that only drops what was left on a connection, such as DISCARD. */
   readonly resets: string | undefined;
@@ -38,6 +48,8 @@ export interface Analysis {
   /** May make a read-only transaction writable or change its isolation level. */
   readonly changesMode: boolean;
 }
+
+export const syntaxError = "syntax error";
 
 // If a text has several kinds, the last of them in this list counts.
 const rank: readonly StatementKind[] = ["empty", "read", "transaction", "session", "ambiguous", "write"];
@@ -58,6 +70,18 @@ const sessionStatements: ReadonlySet<string> = new Set([
 /** These only reset state, so they are harmless on any connection. */
 const harmlessAlone: ReadonlySet<string> = new Set(["DeallocateStmt", "UnlistenStmt", "DiscardStmt", "LoadStmt"]);
 
+/** These store their expressions and run none of them. */
+const definitions: ReadonlySet<string> = new Set([
+  "CreateStmt",
+  "ViewStmt",
+  "CreateFunctionStmt",
+  "CreateTrigStmt",
+  "CreatePolicyStmt",
+  "AlterPolicyStmt",
+  "CreateDomainStmt",
+  "RuleStmt",
+]);
+
 const dataStatements: Readonly<Record<string, string>> = {
   InsertStmt: "INSERT",
   UpdateStmt: "UPDATE",
@@ -68,6 +92,10 @@ const dataStatements: Readonly<Record<string, string>> = {
 class Findings {
   kind: StatementKind = "empty";
   leavesState = false;
+  needsReset = false;
+  pinnedBy: string | undefined;
+  locks = false;
+  advancesSequence = false;
   bound = false;
   changesMode = false;
   controlsTransaction = false;
@@ -88,6 +116,13 @@ class Findings {
     if (rank.indexOf(kind) > rank.indexOf(this.kind)) this.kind = kind;
     if (reason !== undefined && this.reasons.size < 16) this.reasons.add(reason);
   }
+
+  /** The text changes the state of its connection. `bound`: only later statements on that connection have a use for the change. */
+  leaveState(reason: string, { bound = false } = {}): void {
+    this.leavesState = true;
+    this.pinnedBy ??= reason;
+    this.bound ||= bound;
+  }
 }
 
 /** Parses and classifies `text`. Never throws: a text that the grammar rejects is ambiguous. */
@@ -103,11 +138,16 @@ export function analyse(text: string, pureFunctions: ReadonlySet<string>): Analy
   try {
     statements = parseStatements(text);
   } catch {
-    findings.add("ambiguous", "syntax error");
+    findings.add("ambiguous", syntaxError);
+    // The server may have another grammar.
+    findings.leaveState(syntaxError);
     return finish(findings, 1);
   }
   for (const statement of statements) {
+    const recalled = findings.recalls;
+    const advanced = findings.kind === "write" || findings.kind === "ambiguous";
     addStatement(...onlyEntry(statement), findings);
+    if (advanced || findings.advancesSequence) findings.recalls = recalled;
   }
   const onlySettings = statements.every((statement) => onlyEntry(statement)[0] === "VariableSetStmt");
   return finish(findings, statements.length, onlySettings);
@@ -127,11 +167,15 @@ function finish(findings: Findings, statementCount: number, onlySettings = false
     reasons: [...findings.reasons],
     statementCount,
     leavesState: findings.leavesState,
+    needsReset: findings.needsReset,
+    pinnedBy: findings.pinnedBy,
+    locks: findings.locks,
+    advancesSequence: findings.advancesSequence || [...findings.reasons].some((reason) => /^(INSERT|MERGE|COPY FROM)/.test(reason)),
     // Statements of one text share a connection, so that later ones can use the state that earlier ones leave.
-    bound: findings.bound && (statementCount === 1 || onlySettings),
+    bound: findings.recalls || (findings.bound && (statementCount === 1 || onlySettings)),
     controlsTransaction: findings.controlsTransaction,
     changesMode: findings.changesMode,
-    recalls: findings.recalls && statementCount === 1,
+    recalls: findings.recalls,
     resets: statementCount === 1 ? findings.resets : undefined,
     listens: findings.listens,
     begins: statementCount === 1 ? findings.begins : undefined,
@@ -144,7 +188,7 @@ function addStatement(type: string, body: SyntaxNode, findings: Findings): void 
   switch (type) {
     case "SelectStmt":
       findings.add("read");
-      walk(body, findings);
+      addQuery(body, findings);
       break;
     case "ExplainStmt":
       addExplain(body, findings);
@@ -166,7 +210,7 @@ function addStatement(type: string, body: SyntaxNode, findings: Findings): void 
       break;
     case "CallStmt":
     case "DoStmt":
-      findings.leavesState = true;
+      findings.leaveState(verbOf(type));
       findings.add("ambiguous", verbOf(type));
       break;
     default:
@@ -176,7 +220,7 @@ function addStatement(type: string, body: SyntaxNode, findings: Findings): void 
 
 function addOther(type: string, body: SyntaxNode, findings: Findings): void {
   if (sessionStatements.has(type)) {
-    findings.leavesState = true;
+    findings.leaveState(verbOf(type));
     if (!harmlessAlone.has(type)) findings.bound = true;
     else if (type !== "LoadStmt") findings.resets = verbOf(type);
     if (type === "ListenStmt") findings.listens = true;
@@ -186,21 +230,23 @@ function addOther(type: string, body: SyntaxNode, findings: Findings): void {
     else if (type === "DeclareCursorStmt") addStatement(...onlyEntry(body["query"]), findings);
     return;
   }
-  if (isTemporary(body)) leaveBehind(findings);
+  addEffects(body, findings, { runs: !definitions.has(type) });
   // Everything that is not proven to read runs on the primary: DDL, maintenance, locks, NOTIFY, and statements of later grammars.
   findings.add("write", dataStatements[type] ?? verbOf(type));
 }
 
-/** The connection keeps state that only statements on this connection can use. */
-function leaveBehind(findings: Findings): void {
-  findings.leavesState = true;
-  findings.bound = true;
+/** Adds what a statement that writes may leave on its connection. `runs`: it evaluates its expressions. */
+function addEffects(body: SyntaxNode, findings: Findings, { runs }: { readonly runs: boolean }): void {
+  visit(body, (key, value) => {
+    if (key === "FuncCall" && runs) addCallEffect(value, findings);
+    else if (namesTemporary(key, value)) findings.leaveState(temporaryObject, { bound: key === "relpersistence" });
+  });
 }
 
-function isTemporary(body: SyntaxNode): boolean {
-  const into = body["into"] as { rel?: { relpersistence?: string } } | undefined;
-  const targets = [body["relation"], body["view"], body["sequence"], into?.rel] as ({ relpersistence?: string } | undefined)[];
-  return targets.some((target) => target?.relpersistence === "t");
+const temporaryObject = "a temporary object";
+
+function namesTemporary(key: string, value: unknown): boolean {
+  return key === "relpersistence" ? value === "t" : (key === "schemaname" || key === "sval") && value === "pg_temp";
 }
 
 function verbOf(type: string): string {
@@ -235,6 +281,7 @@ function isOff(arg: unknown): boolean {
 }
 
 function addCopy(body: SyntaxNode, findings: Findings): void {
+  if (body["is_from"] || body["is_program"] || body["filename"]) addEffects(body, findings, { runs: true });
   if (body["is_from"]) findings.add("write", "COPY FROM");
   else if (body["is_program"] || body["filename"]) findings.add("write", "COPY to the server's disk or a program");
   else {
@@ -252,7 +299,7 @@ function addSet(body: SyntaxNode, findings: Findings): void {
     findings.controlsTransaction = true;
     findings.add("transaction", "SET TRANSACTION");
   } else {
-    if (!body["is_local"]) findings.leavesState = true;
+    if (!body["is_local"]) findings.leaveState(name === "" ? "RESET ALL" : `SET ${name.slice(0, 64)}`);
     if (/^VAR_SET_(VALUE|MULTI|CURRENT)$/.test(String(body["kind"]))) findings.bound = true;
     findings.add("session", "SET");
   }
@@ -286,8 +333,8 @@ interface ModeValue {
   readonly sval?: { readonly sval?: string };
 }
 
-/** Visits every node below a query. Iterative, since callers decide how deeply a query is nested. */
-function walk(root: SyntaxNode, findings: Findings): void {
+/** Visits every field below a node. Iterative, since callers decide how deeply a query is nested. */
+function visit(root: SyntaxNode, onField: (key: string, value: unknown) => void): void {
   const stack: unknown[] = [root];
   for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
     if (Array.isArray(node)) {
@@ -296,16 +343,22 @@ function walk(root: SyntaxNode, findings: Findings): void {
     }
     if (typeof node !== "object" || node === null) continue;
     for (const [key, value] of Object.entries(node)) {
-      const verb = dataStatements[key];
-      if (verb) findings.add("write", `${verb} inside a query`);
-      else if (key === "intoClause") {
-        findings.add("write", "SELECT INTO");
-        if (isTemporary({ into: value })) leaveBehind(findings);
-      } else if (key === "LockingClause") findings.add("write", lockName(value));
-      else if (key === "FuncCall") addCall(value, findings);
+      onField(key, value);
       stack.push(value);
     }
   }
+}
+
+function addQuery(root: SyntaxNode, findings: Findings): void {
+  visit(root, (key, value) => {
+    const verb = dataStatements[key];
+    if (verb) findings.add("write", `${verb} inside a query`);
+    else if (key === "intoClause") {
+      findings.add("write", "SELECT INTO");
+      addEffects(value as SyntaxNode, findings, { runs: false });
+    } else if (key === "LockingClause") findings.add("write", lockName(value));
+    else if (key === "FuncCall") addCall(value, findings);
+  });
 }
 
 function lockName(value: unknown): string {
@@ -318,18 +371,36 @@ function lockName(value: unknown): string {
   return names[strength] ?? "FOR UPDATE";
 }
 
-function addCall(value: unknown, findings: Findings): void {
-  const parts = (value as { funcname?: { String?: { sval?: string } }[] }).funcname ?? [];
-  const name = parts.map((part) => part.String?.sval ?? "");
+function addCall(call: unknown, findings: Findings): void {
+  const name = nameOf(call);
   const kind = functionKind(name, findings.pureFunctions);
-  const shown = name.join(".").slice(0, 64);
-  if (kind === "unknown") findings.add("ambiguous", `function ${shown} is not known to read only`);
-  else if (kind !== "read") findings.add(kind, `function ${shown}`);
+  const shown = shownName(name);
+  if (kind === "unknown") findings.add("ambiguous", `${shown} is not known to read only`);
+  else if (kind !== "read") findings.add(kind, shown);
+  if (/^(set_config|pg_export_snapshot|pg_(try_)?advisory_(?!xact).*)$/.test(name.at(-1) ?? "")) findings.bound = true;
+  addCallEffect(call, findings);
+}
+
+function addCallEffect(call: unknown, findings: Findings): void {
+  const name = nameOf(call);
   const bare = name.at(-1) ?? "";
-  if (/^pg_(try_)?advisory_(?!xact)/.test(bare)) leaveBehind(findings);
-  if (bare === "setseed" || (bare === "set_config" && !isLocalSetting(value))) findings.leavesState = true;
-  if (bare === "currval" || bare === "lastval") findings.recalls = true;
-  if (["set_config", "currval", "lastval", "pg_export_snapshot"].includes(bare)) findings.bound = true;
+  const effect = bare === "set_config" && isLocalSetting(call) ? "none" : functionEffect(name, findings.pureFunctions);
+  if (effect === "state") findings.leaveState(shownName(name));
+  // A client that knows its process id must stay with that process.
+  else if (effect === "unknown" || bare === "pg_backend_pid") findings.pinnedBy ??= shownName(name);
+  findings.needsReset ||= effect === "unknown";
+  findings.locks ||= /^pg_(try_)?advisory_lock/.test(bare);
+  findings.advancesSequence ||= bare === "nextval" || bare === "setval";
+  findings.recalls ||= bare === "currval" || bare === "lastval";
+}
+
+function nameOf(call: unknown): readonly string[] {
+  const parts = (call as { funcname?: { String?: { sval?: string } }[] }).funcname ?? [];
+  return parts.map((part) => part.String?.sval ?? "");
+}
+
+function shownName(name: readonly string[]): string {
+  return `function ${name.join(".").slice(0, 64)}`;
 }
 
 /** Whether this is `set_config(name, value, true)`, whose effect ends with the transaction. */

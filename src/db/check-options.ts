@@ -28,6 +28,7 @@ const share: Rule = { least: 0, most: 1 };
 const rules: Readonly<Record<NumberKeys<Omit<LoadBalancerOptions, "followsLateWork">>, Rule>> = {
   poolSize: atLeastOne,
   connectTimeoutMs: wait,
+  queueTimeoutMs: wait,
   statementTimeoutMs: waitOrNone,
   idleTimeoutMs: wait,
   maxLifetimeMs: wait,
@@ -95,6 +96,7 @@ const furtherKeys: Readonly<Record<OptionalKeys<LoadBalancerOptions> | "primary"
   ssl: true,
   onConnect: true,
   followsLateWork: true,
+  queueTimeoutMs: true,
 };
 const furtherStickingKeys: Readonly<Record<OptionalKeys<LoadBalancerOptions["sticking"]>, true>> = { store: true, secret: true };
 const patroniKeys: Readonly<Record<keyof PatroniSourceOptions, true>> = { endpoints: true };
@@ -116,7 +118,7 @@ export function checkOptions(options: LoadBalancerOptions): void {
   checkNames("overload.", options.overload, defaultLoadBalancerOptions.overload);
   checkNames("sticking.", options.sticking, { ...defaultLoadBalancerOptions.sticking, ...furtherStickingKeys });
   if (!(options.switches instanceof Switches)) checkNames("switches.", options.switches, defaultSwitches);
-  check("", options, rules);
+  check("", { queueTimeoutMs: defaultLoadBalancerOptions.queueTimeoutMs, ...options }, rules);
   check("overload.", options.overload, overloadRules);
   check("sticking.", options.sticking, stickingRules);
 }

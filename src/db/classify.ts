@@ -1,6 +1,8 @@
 import { LRUCache } from "lru-cache";
 import { type Analysis, analyse, type StatementKind } from "./analyse.ts";
+import { isStandbyLimit } from "./hosts/error-class.ts";
 import { canParse } from "./parser.ts";
+import { skeletonOf } from "./text-skeleton.ts";
 
 /** Kind of an SQL text, with the reasons for it. */
 export interface Classification {
@@ -35,6 +37,7 @@ const tooLong: Analysis = {
   reasons: ["too long to parse"],
   statementCount: 1,
   leavesState: true,
+  pinnedBy: "a text that was not parsed",
   bound: false,
   controlsTransaction: false,
   changesMode: true,
@@ -45,6 +48,8 @@ const tooLong: Analysis = {
   recalls: false,
   resets: undefined,
 };
+
+const longAndPlain: Analysis = { ...tooLong, leavesState: false, pinnedBy: undefined, changesMode: false };
 
 const notLoaded: Analysis = { ...tooLong, reasons: ["the parser has not loaded yet"] };
 
@@ -70,17 +75,29 @@ export class Classifier {
     if (known) return known;
     if (!canParse()) return notLoaded;
     const { maxParsedChars, maxCachedChars } = this.#options;
-    const analysis: Analysis = text.length > maxParsedChars ? tooLong : analyse(text, this.#pureFunctions);
+    const analysis: Analysis = text.length > maxParsedChars ? this.#analyseLong(text) : analyse(text, this.#pureFunctions);
     if (!canParse()) return notLoaded;
     if (text.length <= maxCachedChars) this.#cache.set(text, analysis);
     return analysis;
   }
 
-  /** Classifies `text` as a write from now on, because a server refused it as one. */
-  learnWrite(text: string): void {
+  /** Sends `text` to the primary from now on, because a standby refused it with `error`. */
+  learnRefusal(text: string, error: unknown): void {
     if (text.length > this.#options.maxCachedChars) return;
     const before = this.analyse(text);
-    this.#cache.set(text, { ...before, kind: "write", reasons: [...before.reasons, "a standby refused it"] });
+    // A text that only needs the primary, as for an unlogged table, may still run in a read-only transaction.
+    const kind = isStandbyLimit(error) && before.kind !== "write" ? "ambiguous" : "write";
+    const reasons = before.refusedByStandby ? before.reasons : [...before.reasons, "a standby refused it"];
+    this.#cache.set(text, { ...before, kind, reasons, refusedByStandby: true });
+  }
+
+  /** A long text is always ambiguous, but its skeleton may prove that it leaves its connection and its transaction as they are. */
+  #analyseLong(text: string): Analysis {
+    const skeleton = skeletonOf(text);
+    if (skeleton === undefined || skeleton.length > this.#options.maxParsedChars) return tooLong;
+    const { pinnedBy, changesMode, controlsTransaction } = analyse(skeleton, this.#pureFunctions);
+    const isPlain = pinnedBy === undefined && !changesMode && !controlsTransaction;
+    return isPlain ? longAndPlain : tooLong;
   }
 }
 

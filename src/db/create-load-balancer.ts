@@ -34,6 +34,7 @@ export async function createLoadBalancer(given: GivenLoadBalancerOptions, some: 
   const options: LoadBalancerOptions = {
     ...defaultLoadBalancerOptions,
     ...given,
+    queueTimeoutMs: given.queueTimeoutMs ?? given.connectTimeoutMs ?? defaultLoadBalancerOptions.queueTimeoutMs,
     sticking: { ...defaultLoadBalancerOptions.sticking, ...given.sticking },
     overload: { ...defaultLoadBalancerOptions.overload, ...given.overload },
   };

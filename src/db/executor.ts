@@ -63,7 +63,7 @@ export interface ReadPlan {
   /** If no other replica is left, one whose lag is at most this may serve it. */
   readonly maxStalenessMs: number | undefined;
   /** Called when a replica refuses it as a write. */
-  onMisroute(): void;
+  onMisroute(error: unknown): void;
   /** Wraps a run on the primary that may write: after `onMisroute`, or if the work is not `repeatable`. */
   asWrite?<T>(onPrimary: () => Promise<T>): Promise<T>;
 }
@@ -177,7 +177,7 @@ export class Executor {
       failure = { error: lost ? (plan.repeatable ? finalError(host, kind, error) : outcomeUnknown(host, error)) : error };
       if (kind === "misroute") {
         reason = "misroute";
-        plan.onMisroute();
+        plan.onMisroute(error);
         break;
       }
       if (kind === "conflict") {
@@ -232,12 +232,10 @@ export class Executor {
     signal: AbortSignal,
   ): Promise<T> {
     const { gate } = this.#deps;
-    // Programs that know nothing of sessions do not repeat refused reads either. Theirs wait for the end of a failover,
-    // and are limited only while the primary is short of connections.
+    // Programs that know nothing of sessions do not repeat refused reads either. Theirs wait for the end of a failover.
     const patient = session.seesOwnWrites;
     const plan = { idempotent: repeatable, refusedWhole: true, undoneWhenLost: repeatable, reading: true, patient };
-    const kind = patient && reason !== "missing" && !gate?.strained ? "sticky" : readKinds[reason];
-    using permit = (await gate?.enter(kind, signal)) ?? Permit.none;
+    using permit = (await gate?.enter(this.#readKind(session, reason), signal)) ?? Permit.none;
     let served: Host | undefined;
     const onHost = (host: Host) => {
       served = host;
@@ -248,6 +246,13 @@ export class Executor {
     if (readKinds[reason] === "fallback") session.pinned = served;
     this.#deps.metrics.reads.add(1, { target: "primary", reason });
     return value;
+  }
+
+  #readKind({ usesPool }: Session, reason: keyof typeof readKinds): ReadKind {
+    if (!usesPool || readKinds[reason] === "sticky") return readKinds[reason];
+    // Usable replicas that cannot serve the read lack its caller's own writes.
+    const followsWrite = reason === "no_replica" && this.#deps.hosts.snapshot.replicas.some(({ usable }) => usable);
+    return followsWrite ? "sticky" : "waiting";
   }
 
   /** Runs work that may write on the primary. Errors: `database_unavailable` (nothing was written), `outcome_unknown`. */

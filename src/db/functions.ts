@@ -1,3 +1,4 @@
+import { extensionFunctions, extensionPrefix } from "./extension-functions.ts";
 import { readFunctions } from "./read-functions.ts";
 
 /** What a call of a function may do. `session`: it changes or reads the state of its connection. */
@@ -39,4 +40,27 @@ export function functionKind(name: readonly string[], pureFunctions: ReadonlySet
   if (writePatterns.some((pattern) => pattern.test(bare))) return "write";
   if (readFunctions.has(bare) || bare.startsWith("pg_stat_get_")) return "read";
   return "unknown";
+}
+
+/** What a call may leave on its connection after its transaction. */
+export type FunctionEffect = "none" | "state" | "unknown";
+
+const leavingState =
+  /^(set_config$|setseed$|set_limit$|dblink_(connect|open|send)|pg_(try_)?advisory_(?!xact)|pg_backup_start$|pg_start_backup$|pg_replication_origin_session_setup$)/;
+
+/** Built-in functions that run SQL which they get as an argument. */
+const runningSql = /^(query_to_xml|cursor_to_xml|ts_stat$|ts_rewrite$)/;
+
+/** Extensions are installed in these schemas by default, or by hosted databases. */
+const extensionSchemas: ReadonlySet<string> = new Set(["pg_catalog", "public", "extensions"]);
+
+/** Classes a function by its name as written. Only a known name is proof that it leaves no state. */
+export function functionEffect(name: readonly string[], pureFunctions: ReadonlySet<string>): FunctionEffect {
+  const bare = name.at(-1) ?? "";
+  if (pureFunctions.has(name.join("."))) return "none";
+  if (leavingState.test(bare)) return "state";
+  if (runningSql.test(bare)) return "unknown";
+  if (functionKind(name, pureFunctions) !== "unknown") return "none";
+  const mayBeExtension = name.length === 1 || extensionSchemas.has(name[0] ?? "");
+  return mayBeExtension && (extensionFunctions.has(bare) || extensionPrefix.test(bare)) ? "none" : "unknown";
 }

@@ -8,7 +8,7 @@ import type { Host, NewConnections } from "./hosts/host.ts";
 import type { HostList } from "./hosts/host-list.ts";
 import type { HostMonitor } from "./hosts/host-monitor.ts";
 import { type HostStatus, hostStatuses } from "./hosts/host-status.ts";
-import type { QueryObject, QueryResult } from "./hosts/query.ts";
+import type { QueryObject, QueryResult, StatementObserver } from "./hosts/query.ts";
 import { captured, checkJob, type JobCheck, type JobOptions, type JobPositions, jobBinding } from "./jobs/job-positions.ts";
 import type {
   LoadBalancerDeps,
@@ -23,6 +23,7 @@ import { PrimaryGate } from "./overload/primary-gate.ts";
 import { RetryBudget } from "./overload/retry-budget.ts";
 import { PinnedConnection } from "./pinned-connection.ts";
 import { ClientBackend, type ClientBackendOptions } from "./pool/client-backend.ts";
+import { Pins } from "./pool/pins.ts";
 import { PoolClient, submitAlone } from "./pool/pool-client.ts";
 import { isSubmittable, type Submittable } from "./pool/submittable.ts";
 import type { Position } from "./position/position.ts";
@@ -71,6 +72,7 @@ export class LoadBalancer implements AsyncDisposable {
   readonly #metrics: DbMetrics;
   readonly #frames: Frames;
   readonly #newConnections: NewConnections;
+  readonly #pins: Pins;
   readonly #destroyed = sharedAbortController();
   readonly #calls = new RunningCalls();
   #closing: Promise<void> | undefined;
@@ -88,6 +90,7 @@ export class LoadBalancer implements AsyncDisposable {
     this.#monitor = monitor;
     this.#discovery = deps.discovery;
     this.#newConnections = deps.newConnections;
+    this.#pins = new Pins(options, deps);
     this.#metrics = defineDbMetrics(deps.metrics, hosts);
     this.#classifier = new Classifier(options);
     this.#sticking = new Sticking(options.name, options.sticking, {
@@ -156,7 +159,8 @@ export class LoadBalancer implements AsyncDisposable {
       clock: this.#clock,
       signal: this.#destroyed.signal,
       newConnections: this.#newConnections,
-      query: (frame, query, values) => this.#query(frame, query, values),
+      pins: this.#pins,
+      query: (frame, query, values, observer) => this.#query(frame, query, values, undefined, observer),
     });
   }
 
@@ -165,8 +169,9 @@ export class LoadBalancer implements AsyncDisposable {
     given: string | QueryObject,
     values?: readonly unknown[],
     options: QueryOptions = {},
+    observer?: StatementObserver,
   ): Promise<QueryResult<R>> {
-    const query = queryFrom(given, values, options);
+    const query = observer ? { ...queryFrom(given, values, options), observer } : queryFrom(given, values, options);
     const transaction = openTransaction(frame);
     if (frame.onWrite === "throw" && (transaction || this.#classifier.analyse(query.text).kind === "ambiguous")) {
       // Only the server knows whether such a statement writes.
@@ -227,7 +232,7 @@ export class LoadBalancer implements AsyncDisposable {
   /**
    * Runs `fn` with its own connection to the primary, or with the connection of the surrounding transaction. Use it for
    * settings, temporary tables, cursors and locks that outlive a statement. All statements of this load balancer inside
-   * `fn` use the connection. Afterwards it is returned to the pool, or closed if something was left on it.
+   * `fn` use the connection. Afterwards it is returned to the pool, and reset or closed if something may be left on it.
    */
   async connection<T>(fn: (connection: TransactionHandle) => Promise<T>): Promise<T> {
     const frame = this.#frames.current;
@@ -392,7 +397,7 @@ function primaryGate(
 ): PrimaryGate | undefined {
   const { servers, hosts } = deps.monitor;
   if (!deps.discovery && servers.filter(({ listed }) => listed.reads !== "never").length < 2) return undefined;
-  const { poolSize, connectTimeoutMs, overload } = options;
+  const { poolSize, queueTimeoutMs, overload } = options;
   const strained = () => (hosts.snapshot.primary?.host.outstanding ?? 0) > poolSize;
-  return new PrimaryGate({ ...overload, poolSize, connectTimeoutMs }, { ...deps, shed, strained });
+  return new PrimaryGate({ ...overload, poolSize, queueTimeoutMs }, { ...deps, shed, strained });
 }

@@ -60,7 +60,10 @@ export interface SharedStickingOptions extends StickingOptions {
   readonly audience: string;
 }
 
-export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> & { readonly followsLateWork: boolean } = {
+export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> & {
+  readonly followsLateWork: boolean;
+  readonly queueTimeoutMs: number;
+} = {
   name: "main",
   replicas: [],
   overload: defaultOverloadOptions,
@@ -69,6 +72,7 @@ export const defaultLoadBalancerOptions: Omit<LoadBalancerOptions, "primary"> & 
   followsLateWork: true,
   switches: {},
   ...defaultHostOptions,
+  queueTimeoutMs: 60_000,
   ...defaultHostMonitorOptions,
   ...defaultExecutorOptions,
   ...defaultClassifierOptions,

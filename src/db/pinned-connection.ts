@@ -3,6 +3,7 @@ import { type Analysis, refuseUseless } from "./analyse.ts";
 import { errorClass, isClientTimeout } from "./hosts/error-class.ts";
 import type { Host, Lease } from "./hosts/host.ts";
 import type { QueryResult, SqlQuery } from "./hosts/query.ts";
+import { markUsed } from "./mark-used.ts";
 import type { OpenTransaction } from "./session.ts";
 import { rollback, Transaction } from "./transaction.ts";
 
@@ -104,7 +105,7 @@ export class PinnedConnection implements OpenTransaction {
       throw new CodedError("invalid_argument", "transaction control belongs to transaction()", { reasons: analysis.reasons });
     }
     refuseUseless(analysis);
-    if (analysis.leavesState) lease.discard();
+    markUsed(lease, analysis);
     const writes = !["read", "session", "empty"].includes(analysis.kind);
     if (writes) await onWrite({ acknowledged: false });
     try {
@@ -132,7 +133,9 @@ function lent(lease: Lease): Lease {
       return lease.transactionStatus;
     },
     driver: lease.driver,
-    discard: () => lease.discard(),
+    discard: lease.discard,
+    reset: lease.reset,
+    park: lease.park,
     [Symbol.dispose]: () => {},
   };
 }

@@ -2,7 +2,9 @@ import { CodedError } from "../base/index.ts";
 import { type Analysis, refuseUseless } from "./analyse.ts";
 import type { Classifier } from "./classify.ts";
 import type { Executor, ReadPlan, WritePlan } from "./executor.ts";
+import { isStandbyLimit } from "./hosts/error-class.ts";
 import type { Host, Lease } from "./hosts/host.ts";
+import type { ReplicaState } from "./hosts/host-list.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./hosts/query.ts";
 import type { QueryOptions, TransactionOptions } from "./options.ts";
 import { heldHost } from "./overload/held-host.ts";
@@ -26,6 +28,7 @@ const transactionPlan: WritePlan = { kind: "transaction", idempotent: false, ref
 const connectionPlan: WritePlan = { ...transactionPlan, kind: "connection", idempotent: true };
 const preparing = { discard: false, prepare: true };
 const keeping = { discard: false, prepare: false };
+const resetting = { discard: false, reset: true, prepare: false };
 const discarding = { discard: true, prepare: false };
 
 /** Decides where a statement or transaction runs, and records its effects in the session. */
@@ -67,7 +70,7 @@ export class Router {
     };
     const reads = readsOnly(analysis, options);
     const run = () =>
-      reads || (analysis.kind === "ambiguous" && this.#triesReplica(frame))
+      reads || (analysis.kind === "ambiguous" && !analysis.refusedByStandby && this.#triesReplica(frame))
         ? this.#read(frame, analysis, text, { repeatable: reads, maxStalenessMs: options.maxStalenessMs }, attempt, signal)
         : this.#write(frame, analysis, options, attempt, signal);
     const prepared = reads || analysis.kind === "ambiguous" ? this.#prepare(frame) : undefined;
@@ -100,13 +103,13 @@ export class Router {
     if (readOnly || frame.ambiguousToReplicas) await this.#prepare(frame);
     const route = this.#route(frame);
     const tentative = this.#triesReplica(frame) && (first.kind === "read" || first.kind === "ambiguous");
-    const standbyCan = isolationLevel !== "serializable" && first.statementCount <= 1;
+    const standbyCan = isolationLevel !== "serializable" && first.statementCount <= 1 && !first.refusedByStandby;
     // A lost connection rolls the transaction back, so its start may be repeated.
     const repeatable = true;
     if (route.replica && standbyCan && (readOnly || tentative)) {
-      const onMisroute = () => {
-        if (readOnly) throw writeRefused(first.reasons);
-        classifier.learnWrite(text);
+      const onMisroute = (error: unknown) => {
+        if (readOnly && !isStandbyLimit(error)) throw writeRefused(first.reasons);
+        classifier.learnRefusal(text, error);
       };
       const onReplica = (host: Host, permit: Permit) =>
         begin(heldHost(host, permit), { readOnly: readOnly || host.role === "replica", isolationLevel });
@@ -118,6 +121,13 @@ export class Router {
       return await executor.readPrimary({ session, repeatable }, onPrimary, route.reason === "sticky" ? "sticky" : "block", signal);
     }
     return await executor.write(transactionPlan, onPrimary, signal);
+  }
+
+  /** Whether a read of this frame may run on a replica that a client cannot leave. */
+  async mayRead(frame: Frame, replica: ReplicaState | undefined): Promise<boolean> {
+    await this.#prepare(frame);
+    if (!replica?.usable || !this.#route(frame).replica) return false;
+    return !Frames.followsWrites(frame) || this.#deps.sticking.serves(frame.session, replica);
   }
 
   /** Takes a connection to the primary for a piece of work that reserves it. */
@@ -234,9 +244,9 @@ class RoutedRead implements ReadPlan {
     return Frames.followsWrites(this.#frame);
   }
 
-  onMisroute(): void {
-    this.#classifier.learnWrite(this.#text);
-    if (this.#frame.onWrite === "throw") throw writeRefused(this.#analysis.reasons);
+  onMisroute(error: unknown): void {
+    this.#classifier.learnRefusal(this.#text, error);
+    if (this.#frame.onWrite === "throw" && !isStandbyLimit(error)) throw writeRefused(this.#analysis.reasons);
   }
 
   /** Runs a statement on the primary that may write there, and records it as a write. */
@@ -259,8 +269,9 @@ function mark(frame: Frame): void {
 }
 
 /** A procedure may commit a part of its work. It must not run a second time if its prepared name is refused. */
-function connectionUse({ kind, leavesState }: Analysis): ConnectionUse {
+function connectionUse({ kind, leavesState, needsReset }: Analysis): ConnectionUse {
   if (leavesState) return discarding;
+  if (needsReset) return resetting;
   return kind === "read" || kind === "write" ? preparing : keeping;
 }
 

@@ -46,6 +46,8 @@ export class Session {
   ended = false;
   /** Without keys of its own, the session also sees what this process has written outside of it. */
   seesOwnWrites = false;
+  /** It has run a statement through `asPool`. */
+  usesPool = false;
   /** The server that answered the session's reads. Later reads stay there, so that they never see older data. */
   pinned: Host | undefined;
   /** Replicas that serve the session's reads must have reached all of these. Complete once `prepared` has settled. */

@@ -1,9 +1,10 @@
 import { CodedError, errnoOf, Mutex, neverAborted } from "../base/index.ts";
 import { type Analysis, refuseUseless } from "./analyse.ts";
-import { errorClass, isClientTimeout, NotConnectedError } from "./hosts/error-class.ts";
+import { errorClass, isClientTimeout, isMissingObject, isStandbyLimit, NotConnectedError } from "./hosts/error-class.ts";
 import type { Host, Lease } from "./hosts/host.ts";
 import type { QueryResult, SqlQuery } from "./hosts/query.ts";
 import type { IsolationLevel } from "./isolation-level.ts";
+import { markUsed } from "./mark-used.ts";
 import type { OpenTransaction } from "./session.ts";
 
 /** How a transaction begins. Decided when its first statement arrives. */
@@ -200,7 +201,9 @@ export class Transaction implements OpenTransaction {
         const refused = errnoOf(error) === "25006" && this.#readsOnly && host.role === "primary";
         // On a primary another transaction caused the conflict. On a replica recovery did, and another replica may be free of it.
         const conflicted = kind === "conflict" && host.role === "primary";
-        if (!refused && !conflicted && kind !== "statement" && kind !== "slow") {
+        // The primary may have it already.
+        const missing = isMissingObject(error) && host.role === "replica";
+        if (missing || (!refused && !conflicted && kind !== "statement" && kind !== "slow")) {
           lease.discard();
           lease[Symbol.dispose]();
           throw error;
@@ -254,7 +257,7 @@ export class Transaction implements OpenTransaction {
       await this.#send(lease, plain(`SAVEPOINT ${savepoint.name}${mode}`), signal);
       savepoint.set = true;
     }
-    if (analysis.leavesState) lease.discard();
+    markUsed(lease, analysis);
     try {
       const result = await this.#send<R>(lease, query, signal);
       this.#noteStray(lease);
@@ -288,6 +291,7 @@ export class Transaction implements OpenTransaction {
   /** Converts the error of a later statement, which cannot move to another server. */
   #translate(error: unknown): unknown {
     const kind = errorClass(error);
+    if (isStandbyLimit(error) && this.#host?.role === "replica") return needsPrimary(error);
     if (kind === "misroute" && this.#readsOnly) return writeRefused(["refused by the server"], error);
     if (kind !== "lost" && kind !== "connect_failed" && !isClientTimeout(error)) return error;
     return new CodedError(
@@ -308,6 +312,12 @@ function plain(text: string): SqlQuery {
 /** The error for a write where writes are forbidden. */
 export function writeRefused(reasons: readonly string[], cause?: unknown): CodedError {
   return new CodedError("write_inside_read_only_transaction", "a write inside a read-only block", { reasons }, { cause });
+}
+
+/** The error for a statement that a replica cannot run, in a transaction that has already read there. */
+export function needsPrimary(cause: unknown): CodedError {
+  const message = "the statement needs the primary, but its transaction has already read from a replica; run it inside usePrimary()";
+  return new CodedError("failed_precondition", message, {}, { cause });
 }
 
 function neverBegun(): CodedError {

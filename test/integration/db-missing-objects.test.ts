@@ -65,7 +65,8 @@ describe("while a replica lacks a migration", () => {
     await allUsable(lb);
     await expect(lb.query("SELECT * FROM nowhere")).rejects.toMatchObject({ code: "42P01", position: "15" });
     await expect(lb.transaction({ readOnly: true }, (tx) => tx.query("SELECT * FROM nowhere"))).rejects.toMatchObject({ code: "42P01" });
-    expect(await metrics.expose()).not.toContain('reason="missing"');
+    // The transaction has begun on the primary, and failed there.
+    expect(await metrics.expose()).toContain('dblb_reads_total{target="primary",reason="missing"} 1');
   });
 
   test("a flood of wrong statements does not reach the primary beyond its budget", async () => {

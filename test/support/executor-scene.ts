@@ -31,7 +31,7 @@ export const refused = (host: Host) => new NotConnectedError(host.name, "connect
 /** An error that the server reports. */
 export const serverError = (code: string, severity = "ERROR") => Object.assign(new Error(code), { code, severity });
 /** The session of a read through `asPool`. */
-export const ofPool = () => Object.assign(new Session(), { seesOwnWrites: true });
+export const ofPool = () => Object.assign(new Session(), { seesOwnWrites: true, usesPool: true });
 /** A write that is repeated only if it certainly did not run. */
 export const certain: WritePlan = { kind: "write", idempotent: false, refusedWhole: true, undoneWhenLost: false, reading: false };
 
@@ -58,7 +58,7 @@ export function scene({
   const moves: Session[] = [];
   const registry = createMetrics();
   const metrics = defineDbMetrics(registry, hosts);
-  const limits = { ...defaultOverloadOptions, ...overload, poolSize: 10, connectTimeoutMs: 2000 };
+  const limits = { ...defaultOverloadOptions, ...overload, poolSize: 10, queueTimeoutMs: 2000 };
   const gate = new PrimaryGate(limits, { clock, random, metrics: registry, shed: metrics.shed, strained: () => strained });
   const executor = new Executor(defaultExecutorOptions, {
     hosts,

@@ -5,7 +5,10 @@ import type { RoleClient } from "./role-client.ts";
 /** Size and time limits of a pool. */
 export interface ConnectionPoolOptions {
   readonly size: number;
+  /** Longest wait for a connection. */
   readonly waitMs: number;
+  /** The same while a healthy server keeps all connections busy. */
+  readonly queueTimeoutMs: number;
   readonly idleTimeoutMs: number;
   readonly maxLifetimeMs: number;
 }
@@ -15,7 +18,11 @@ export interface ConnectionPoolDeps {
   /** Creates a client that is not connected yet. May throw, for example if a certificate cannot be read. */
   readonly create: () => RoleClient;
   /** Checks a client that has just connected. Throws if it must not be used. */
-  readonly verify: (client: RoleClient) => Promise<void>;
+  readonly verify: (connection: PooledConnection) => Promise<void>;
+  /** Drops what statements may have left on a connection. Throws if it must not be used again. */
+  readonly reset: (connection: PooledConnection) => Promise<void>;
+  /** Whether the server responded to its last check. */
+  readonly isHealthy: () => boolean;
   /** Called when an idle connection is lost. */
   readonly onIdleError: (error: Error) => void;
 }
@@ -30,6 +37,12 @@ export class PooledConnection {
   broken = false;
   /** The connection works but is closed when it is returned. */
   unwanted = false;
+  /** The connection is reset when it is returned. */
+  dirty = false;
+  /** A hook may have changed its settings, which a reset would undo. */
+  customized = false;
+  /** It does not count against the pool's size. */
+  parked = false;
   state: "opening" | "idle" | "lent" | "closed" = "opening";
   idleSinceMs = 0;
 
@@ -58,11 +71,14 @@ export class ConnectionPool {
   readonly #connections = new Set<PooledConnection>();
   /** Idle connections, the most recently used at the end. */
   readonly #idle: PooledConnection[] = [];
-  /** Waiters and their deadlines. The first one has waited longest. */
+  /** Waiters and when they came. The first one has waited longest. */
   readonly #waiters = new Map<Waiter, number>();
   readonly #closing = new Set<Promise<void>>();
   #opening = 0;
   #lent = 0;
+  #parked = 0;
+  /** When a waiter last got a connection. */
+  #servedAtMs = Number.NEGATIVE_INFINITY;
   #waitTimer: Disposable | undefined;
   #idleTimer: Disposable | undefined;
   #ended: Promise<void> | undefined;
@@ -89,12 +105,12 @@ export class ConnectionPool {
 
   /** Number of callers that use a connection or wait for one. */
   get users(): number {
-    return this.#lent + this.#waiters.size;
+    return this.#lent - this.#parked + this.#waiters.size;
   }
 
   /** Whether the pool is full because its connections are in use, not because a connect hangs. */
   get exhausted(): boolean {
-    if (this.#connections.size < this.#options.size || this.#idle.length > 0 || this.#opening === this.#connections.size) return false;
+    if (this.#counted < this.#options.size || this.#idle.length > 0 || this.#opening === this.#counted) return false;
     // A connection that is being opened replaces one that was just closed, unless the connect takes long.
     const sinceMs = this.#deps.clock.monotonic() - this.#options.waitMs / 2;
     return this.#opening === 0 || [...this.#connections].every(({ state, openedAtMs }) => state !== "opening" || openedAtMs > sinceMs);
@@ -113,7 +129,7 @@ export class ConnectionPool {
       waiter.refused(endedError());
       return;
     }
-    this.#waiters.set(waiter, this.#deps.clock.monotonic() + this.#options.waitMs);
+    this.#waiters.set(waiter, this.#deps.clock.monotonic());
     this.#openMore();
     this.#watchWaiters();
   }
@@ -125,11 +141,14 @@ export class ConnectionPool {
 
   /** Returns a connection. It goes to the next waiter or becomes idle. A broken, unwanted or old connection is closed. */
   give(connection: PooledConnection): void {
-    if (connection.state === "lent") this.#lent--;
+    if (connection.parked) this.#unpark(connection);
     const nowMs = this.#deps.clock.monotonic();
     const usable = !connection.broken && !connection.unwanted && !this.#isOld(connection, nowMs);
+    if (usable && connection.dirty) return void this.#reset(connection);
+    if (connection.state === "lent") this.#lent--;
     const waiter = usable ? this.#nextWaiter() : undefined;
     if (waiter) {
+      this.#servedAtMs = nowMs;
       this.#lend(connection);
       waiter.granted(connection);
     } else if (!usable || this.#ended) {
@@ -140,6 +159,14 @@ export class ConnectionPool {
       this.#idle.push(connection);
       this.#idleTimer ??= this.#deps.clock.timer(this.#options.idleTimeoutMs, () => this.#closeUnused());
     }
+  }
+
+  /** Stops counting a lent connection against the pool's size, because its holder may keep it for any time. */
+  park(connection: PooledConnection): void {
+    if (connection.parked || connection.state !== "lent") return;
+    connection.parked = true;
+    this.#parked++;
+    this.#openMore();
   }
 
   /**
@@ -177,6 +204,27 @@ export class ConnectionPool {
     await Promise.all(this.#closing);
   }
 
+  get #counted(): number {
+    return this.#connections.size - this.#parked;
+  }
+
+  #unpark(connection: PooledConnection): void {
+    connection.parked = false;
+    this.#parked--;
+    if (this.#counted > this.#options.size) connection.unwanted = true;
+  }
+
+  async #reset(connection: PooledConnection): Promise<void> {
+    connection.dirty = false;
+    connection.unwanted = connection.customized;
+    if (!connection.unwanted) {
+      await this.#deps.reset(connection).catch(() => {
+        connection.broken = true;
+      });
+    }
+    this.give(connection);
+  }
+
   #lend(connection: PooledConnection): void {
     connection.state = "lent";
     this.#lent++;
@@ -193,7 +241,7 @@ export class ConnectionPool {
 
   /** Opens a connection for each waiter, as far as the pool's size allows. */
   #openMore(): void {
-    while (this.#opening < this.#waiters.size && this.#connections.size < this.#options.size) void this.#open();
+    while (this.#opening < this.#waiters.size && this.#counted < this.#options.size) void this.#open();
   }
 
   async #open(): Promise<void> {
@@ -202,7 +250,7 @@ export class ConnectionPool {
     try {
       connection = this.#add(this.#deps.create());
       await connection.client.connect();
-      await this.#deps.verify(connection.client);
+      await this.#deps.verify(connection);
       this.#opening--;
       this.give(connection);
     } catch (error) {
@@ -261,16 +309,25 @@ export class ConnectionPool {
     this.#idleTimer = this.#deps.clock.timer(waitMs, () => this.#closeUnused());
   }
 
+  /** The limit for waiters is short while a connect hangs or the server does not respond. */
+  get #waitMs(): number {
+    const { waitMs, queueTimeoutMs } = this.#options;
+    const hangsSinceMs = this.#deps.clock.monotonic() - waitMs;
+    const isBusy = this.exhausted || this.#servedAtMs > hangsSinceMs;
+    return isBusy && this.#deps.isHealthy() ? queueTimeoutMs : waitMs;
+  }
+
   #watchWaiters(): void {
     if (this.#waitTimer) return;
-    const [firstUntilMs] = this.#waiters.values();
-    if (firstUntilMs === undefined) return;
-    const waitMs = Math.max(0, firstUntilMs - this.#deps.clock.monotonic());
-    this.#waitTimer = this.#deps.clock.timer(Math.ceil(waitMs), () => {
+    const [firstSinceMs] = this.#waiters.values();
+    if (firstSinceMs === undefined) return;
+    const { clock } = this.#deps;
+    const leftMs = Math.max(0, firstSinceMs + this.#waitMs - clock.monotonic());
+    this.#waitTimer = clock.timer(Math.ceil(Math.min(leftMs, this.#options.waitMs)), () => {
       this.#waitTimer = undefined;
-      const nowMs = this.#deps.clock.monotonic();
-      for (const untilMs of this.#waiters.values()) {
-        if (untilMs > nowMs) break;
+      const expiredMs = clock.monotonic() - this.#waitMs;
+      for (const sinceMs of this.#waiters.values()) {
+        if (sinceMs > expiredMs) break;
         this.#nextWaiter()?.refused(new Error(poolTimeoutMessage));
       }
       this.#watchWaiters();

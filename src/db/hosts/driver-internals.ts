@@ -7,7 +7,7 @@ import { CodedError } from "../../base/index.ts";
 export interface ProtocolConnection extends EventEmitter {
   readonly stream: Socket;
   /** Texts of the statements that the server has prepared, by name. */
-  readonly parsedStatements: Readonly<Record<string, string>>;
+  parsedStatements: Readonly<Record<string, string>>;
   connect(port: number, host: string): void;
   connect(path: string): void;
   requestSsl(): void;

@@ -129,6 +129,11 @@ export function isSerializationFailure(error: unknown): boolean {
   return errorClass(error) === "conflict";
 }
 
+/** Whether a standby cannot run a statement for another reason than that it writes, such as an unlogged table. */
+export function isStandbyLimit(error: unknown): boolean {
+  return errorClass(error) === "misroute" && errnoOf(error) !== "25006";
+}
+
 // The codes for a table, column, function, schema or type that does not exist.
 const missingObject: ReadonlySet<string> = new Set(["42P01", "42703", "42883", "3F000", "42704"]);
 

@@ -153,8 +153,10 @@ export class HostMonitor implements AsyncDisposable {
         ...this.#deps,
         onRoleDoubt: () => this.wake(),
         sessionDefaults: () => probe.sessionDefaults,
+        isHealthy: () => server.misses === 0,
       });
-    this.#servers.set(listed.address.name, new Server(listed, this.#options, { clock: this.#deps.clock, probe, openHost }));
+    const server: Server = new Server(listed, this.#options, { clock: this.#deps.clock, probe, openHost });
+    this.#servers.set(listed.address.name, server);
   }
 
   async #run(): Promise<void> {

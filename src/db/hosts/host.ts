@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type pg from "pg";
-import { abortable, type Clock, CodedError, forgetAbort, onAbort, startDeadline } from "../../base/index.ts";
+import { type AddedLater, abortable, type Clock, CodedError, forgetAbort, onAbort, startDeadline } from "../../base/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import type { Position } from "../position/position.ts";
 import { requestCancel } from "./cancel-request.ts";
@@ -12,6 +12,7 @@ import { LatencyWindow } from "./latency-window.ts";
 import { OverdueStatements } from "./overdue-statements.ts";
 import { defaultPreparedOptions, type PreparedOptions, PreparedTexts } from "./prepared-texts.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
+import { resetSession } from "./reset-session.ts";
 import { type AnnouncedRole, type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, writtenPosition } from "./server-facts.ts";
 import { defaultStatementTimeoutMs, type SessionDefaults, startupSettings } from "./session-defaults.ts";
@@ -21,8 +22,10 @@ import { Statement, type StatementDeps } from "./statement.ts";
 export interface HostOptions extends PreparedOptions, ClientOptions {
   /** Maximum number of connections per server. Default 10. */
   readonly poolSize: number;
-  /** Time limit for a free or new connection. Default 2000 ms. */
+  /** Time limit for a new connection, and for a free one while the server fails its checks. Default 2000 ms. */
   readonly connectTimeoutMs: number;
+  /** Time limit for a free connection to a healthy server. A number; default 60000 ms, or `connectTimeoutMs` if you set that. */
+  readonly queueTimeoutMs?: AddedLater;
   /**
    * Statements that take longer are cancelled, and the client gives up one second later. 0: no limit. Default 30000 ms;
    * this value never lengthens the timeout of the role or server.
@@ -44,7 +47,7 @@ export interface HostOptions extends PreparedOptions, ClientOptions {
    * while those have capacity. Default 40.
    */
   readonly maxOutstandingPerReplica: number;
-  /** Maximum number of callers that wait for a connection to one server. Further callers are refused at once. Default 1000. */
+  /** Maximum number of callers that wait for a connection to one server. Further callers are refused at once. Default 100000. */
   readonly maxQueuedPerServer: number;
   /**
    * Called with the driver's client of each new connection for statements, before the first one. Settings that it makes
@@ -63,7 +66,7 @@ export const defaultHostOptions: HostOptions = {
   applicationName: "gitaly",
   readOnlyReplicas: true,
   maxOutstandingPerReplica: 40,
-  maxQueuedPerServer: 1000,
+  maxQueuedPerServer: 100_000,
   ...defaultPreparedOptions,
 };
 
@@ -72,8 +75,8 @@ const avoidedAfterLossMs = 250;
 // Time for the response to a cancelled statement.
 const cancelGraceMs = 1000;
 
-/** Called with each new connection to any server, before its first statement. */
-export type NewConnections = Set<(client: pg.Client) => void>;
+/** Called with each new connection to any server, before its first statement. Returns false if it has certainly not changed it. */
+export type NewConnections = Set<(client: pg.Client) => unknown>;
 
 export interface HostDeps {
   readonly clock: Clock;
@@ -82,6 +85,8 @@ export interface HostDeps {
   readonly onRoleDoubt?: (host: Host) => void;
   /** The defaults of the server's sessions, as of its last check. */
   readonly sessionDefaults?: () => SessionDefaults | undefined;
+  /** Whether the server responded to its last check. Default: it did. */
+  readonly isHealthy?: () => boolean;
   readonly newConnections?: NewConnections;
   readonly tracer?: Tracer | undefined;
 }
@@ -95,6 +100,10 @@ export interface Lease extends Disposable {
   readonly driver: RoleClient;
   /** The connection is closed instead of reused when it is returned. */
   discard(): void;
+  /** The connection is reset before it is reused. */
+  reset(): void;
+  /** The connection no longer counts against the pool's size. */
+  park(): void;
 }
 
 /** One PostgreSQL server in one role, with its connections. A server whose role changes gets a new host. */
@@ -131,11 +140,13 @@ export class Host {
     this.#toFail = new OverdueStatements(this.#running, limitMs + cancelGraceMs, (statement) => statement.timeOut(), deps.clock);
     const { poolSize: size, connectTimeoutMs: waitMs, idleTimeoutMs, maxLifetimeMs } = options;
     this.#pool = new ConnectionPool(
-      { size, waitMs, idleTimeoutMs, maxLifetimeMs },
+      { size, waitMs, queueTimeoutMs: options.queueTimeoutMs ?? waitMs, idleTimeoutMs, maxLifetimeMs },
       {
         clock: deps.clock,
         create: () => this.#newClient(address),
-        verify: (client) => this.#verify(client),
+        verify: (connection) => this.#verify(connection),
+        reset: (connection) => resetSession(connection, waitMs, deps.clock),
+        isHealthy: deps.isHealthy ?? (() => true),
         onIdleError: (error) => deps.logger.debug("idle database connection lost", { host: this.name, error }),
       },
     );
@@ -143,6 +154,7 @@ export class Host {
       clock: deps.clock,
       tracer: deps.tracer,
       host: this.name,
+      role,
       pool: this.#pool,
       latency: this.latency,
       prepared: new PreparedTexts(options, () =>
@@ -268,7 +280,8 @@ export class Host {
   }
 
   /** Checks the role of a new connection's server, which may have changed since the last check. */
-  async #verify(client: RoleClient): Promise<void> {
+  async #verify(connection: PooledConnection): Promise<void> {
+    const { client } = connection;
     client.onAnnounced = (announced) => this.#noteAnnounced(announced);
     const { inRecovery, readOnly } = await client.role(this.role, this.#options.connectTimeoutMs);
     if (this.role === "primary" && (inRecovery || readOnly)) {
@@ -277,7 +290,8 @@ export class Host {
     }
     if (this.role === "replica") this.#noteAnnounced({ inRecovery, readOnly });
     await this.#runHook(client);
-    for (const tell of this.#deps.newConnections ?? []) tell(client);
+    connection.customized = this.#options.onConnect !== undefined;
+    for (const tell of this.#deps.newConnections ?? []) if (tell(client) !== false) connection.customized = true;
   }
 
   async #runHook(client: RoleClient): Promise<void> {
@@ -337,6 +351,10 @@ export class Host {
       discard: () => {
         connection.unwanted = true;
       },
+      reset: () => {
+        connection.dirty = true;
+      },
+      park: () => this.#pool.park(connection),
       [Symbol.dispose]: () => this.#giveBack(connection),
     };
   }

@@ -1,3 +1,5 @@
+import type { RoleClient } from "./role-client.ts";
+
 /** Parameters of a statement: `$1` is the first. */
 export type Values = readonly unknown[] | undefined;
 
@@ -32,6 +34,22 @@ export interface SqlQuery {
   readonly timeoutMs?: number | undefined;
   /** The text may consist of several statements on a replica, too. */
   readonly several?: boolean;
+  readonly observer?: StatementObserver;
+}
+
+/** The connection on which a statement runs. */
+export interface RunningOn {
+  readonly driver: RoleClient;
+  readonly role: "primary" | "replica";
+  /** The connection is closed instead of reused when it is returned. */
+  discard(): void;
+}
+
+/** Follows a statement that runs on any connection. It may be tried on several, one after the other. */
+export interface StatementObserver {
+  /** Called before the statement is sent. If it throws, the statement fails. */
+  started(connection: RunningOn): void;
+  ended(): void;
 }
 
 /** One column of a result. */
@@ -58,6 +76,8 @@ export interface QueryResult<R = Record<string, unknown>> {
 export interface ConnectionUse {
   /** The connection is closed after the statement. */
   readonly discard: boolean;
+  /** The connection is reset after the statement. */
+  readonly reset?: boolean;
   /** The statement may be prepared if its text runs often. */
   readonly prepare: boolean;
 }

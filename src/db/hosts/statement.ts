@@ -6,7 +6,7 @@ import { internalsOf } from "./driver-internals.ts";
 import { readTimeoutMessage } from "./error-class.ts";
 import type { LatencyWindow } from "./latency-window.ts";
 import type { PreparedTexts } from "./prepared-texts.ts";
-import type { ConnectionUse, SqlQuery } from "./query.ts";
+import type { ConnectionUse, RunningOn, SqlQuery } from "./query.ts";
 
 /** Shared by all statements for one server. */
 export interface StatementDeps {
@@ -14,6 +14,7 @@ export interface StatementDeps {
   readonly tracer: Tracer | undefined;
   /** The server's name in traces. */
   readonly host: string;
+  readonly role: RunningOn["role"];
   readonly pool: ConnectionPool;
   readonly latency: LatencyWindow;
   /** Statements that were sent and not yet answered, the oldest first. */
@@ -99,16 +100,25 @@ export class Statement implements Waiter {
   granted(connection: PooledConnection): void {
     const { clock, onSend, running } = this.#deps;
     if (this.#options?.discard) connection.unwanted = true;
+    if (this.#options?.reset) connection.dirty = true;
     this.#connection = connection;
     this.#startedMs = clock.monotonic();
     running.add(this);
     try {
       if (this.#call.query.text.includes("\0")) throw new CodedError("invalid_argument", "an SQL text must not contain a NUL character");
+      this.#call.query.observer?.started(this.#runningOn(connection));
       onSend(connection);
       this.#send(connection, this.#options?.prepare === true);
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  #runningOn(connection: PooledConnection): RunningOn {
+    const discard = () => {
+      connection.unwanted = true;
+    };
+    return { driver: connection.client, role: this.#deps.role, discard };
   }
 
   #send(connection: PooledConnection, prepare: boolean): void {
@@ -193,6 +203,7 @@ export class Statement implements Waiter {
   /** Returns false if the statement had already ended. Later answers are ignored. */
   #finish(): boolean {
     if (!this.#deps.running.delete(this)) return false;
+    this.#call.query.observer?.ended();
     forgetAbort(this.#call.signal, this.#giveUp);
     return true;
   }

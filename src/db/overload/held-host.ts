@@ -1,5 +1,5 @@
 import type { Host, Lease } from "../hosts/host.ts";
-import type { Permit } from "./permit.ts";
+import { Permit } from "./permit.ts";
 
 /** A host for work that keeps its connection. The permit is released together with the connection. */
 export function heldHost(host: Host, permit: Permit): Pick<Host, "acquire" | "name" | "role"> {
@@ -8,7 +8,7 @@ export function heldHost(host: Host, permit: Permit): Pick<Host, "acquire" | "na
     role: host.role,
     acquire: async (signal) => {
       const lease = await host.acquire(signal);
-      const held = permit.retain();
+      let held: Permit = permit.retain();
       return {
         query: lease.query,
         driver: lease.driver,
@@ -16,6 +16,12 @@ export function heldHost(host: Host, permit: Permit): Pick<Host, "acquire" | "na
           return lease.transactionStatus;
         },
         discard: lease.discard,
+        reset: lease.reset,
+        park: () => {
+          lease.park();
+          held[Symbol.dispose]();
+          held = Permit.none;
+        },
         [Symbol.dispose]: () => {
           lease[Symbol.dispose]();
           held[Symbol.dispose]();

@@ -5,8 +5,11 @@ import { type OverloadOptions, readSlots } from "./overload-options.ts";
 import { Permit } from "./permit.ts";
 import { PrimaryShedError, type ShedReason } from "./primary-shed-error.ts";
 
-/** Why a read runs on the primary. `sticky`: its session wrote, or its caller asks for the primary. `fallback`: no replica is available. */
-export type ReadKind = "sticky" | "fallback";
+/**
+ * Why a read runs on the primary. `sticky`: its session wrote, or its caller asks for the primary. `fallback`: no replica is available.
+ * `waiting`: the same, for a caller that would not retry. It uses the connections of `fallback`, without a rate limit.
+ */
+export type ReadKind = "sticky" | "fallback" | "waiting";
 
 export interface PrimaryGateDeps {
   readonly clock: Clock;
@@ -18,11 +21,16 @@ export interface PrimaryGateDeps {
   readonly strained: () => boolean;
 }
 
-interface Lane {
-  readonly kind: ReadKind;
+/** A part of the primary's connections. */
+interface Share {
+  readonly kind: "sticky" | "fallback";
   readonly slots: number;
-  readonly waitMs: number;
   inUse: number;
+}
+
+interface Lane {
+  readonly share: Share;
+  readonly waitMs: number;
   /** Waiting reads, the oldest first. */
   readonly waiting: Set<(permit: Permit) => void>;
 }
@@ -30,7 +38,7 @@ interface Lane {
 const minRetryMs = 100;
 const maxRetryMs = 5000;
 
-/** Admits reads to the primary, as many as it can serve beside its writes. Other reads wait briefly and are then refused. */
+/** Admits reads to the primary, as many as it can serve beside its writes. Other reads wait, and are refused at their deadline. */
 export class PrimaryGate {
   readonly #options: OverloadOptions;
   readonly #deps: PrimaryGateDeps;
@@ -39,30 +47,29 @@ export class PrimaryGate {
   readonly #budget: FallbackBudget;
   #timer: Disposable | undefined;
 
-  constructor(options: OverloadOptions & { readonly poolSize: number; readonly connectTimeoutMs: number }, deps: PrimaryGateDeps) {
+  constructor(options: OverloadOptions & { readonly poolSize: number; readonly queueTimeoutMs: number }, deps: PrimaryGateDeps) {
     const slots = readSlots(options.poolSize, options);
     this.#options = options;
     this.#deps = deps;
     this.#slots = slots.reads;
+    const sticky: Share = { kind: "sticky", slots: slots.reads, inUse: 0 };
+    const fallback: Share = { kind: "fallback", slots: slots.fallback, inUse: 0 };
     this.#lanes = {
-      sticky: { kind: "sticky", slots: slots.reads, waitMs: options.connectTimeoutMs, inUse: 0, waiting: new Set() },
-      fallback: { kind: "fallback", slots: slots.fallback, waitMs: options.fallbackWaitMs, inUse: 0, waiting: new Set() },
+      sticky: { share: sticky, waitMs: options.queueTimeoutMs, waiting: new Set() },
+      fallback: { share: fallback, waitMs: options.fallbackWaitMs, waiting: new Set() },
+      waiting: { share: fallback, waitMs: options.queueTimeoutMs, waiting: new Set() },
     };
     this.#budget = new FallbackBudget(options, deps.clock.monotonic());
     deps.metrics.gauge("dblb_primary_queue", "Reads queued for the primary, by kind", ["kind"], (gauge) => {
-      for (const { kind, waiting } of Object.values(this.#lanes)) gauge.set(waiting.size, { kind });
+      gauge.set(this.#lanes.sticky.waiting.size, { kind: "sticky" });
+      gauge.set(this.#lanes.fallback.waiting.size + this.#lanes.waiting.waiting.size, { kind: "fallback" });
     });
     deps.metrics.gauge("dblb_fallback_per_second", "Current limit of reads that fall back to the primary per second", [], (gauge) =>
       gauge.set(this.#budget.perSecond(deps.clock.monotonic())),
     );
     deps.metrics.gauge("dblb_primary_reads", "Reads in flight on the primary, by kind", ["kind"], (gauge) => {
-      for (const { kind, inUse } of Object.values(this.#lanes)) gauge.set(inUse, { kind });
+      for (const { kind, inUse } of [sticky, fallback]) gauge.set(inUse, { kind });
     });
-  }
-
-  /** Whether the primary has no free connection. */
-  get strained(): boolean {
-    return this.#deps.strained();
   }
 
   /** Counts a read, wherever it runs. The limit of fall-back reads is a share of all reads. */
@@ -113,7 +120,7 @@ export class PrimaryGate {
 
   /** Admits waiting reads. Sticky reads go first, since no replica can serve them. */
   #callNext(): void {
-    for (const lane of [this.#lanes.sticky, this.#lanes.fallback]) {
+    for (const lane of [this.#lanes.sticky, this.#lanes.fallback, this.#lanes.waiting]) {
       for (const turn of lane.waiting) {
         const permit = this.#admit(lane);
         if (!permit) break;
@@ -134,16 +141,16 @@ export class PrimaryGate {
     });
   }
 
-  #full(lane: Lane): boolean {
-    return lane.inUse >= lane.slots || this.#lanes.sticky.inUse + this.#lanes.fallback.inUse >= this.#slots;
+  #full({ share }: Lane): boolean {
+    return share.inUse >= share.slots || this.#lanes.sticky.share.inUse + this.#lanes.fallback.share.inUse >= this.#slots;
   }
 
   #admit(lane: Lane): Permit | undefined {
     if (this.#full(lane)) return undefined;
-    if (lane.kind === "fallback" && !this.#budget.take(this.#deps.clock.monotonic())) return undefined;
-    lane.inUse++;
+    if (lane === this.#lanes.fallback && !this.#budget.take(this.#deps.clock.monotonic())) return undefined;
+    lane.share.inUse++;
     return new Permit(() => {
-      lane.inUse--;
+      lane.share.inUse--;
       this.#callNext();
     });
   }
@@ -153,6 +160,6 @@ export class PrimaryGate {
     const waitMs = reason === "slots" ? 0 : this.#budget.waitMs(this.#deps.clock.monotonic(), lane.waiting.size + 1);
     const bounded = Math.min(maxRetryMs, Math.max(minRetryMs, waitMs));
     // A random delay keeps refused callers from coming back at the same time.
-    return new PrimaryShedError(reason, lane.kind, Math.round(bounded * (1 + this.#deps.random.float())));
+    return new PrimaryShedError(reason, lane.share.kind, Math.round(bounded * (1 + this.#deps.random.float())));
   }
 }

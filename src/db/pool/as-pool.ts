@@ -25,14 +25,15 @@ export function asPool(lb: LoadBalancer, options: PoolOptions = {}): pg.Pool {
   for (const key in options) {
     if (key !== "readYourWrites") throw new CodedError("bad_config", "unknown option", { key });
   }
-  return new BalancedPool(lb, lb.clientBackend({ readYourWrites: options.readYourWrites ?? true }));
+  return new Pool(lb, lb.clientBackend({ readYourWrites: options.readYourWrites ?? true }));
 }
 
 /**
  * The driver's types list an overload for each way to call a method. A method that returns `never` fits them all; what
- * it really returns is the driver's business and is tested beside the driver's pool.
+ * it really returns is the driver's business and is tested beside the driver's pool. Some libraries recognize a pool
+ * by the name of its class.
  */
-class BalancedPool extends pg.Pool {
+class Pool extends pg.Pool {
   readonly #lb: LoadBalancer;
   readonly #backend: ClientBackend;
   readonly #stopListening: () => void;
@@ -44,7 +45,7 @@ class BalancedPool extends pg.Pool {
     super();
     this.#lb = lb;
     this.#backend = backend;
-    this.#stopListening = backend.onConnection((client) => void this.emit("connect", client as pg.PoolClient));
+    this.#stopListening = backend.onConnection((client) => this.emit("connect", client as pg.PoolClient));
     const lend = (client: PoolClient) => void this.#out.add(client);
     const released = (client: PoolClient, error: unknown) => this.#released(client, error);
     // Libraries that manage clients themselves create them with this class.
@@ -87,7 +88,7 @@ class BalancedPool extends pg.Pool {
 
   async #query(given: string | QueryObject, values: Values): Promise<QueryResult> {
     this.#refuseEnded();
-    return await this.#backend.query(given, values);
+    return await (this.#backend.processIds.intercept(given, values) ?? this.#backend.query(given, values));
   }
 
   async #lend(): Promise<PoolClient> {

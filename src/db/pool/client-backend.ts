@@ -1,15 +1,17 @@
 import type pg from "pg";
-import { type Clock, CodedError } from "../../base/index.ts";
+import { type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
 import type { Analysis } from "../analyse.ts";
 import type { Classifier } from "../classify.ts";
 import type { Host, NewConnections } from "../hosts/host.ts";
 import type { HostList } from "../hosts/host-list.ts";
-import type { QueryObject, QueryResult, Values } from "../hosts/query.ts";
+import type { QueryObject, QueryResult, StatementObserver, Values } from "../hosts/query.ts";
 import type { Router } from "../router.ts";
 import type { RunningCalls } from "../running-calls.ts";
 import type { Frame, Frames } from "../session.ts";
 import { type TransactionHost, writeRefused } from "../transaction.ts";
 import { HeldConnection } from "./held-connection.ts";
+import type { Pins } from "./pins.ts";
+import { ProcessIds } from "./process-ids.ts";
 
 export interface ClientBackendOptions {
   /** Reads outside of sessions see everything that this process has written. Default false. */
@@ -26,12 +28,14 @@ export interface ClientBackendDeps {
   /** Aborts everything. */
   readonly signal: AbortSignal;
   readonly newConnections: NewConnections;
+  readonly pins: Pins;
   /** Runs one statement on any suitable server. */
-  readonly query: <R>(frame: Frame, query: string | QueryObject, values?: Values) => Promise<QueryResult<R>>;
+  readonly query: <R>(frame: Frame, query: string | QueryObject, values?: Values, observer?: StatementObserver) => Promise<QueryResult<R>>;
 }
 
 /** What the clients of a pool use of a load balancer. */
 export class ClientBackend {
+  readonly processIds = new ProcessIds();
   readonly #options: ClientBackendOptions;
   readonly #deps: ClientBackendDeps;
 
@@ -48,6 +52,15 @@ export class ClientBackend {
     return this.#deps.clock;
   }
 
+  get pins(): Pins {
+    return this.#deps.pins;
+  }
+
+  /** Whether the surrounding block refuses writes. */
+  get refusesWrites(): boolean {
+    return this.#deps.frames.current.onWrite === "throw";
+  }
+
   /** Numbers of connections to all servers, and of callers that wait for one. */
   get connections(): Host["connections"] {
     const { primary, replicas } = this.#deps.hosts.snapshot;
@@ -61,8 +74,11 @@ export class ClientBackend {
     return sum;
   }
 
-  /** Calls `tell` with each new connection, before its first statement. Returns a function that ends this. */
-  onConnection(tell: (client: pg.Client) => void): () => void {
+  /**
+   * Calls `tell` with each new connection, before its first statement. It returns false if it has certainly not changed the
+   * connection. Returns a function that ends this.
+   */
+  onConnection(tell: (client: pg.Client) => unknown): () => void {
     this.#deps.newConnections.add(tell);
     return () => void this.#deps.newConnections.delete(tell);
   }
@@ -72,31 +88,49 @@ export class ClientBackend {
   }
 
   /** Runs a statement that needs nothing of earlier ones, on any suitable server. */
-  query<R>(query: string | QueryObject, values?: Values): Promise<QueryResult<R>> {
-    return this.#deps.query<R>(this.#frame(), query, values);
+  query<R>(query: string | QueryObject, values?: Values, observer?: StatementObserver): Promise<QueryResult<R>> {
+    return this.#deps.query<R>(this.#frame(), query, values, observer);
+  }
+
+  /** Whether the replica of a held connection may serve the caller's next read. */
+  mayRead({ host }: HeldConnection): Promise<boolean> {
+    const replica = this.#deps.hosts.snapshot.replicas.find((one) => one.host.name === host.name);
+    return this.#deps.router.mayRead(this.#frame(), replica);
   }
 
   /**
    * Takes the connection for a text that begins a transaction or needs a connection of its own, without running it. A
-   * read-only transaction, or a single read, gets a replica if one serves it. Release the connection once.
+   * read-only transaction, or a single read, gets a replica if one serves it, unless `onPrimary` is set. Release the connection
+   * once.
    */
-  async hold(analysis: Analysis, text: string): Promise<HeldConnection> {
+  async hold(analysis: Analysis, text: string, onPrimary = false): Promise<HeldConnection> {
     const { calls, classifier, clock, frames, router, signal } = this.#deps;
     // A connection that is kept cannot move to the primary when a replica refuses one of its statements.
-    const frame: Frame = { ...this.#frame(), ambiguousToReplicas: false };
-    const plan = analysis.begins ?? { readOnly: analysis.kind === "read" && !analysis.leavesState };
-    if (frame.onWrite === "throw" && !plan.readOnly) throw writeRefused(analysis.reasons);
+    const frame: Frame = { ...this.#frame(), ambiguousToReplicas: false, ...(onPrimary && { reads: "primary" }) };
+    const plan = analysis.begins ?? { readOnly: analysis.kind === "read" && analysis.pinnedBy === undefined };
+    // The client runs an unknown function in a read-only transaction.
+    const isGuarded = analysis.kind === "read" || (analysis.needsReset === true && !analysis.leavesState && analysis.kind === "ambiguous");
+    if (frame.onWrite === "throw" && !plan.readOnly && !isGuarded) throw writeRefused(analysis.reasons);
     calls.begin();
     try {
       const take = async (host: TransactionHost) => ({ host, lease: await host.acquire(signal) });
       const { host, lease } = await router.transaction(frame, plan, analysis, text, take, signal);
+      let isReleased = false;
       const release = () => {
+        if (isReleased) return;
+        isReleased = true;
+        forgetAbort(signal, abort);
         lease[Symbol.dispose]();
         calls.finish();
       };
+      const abort = () => {
+        lease.discard();
+        release();
+      };
+      onAbort(signal, abort);
       const onWrite = (outcome: { readonly acknowledged: boolean }) => router.wrote(frames.current, outcome);
-      const onMisroute = (text: string | undefined) => {
-        if (text) classifier.learnWrite(text);
+      const onMisroute = (text: string | undefined, error: unknown) => {
+        if (text) classifier.learnRefusal(text, error);
       };
       return new HeldConnection({ host, lease, release, clock, signal, onWrite, onMisroute });
     } catch (error) {
@@ -113,6 +147,7 @@ export class ClientBackend {
         "a pool's statement would not belong to the surrounding transaction() or connection(): use its own transactions",
       );
     }
+    frame.session.usesPool = true;
     if (this.#options.readYourWrites) frame.session.seesOwnWrites = true;
     return frame;
   }

@@ -3,7 +3,8 @@ import { type Clock, CodedError } from "../../base/index.ts";
 import type { Analysis } from "../analyse.ts";
 import { errorClass, isClientTimeout } from "../hosts/error-class.ts";
 import type { Lease } from "../hosts/host.ts";
-import type { QueryResult, SqlQuery } from "../hosts/query.ts";
+import type { QueryResult, RunningOn, SqlQuery } from "../hosts/query.ts";
+import { markUsed } from "../mark-used.ts";
 import type { TransactionHost } from "../transaction.ts";
 import { statementSignal } from "../transaction-handle.ts";
 import { type Answer, type Submittable, submitOn, textOf } from "./submittable.ts";
@@ -17,8 +18,8 @@ export interface HeldConnectionDeps {
   /** Returns the connection. */
   readonly release: () => void;
   readonly onWrite: OnWrite;
-  /** Called with the text of a cursor or stream that a replica has refused as a write. */
-  readonly onMisroute: (text: string | undefined) => void;
+  /** Called with the text of a cursor or stream that a replica has refused. */
+  readonly onMisroute: (text: string | undefined, error: unknown) => void;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
@@ -38,11 +39,10 @@ const harmless: ReadonlySet<string> = new Set(["read", "session", "transaction",
  * A server's connection that a client keeps over several statements: those of a transaction, or those that need what an
  * earlier one has left. Statements run as they are, and the server judges them.
  */
-export class HeldConnection {
+export class HeldConnection implements RunningOn {
   readonly #deps: HeldConnectionDeps;
   /** The open transaction may write. */
   #writing = false;
-  #leftState = false;
   /** Why nothing more may run on the connection. It may still run an abandoned statement. */
   #lost: CodedError | undefined;
 
@@ -55,9 +55,28 @@ export class HeldConnection {
     return this.#deps.lease.driver;
   }
 
-  /** Whether the connection is in no transaction and nothing was left on it, so that the next statement may run anywhere. */
-  get done(): boolean {
-    return !this.#leftState && this.#deps.lease.transactionStatus === "I";
+  get host(): HeldConnectionDeps["host"] {
+    return this.#deps.host;
+  }
+
+  get role(): RunningOn["role"] {
+    return this.#deps.host.role;
+  }
+
+  get lost(): boolean {
+    return this.#lost !== undefined;
+  }
+
+  get inTransaction(): boolean {
+    return this.#deps.lease.transactionStatus !== "I";
+  }
+
+  discard(): void {
+    this.#deps.lease.discard();
+  }
+
+  park(): void {
+    this.#deps.lease.park();
   }
 
   /** Runs one text. Errors: the server's own, `database_unavailable`, `outcome_unknown`. */
@@ -68,7 +87,7 @@ export class HeldConnection {
     const { signal } = limit;
     const alone = lease.transactionStatus === "I";
     const writes = alone && !harmless.has(analysis.kind);
-    this.#noteState(analysis);
+    markUsed(lease, analysis);
     try {
       const result = await lease.query<R>({ ...query, several: true }, signal);
       await this.#noteAnswer(analysis, { alone, succeeded: result.command !== "ROLLBACK" });
@@ -95,12 +114,12 @@ export class HeldConnection {
     if (this.#lost) throw this.#lost;
     const { host, lease, onMisroute, onWrite, signal } = this.#deps;
     const alone = lease.transactionStatus === "I";
-    this.#noteState(analysis);
+    markUsed(lease, analysis);
     let answered = false;
     let noted: Promise<void> | undefined;
     const onError = (error: Error) => {
       const refused = alone && host.role === "replica" && errorClass(error) === "misroute";
-      if (refused) onMisroute(textOf(query));
+      if (refused) onMisroute(textOf(query), error);
     };
     const onEnd = ({ transactionStatus, error }: Answer) => {
       answered = true;
@@ -112,7 +131,7 @@ export class HeldConnection {
     await noted;
   }
 
-  /** Returns the connection. It is closed if it is in a transaction, if something was left on it, or if `broken` says so. */
+  /** Returns the connection. It is closed if it is in a transaction or `broken` says so, and reset or closed if it may have state. */
   release(broken = false): void {
     if (broken) this.#deps.lease.discard();
     this.#deps.release();
@@ -122,12 +141,6 @@ export class HeldConnection {
   cut(): void {
     this.#deps.lease.discard();
     this.driver.end().catch(() => {});
-  }
-
-  #noteState({ leavesState }: Analysis): void {
-    if (!leavesState) return;
-    this.#leftState = true;
-    this.#deps.lease.discard();
   }
 
   /** Reports a write that is complete now: the text's own, or that of the transaction which it has ended. */

@@ -3,14 +3,12 @@ import pg from "pg";
 import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
 import type { Analysis } from "../analyse.ts";
 import type { QueryObject, QueryResult, Values } from "../hosts/query.ts";
-import { queryFrom, queryObject } from "../query-arguments.ts";
+import { queryFrom } from "../query-arguments.ts";
 import { tracedToCaller } from "../traced-to-caller.ts";
 import { answer, type Callback, splitCallback } from "./callback.ts";
 import type { ClientBackend } from "./client-backend.ts";
-import type { HeldConnection } from "./held-connection.ts";
+import { ClientSession } from "./client-session.ts";
 import { isSubmittable, type Submittable, textOf } from "./submittable.ts";
-
-const forwarded = ["notification", "notice", "error", "end"] as const;
 
 // Stands for a text that cannot be found. It may do anything.
 const unknownText = "?";
@@ -20,15 +18,14 @@ const forgottenMs = 1000;
 
 /**
  * A client as the driver's pool lends it. It has no connection at first: each statement runs where it belongs. From
- * `BEGIN` until the end of the transaction it keeps one, and from a statement that leaves something on its connection
- * (SET, LISTEN, a temporary table) until it is released.
+ * `BEGIN` until the end of the transaction it keeps one, and from a statement that may leave state on its connection until it
+ * is released.
  */
 export class PoolClient extends EventEmitter {
   readonly #backend: ClientBackend;
   readonly #onRelease: (client: PoolClient, error: unknown) => void;
   readonly #turn = new Mutex();
-  #held: HeldConnection | undefined;
-  #forwarders: readonly (() => void)[] = [];
+  readonly #session: ClientSession;
   #types: pg.TypeOverrides | undefined;
   #streaming = false;
   #released = false;
@@ -45,6 +42,15 @@ export class PoolClient extends EventEmitter {
     if (types) this.#types = new pg.TypeOverrides(types);
     this.#backend = backend;
     this.#onRelease = onRelease;
+    this.#session = new ClientSession(backend, (event, ...args) => {
+      // Without a listener an error event would end the process. The next statement fails in any case.
+      if (event !== "error" || this.listenerCount(event) > 0) this.emit(event, ...args);
+    });
+  }
+
+  /** What `pg_cancel_backend` takes to cancel this client's statement. */
+  get processID(): number {
+    return this.#session.processId;
   }
 
   /** Runs a statement after all earlier ones. Takes what the driver's client takes, including cursors and streams. */
@@ -63,13 +69,11 @@ export class PoolClient extends EventEmitter {
     try {
       this.#refuseReleased();
       await this.#inTurn(analysis, async () => {
-        const held = this.#held ?? (await this.#hold(analysis, text));
         this.#streaming = true;
         try {
-          await held.submit(query, analysis);
+          await this.#session.submit(query, analysis, text);
         } finally {
           this.#streaming = false;
-          this.#letGoIfDone();
         }
       });
     } catch (error) {
@@ -84,10 +88,10 @@ export class PoolClient extends EventEmitter {
     if (this.#released) throw new Error("Release called on client which has already been released to the pool.");
     this.#released = true;
     const cut = () => {
-      if (this.#streaming) this.#held?.cut();
+      if (this.#streaming) this.#session.held?.cut();
     };
     const timer = this.#streaming ? this.#backend.clock.timer(forgottenMs, cut) : undefined;
-    const returned = this.#turn.run(async () => this.#letGo(Boolean(error)), neverAborted);
+    const returned = this.#turn.run(() => this.#session.end(Boolean(error)), neverAborted);
     void returned.finally(() => timer?.[Symbol.dispose]());
     this.#onRelease(this, error);
   }
@@ -108,7 +112,8 @@ export class PoolClient extends EventEmitter {
   /** "I" outside of transactions, "T" inside, "E" in a failed one. */
   getTransactionStatus(): string | null {
     if (this.#notBegun) return "E";
-    return this.#held ? this.#held.driver.getTransactionStatus() : "I";
+    const { held } = this.#session;
+    return held ? held.driver.getTransactionStatus() : "I";
   }
 
   /** Sets a parser for the results of this client only. */
@@ -136,10 +141,8 @@ export class PoolClient extends EventEmitter {
     const analysis = this.#backend.analyse(query.text);
     const run = async (neverBegan: boolean) => {
       if (neverBegan) return emptyResult("ROLLBACK");
-      if (!this.#held && analysis.resets) return emptyResult(analysis.resets);
-      const held = this.#held ?? (needsOwn(analysis) ? await this.#hold(analysis, query.text) : undefined);
-      if (!held) return await this.#backend.query(queryObject(query));
-      return await held.query(query, analysis).finally(() => this.#letGoIfDone());
+      if (!this.#session.held && analysis.resets) return emptyResult(analysis.resets);
+      return await (this.#backend.processIds.intercept(given, values) ?? this.#session.query(query, analysis));
     };
     try {
       return await this.#inTurn(analysis, run);
@@ -152,8 +155,9 @@ export class PoolClient extends EventEmitter {
    * Runs `work` after all earlier statements. The caller may have sent those of a transaction without waiting for
    * BEGIN. If that fails, none of them may run alone. `neverBegan`: the text ends a transaction that has not begun.
    */
-  async #inTurn<T>({ opens, ends }: Analysis, work: (neverBegan: boolean) => Promise<T>): Promise<T> {
+  async #inTurn<T>({ opens, ends, controlsTransaction }: Analysis, work: (neverBegan: boolean) => Promise<T>): Promise<T> {
     return await this.#turn.run(async () => {
+      const wasInTransaction = this.#session.held?.inTransaction === true;
       const cause = this.#notBegun;
       if (cause && !opens && !ends) {
         throw new CodedError("failed_precondition", "the statement belongs to a transaction that has not begun", {}, { cause });
@@ -163,39 +167,12 @@ export class PoolClient extends EventEmitter {
         return await work(cause !== undefined && ends);
       } catch (error) {
         // Where writes are refused, none of the statements can do harm.
-        if (opens && !this.#held && !CodedError.is(error, "write_inside_read_only_transaction")) this.#notBegun = error;
+        // A read-only transaction also ends if it cannot restart on the primary.
+        const isOutside = (opens || (wasInTransaction && !controlsTransaction)) && !this.#session.held;
+        if (isOutside && !CodedError.is(error, "write_inside_read_only_transaction")) this.#notBegun = error;
         throw error;
       }
     }, this.#backend.signal);
-  }
-
-  async #hold(analysis: Analysis, text: string): Promise<HeldConnection> {
-    if (analysis.recalls) {
-      const message = "the value may be that of another client: use RETURNING, or a transaction";
-      throw new CodedError("failed_precondition", message, { reasons: analysis.reasons });
-    }
-    const held = await this.#backend.hold(analysis, text);
-    this.#held = held;
-    this.#forwarders = forwarded.map((event) => {
-      const forward = (...args: unknown[]) => {
-        // Without a listener an error event would end the process. The next statement fails in any case.
-        if (event !== "error" || this.listenerCount(event) > 0) this.emit(event, ...args);
-      };
-      held.driver.on(event, forward);
-      return () => held.driver.off(event, forward);
-    });
-    return held;
-  }
-
-  #letGoIfDone(): void {
-    if (this.#held?.done) this.#letGo(false);
-  }
-
-  #letGo(broken: boolean): void {
-    for (const stop of this.#forwarders) stop();
-    this.#forwarders = [];
-    this.#held?.release(broken);
-    this.#held = undefined;
   }
 
   #refuseReleased(): void {
@@ -212,9 +189,4 @@ export function submitAlone<Q extends Submittable>(client: PoolClient, query: Q,
 /** The result of a statement that no server has to see. */
 function emptyResult(command: string): QueryResult<never> {
   return { command, rowCount: null, rows: [], fields: [] };
-}
-
-/** Whether a statement changes or uses what is left on a connection. What only resets a connection has nothing to do. */
-function needsOwn({ kind, bound, controlsTransaction, listens, leavesState }: Analysis): boolean {
-  return bound || controlsTransaction || listens || kind === "transaction" || (leavesState && kind !== "session");
 }

@@ -216,7 +216,7 @@ test("functions in pureFunctions are reads, under exactly the given name", () =>
 test("a text that a server refused as a write is a write from then on", () => {
   const classifier = new Classifier();
   expect(classifier.analyse("SELECT * FROM writing_view").kind).toBe("read");
-  classifier.learnWrite("SELECT * FROM writing_view");
+  classifier.learnRefusal("SELECT * FROM writing_view", Object.assign(new Error("read-only"), { code: "25006" }));
   expect(classifier.analyse("SELECT * FROM writing_view").kind).toBe("write");
   expect(classifier.analyse("SELECT * FROM  writing_view").kind).toBe("read");
 });

@@ -281,12 +281,9 @@ describe("without usable replicas", () => {
     expect(await Promise.all(Array.from({ length: 50 }, sticky))).toHaveLength(50);
   });
 
-  test("reads that know nothing of sessions are refused only while the primary is short of connections", async () => {
-    const overload = { fallbackMaxPerSecond: 0, fallbackBurst: 0 };
-    const calm = scene({ overload });
-    expect(await calm.clock.until(calm.read(calm.script(), ofPool()))).toBe("p");
-    const busy = scene({ overload, strained: true });
-    expect(await busy.clock.until(failureOf(busy.read(busy.script(), ofPool())))).toMatchObject({ reason: "rate" });
+  test.each([false, true])("the reads of a pool are not limited by rate (primary short of connections: %s)", async (strained) => {
+    const { clock, read, script } = scene({ overload: { fallbackMaxPerSecond: 0, fallbackBurst: 0 }, strained });
+    expect(await clock.until(read(script(), ofPool()))).toBe("p");
   });
 
   test("a lagging replica is preferred to the primary if its lag is within the caller's limit", async () => {

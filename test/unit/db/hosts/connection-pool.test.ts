@@ -35,7 +35,7 @@ function scene({
   const clients: FakeClient[] = [];
   const idleErrors: Error[] = [];
   const pool = new ConnectionPool(
-    { size, waitMs: 2000, idleTimeoutMs: 10_000, maxLifetimeMs: 60_000 },
+    { size, waitMs: 2000, queueTimeoutMs: 2000, idleTimeoutMs: 10_000, maxLifetimeMs: 60_000 },
     {
       clock,
       create: () => {
@@ -45,6 +45,8 @@ function scene({
         return client as unknown as RoleClient;
       },
       verify: async () => {},
+      reset: async () => {},
+      isHealthy: () => true,
       onIdleError: (error) => idleErrors.push(error),
     },
   );
