@@ -116,9 +116,7 @@ async function checkUndamaged({ path, n, format, digest }: Generation, { reader 
 
 /** Refs and packs can come from another life of the path, but large files stay in their pool, and a repository has one object format. */
 async function canHold(newest: Generation, earlier: Generation, deps: ChangeDeps, signal: AbortSignal): Promise<boolean> {
-  if (newest.objectFormat !== earlier.objectFormat) return false;
-  const inherits = newest.repoId === earlier.repoId || newest.ancestors.includes(earlier.repoId);
-  return inherits || !(await new LargeFiles(deps).any(earlier, signal));
+  return newest.objectFormat === earlier.objectFormat && (await new LargeFiles(deps).readsAllOf(newest, earlier, signal));
 }
 
 /** Lets a restored repository read the large files of the removed one, which a collector keeps as long as its generations. */

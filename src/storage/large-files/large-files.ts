@@ -1,7 +1,16 @@
 import { LRUCache } from "lru-cache";
+import { listAll } from "../list-all.ts";
 import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
-import { acceptedKey, forksOfAcceptedKey, forksPrefix, largeFileKey, lifePrefix, type PoolLife } from "./large-file-keys.ts";
+import {
+  acceptedKey,
+  contentsPrefix,
+  forksOfAcceptedKey,
+  forksPrefix,
+  largeFileKey,
+  lifePrefix,
+  type PoolLife,
+} from "./large-file-keys.ts";
 
 /** A large file whose content is in the store. */
 export interface StoredLargeFile {
@@ -50,6 +59,15 @@ export class LargeFiles {
   async any(life: PoolLife, signal: AbortSignal): Promise<boolean> {
     const { objects } = await this.#deps.store.list({ prefix: lifePrefix(life), maxKeys: 1 }, signal);
     return objects.length > 0;
+  }
+
+  /** Whether `life` reads every large file that an earlier life had. It may have been forked before some of them were accepted. */
+  async readsAllOf(life: Life, earlier: PoolLife, signal: AbortSignal): Promise<boolean> {
+    if (life.repoId === earlier.repoId || !(await this.any(earlier, signal))) return true;
+    const inherited = (await this.#ancestorsOf(life, signal)).find(({ repoId }) => repoId === earlier.repoId);
+    if (!inherited) return false;
+    const marks = await listAll(this.#deps.store, contentsPrefix(earlier), signal);
+    return marks.every(({ key }) => (forksOfAcceptedKey(key) ?? 0) < inherited.fork);
   }
 
   /**

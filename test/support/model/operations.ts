@@ -250,7 +250,8 @@ export const operations = {
   restore: async ({ world, path, nodeName }: Place, back: number) => {
     const snapshots = world.snapshots.get(path) ?? [];
     const snapshot = snapshots[Math.max(0, snapshots.length - 1 - back)];
-    if (!snapshot) return false;
+    // After its retention, a generation without refs can still be restored, with or without the LFS objects, to which nothing points.
+    if (!snapshot || (snapshot.mayBeCollected && snapshot.refs.size === 0 && snapshot.life.lfs.size > 0)) return false;
     const node = await world.nodes.get(nodeName);
     const current = world.lives.get(path);
     try {

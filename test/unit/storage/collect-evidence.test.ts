@@ -365,3 +365,22 @@ test("a fork is refused if the store has lost a pack that it would share", async
   await expect(storage.fork({ path: "b", source }, neverAborted)).rejects.toMatchObject({ code: "corrupt", fields: { key } });
   expect(await storage.newest("b", neverAborted)).toBeUndefined();
 });
+
+test.each([
+  ["before", "restored"],
+  ["after", "failed_precondition"],
+])("a restore into a fork of a fork, of a repository that got an LFS object %s it was forked: %s", async (when, expected) => {
+  const earlier = await create();
+  if (when === "before") await addLargeFile(earlier);
+  const fork = await storage.fork({ path: "b", source: earlier }, neverAborted);
+  if (when === "after") await addLargeFile(earlier);
+  await storage.remove("a", neverAborted);
+  await storage.fork({ path: "a", source: fork }, neverAborted);
+  const restoring = storage.restore({ path: "a", earlier, copies: async () => [] }, neverAborted);
+  expect(
+    await restoring.then(
+      () => "restored",
+      ({ code }: CodedError) => code,
+    ),
+  ).toBe(expected);
+});
