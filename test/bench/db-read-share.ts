@@ -1,5 +1,7 @@
 import type pg from "pg";
+import { errnoOf } from "../../src/base/index.ts";
 import type { asPool as asPoolType, createLoadBalancer as createLoadBalancerType } from "../../src/db/index.ts";
+import { ormLoads, visitsTable } from "../support/orm-loads.ts";
 import type { PostgresCluster } from "../support/postgres-cluster.ts";
 import { benchId } from "./db-load.ts";
 import type { Figure } from "./figures.ts";
@@ -39,6 +41,28 @@ export async function benchReadShare(
     figures.push({ name, unit: "%", ours: ours.share, peer: peer.share, ratio: undefined, peerName: "not following writes", aim: "none" });
     const median = { ours: ours.medianMs, peer: peer.medianMs, ratio: undefined };
     figures.push({ name: "  a read takes, median", unit: "ms", ...median, peerName: "not following writes", aim: "none" });
+  }
+  return [...figures, ...(await ormShares(lb, asPool, cluster, progress))];
+}
+
+/** Reads do not follow writes here, so only pinned clients lower the share. */
+async function ormShares(
+  lb: Parameters<Library["asPool"]>[0],
+  asPool: Library["asPool"],
+  cluster: PostgresCluster,
+  progress: (line: string) => void,
+): Promise<Figure[]> {
+  const loads = await ormLoads().catch((error: unknown) => {
+    if (errnoOf(error) !== "ERR_MODULE_NOT_FOUND") throw error;
+    progress("skipping knex and Sequelize: run `npm ci --prefix test/interop/orms` first");
+    return {};
+  });
+  await cluster.sql(cluster.primary, visitsTable);
+  await cluster.caughtUp();
+  const figures: Figure[] = [];
+  for (const [name, load] of Object.entries(loads)) {
+    const ours = 100 * (await load(asPool(lb, { readYourWrites: false })));
+    figures.push({ name: `reads on replicas, ${name}`, unit: "%", ours, peer: 100, ratio: undefined, peerName: "all reads", aim: "100" });
   }
   return figures;
 }

@@ -5,6 +5,7 @@ import pg from "pg";
 import { beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { asPool, createLoadBalancer } from "../../src/db/index.ts";
+import { ormLoads, visitsTable } from "../support/orm-loads.ts";
 import { allUsable, patientDatabase } from "../support/patient-database.ts";
 import { peerSuite } from "../support/peer-suite.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
@@ -93,6 +94,26 @@ describe.skipIf(missing !== undefined)("on the load balancer's pool", () => {
     const ran = (await ranOnReplica(`${name}-balanced`)) - ranBefore;
     process.stdout.write(`${name}: ${ran} statements ran on the replica\n`);
     expect(ran).toBeGreaterThan(0);
+  });
+
+  test.each(["knex", "sequelize"] as const)("%s keeps reading from the replica between writes and transactions", async (name) => {
+    const url = await database(`${name}-share`);
+    await using lb = await createLoadBalancer({ ...patientDatabase, primary: url(cluster.primary), replicas: [url(replica)] });
+    await lb.query(visitsTable);
+    await Promise.all([cluster.caughtUp(), allUsable(lb)]);
+    expect(await (await ormLoads())[name](asPool(lb, { readYourWrites: false }))).toBe(1);
+  });
+
+  test("kysely cancels a running write", async () => {
+    const { abortInKysely } = await import(pathToFileURL(join(folder, "abort.js")).href);
+    const url = await database("kysely-cancel");
+    await using lb = await createLoadBalancer({ ...patientDatabase, primary: url(cluster.primary), replicas: [url(replica)] });
+    await lb.query(visitsTable);
+    const sleeping = async () => (await cluster.sql(cluster.primary, "SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'")).length;
+    const running = () => until("the write runs", async () => (await sleeping()) === 1);
+    await expect(abortInKysely(asPool(lb), "INSERT INTO visits (n) SELECT 1 FROM pg_sleep(25)", running)).rejects.toThrow();
+    await until("the write has ended", async () => (await sleeping()) === 0);
+    expect((await lb.usePrimary(() => lb.query("SELECT FROM visits"))).rowCount).toBe(0);
   });
 
   test.each(["knex", "kysely", "typeorm"] as const)("%s migrates while the replica replays nothing", async (name) => {
