@@ -1,11 +1,10 @@
 import { type ByteString, CodedError } from "../base/index.ts";
+import { maxRefTableBytes } from "../refs/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
 import { readWhole, type Sink } from "./sink.ts";
 
 /** Object ids by ref name. HEAD is among the names if its branch exists. */
 export type RefList = ReadonlyMap<ByteString, string>;
-
-const maxListBytes = 256 * 1024 ** 2;
 
 /** The refs of a version, HEAD first. */
 export function refListOf({ refs, head }: Pick<RepositoryVersion, "refs" | "head">): RefList {
@@ -23,7 +22,7 @@ export function refLines(refs: RefList): Buffer {
 
 /** Reads a step's ref file. Undefined if it is missing. Errors: `corrupt`, those of `readWhole`. */
 export async function readRefList(sink: Sink, key: string, signal: AbortSignal): Promise<RefList | undefined> {
-  const bytes = await readWhole(sink, key, maxListBytes, signal);
+  const bytes = await readWhole(sink, key, maxRefTableBytes, signal);
   if (!bytes) return undefined;
   const lines = bytes.toString("latin1").split("\n");
   const malformed = () => new CodedError("corrupt", "the ref list of the backup is malformed", { key });

@@ -13,9 +13,9 @@ import type { WholePack } from "./push/join-packs.ts";
 import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
 import type { Remote } from "./remote/remote-address.ts";
-import type { RemoteBase, RemoteSession } from "./remote/remote-session.ts";
+import type { RemoteSession } from "./remote/remote-session.ts";
 import type { RepositorySnapshot, RepositoryView } from "./repository-view.ts";
-import type { ScratchRepository } from "./scratch-repository.ts";
+import type { ScratchBase, ScratchRepository } from "./scratch-repository.ts";
 import type { Signer } from "./signing/signer.ts";
 
 /** A push whose objects are checked. Its refs move if the store accepts them. */
@@ -325,7 +325,7 @@ export interface Git extends AsyncDisposable {
   packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
 
   /** Prepares to contact another git server. Errors: those of `RemoteSession.open`. */
-  openRemote(remote: Remote, base: RemoteBase, signal: AbortSignal): Promise<RemoteSession>;
+  openRemote(remote: Remote, base: ScratchBase, signal: AbortSignal): Promise<RemoteSession>;
 
   /** Writes a filtered copy of the history of all refs into a scratch repository. Errors: those of `filterHistory`. */
   filterHistory(view: RepositoryView, filter: HistoryFilter, signal: AbortSignal): Promise<ScratchRepository>;

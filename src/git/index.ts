@@ -46,6 +46,7 @@ export { type BundleHeader, type OpenBundle, openBundle, pushOf } from "./push/b
 export type { Severity } from "./push/fsck-flags.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
 export { mayHaveMoved } from "./push/push-report.ts";
+export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
 export type { RemoteFetch, RemoteRefs, RemoteSession } from "./remote/remote-session.ts";

@@ -1,6 +1,7 @@
-import { type ByteString, CodedError, neverAborted } from "../base/index.ts";
-import type { OpenBundle } from "../git/index.ts";
+import { type ByteString, CodedError } from "../base/index.ts";
+import { emptyPack, maxPushChanges, type OpenBundle } from "../git/index.ts";
 import { defaultHead, isRefName, type RefUpdate, zeroOid } from "../refs/index.ts";
+import { createFilled } from "./create-filled.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
 import { type ImportTarget, importRefs } from "./remote-imports.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
@@ -39,20 +40,16 @@ export async function replicate(target: ReplicaTarget, replica: Replica, signal:
   if (replica.hooks) await repositories.customHooks.set(name, replica.hooks, signal, caller);
 }
 
-/** Creates a repository from a replica. A failure leaves no repository. Errors: `repository_exists`, those of `importRefs`. */
+/** Creates a repository from a replica. A failure leaves no repository. Errors: those of `createFilled` and `importRefs`. */
 export async function createReplica(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
   const { objectFormat, expiresAtMs, hooks = [] } = replica;
   const options = { objectFormat, head: headOf(replica), headChosen: true, ...(expiresAtMs !== undefined && { expiresAtMs }) };
-  await repositories.create(name, options, signal, caller);
-  try {
+  const fill = async () => {
     await copyRefs(target, replica, signal);
     if (hooks.length > 0) await repositories.customHooks.set(name, hooks, signal, caller);
-  } catch (error) {
-    // Also if the caller has given up. The first error says more than that of a store that refuses this too.
-    await repositories.remove(name, neverAborted, caller).catch(() => {});
-    throw error;
-  }
+  };
+  await createFilled(target, options, fill, signal);
 }
 
 function headOf({ head }: Replica): ByteString {
@@ -62,15 +59,27 @@ function headOf({ head }: Replica): ByteString {
 async function copyRefs(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   if (version.objectFormat !== replica.objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
-  await replica.withContent(version, (refs, pack) => importRefs(target, updatesTo(version, refs), pack, signal));
+  await replica.withContent(version, async (refs, pack) => {
+    const updates = updatesTo(version, refs);
+    let isSent = false;
+    const objects = async function* (): AsyncGenerator<Uint8Array> {
+      const chunks = isSent ? [emptyPack(version.objectFormat)] : pack();
+      isSent = true;
+      yield* chunks;
+    };
+    // More refs than one transaction takes move in several. The first pack has the objects of all.
+    for (let at = 0; at < updates.length; at += maxPushChanges)
+      await importRefs(target, updates.slice(at, at + maxPushChanges), objects, signal);
+  });
 }
 
-/** The updates that give a version exactly these refs. Its symbolic refs stay. */
+/** The updates that give a version exactly these refs. Deletions come first, and its symbolic refs stay. */
 function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
   const zero = zeroOid(version.objectFormat);
   const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...refs.keys()]);
   return [...names]
     .filter((ref) => isRefName(ref) && !version.symbolicRefs.has(ref))
     .map((ref) => ({ ref, oldOid: version.refs.get(ref)?.oid ?? zero, newOid: refs.get(ref) ?? zero }))
-    .filter(({ oldOid, newOid }) => oldOid !== newOid);
+    .filter(({ oldOid, newOid }) => oldOid !== newOid)
+    .sort((one, other) => Number(other.newOid === zero) - Number(one.newOid === zero));
 }

@@ -2,13 +2,13 @@ import { type ByteString, CodedError, toByteString } from "../base/index.ts";
 import { GitalyClient } from "../client/index.ts";
 import { openBundle } from "../git/index.ts";
 import type { ClientTls } from "../network/index.ts";
+import { maxRefTableBytes } from "../refs/index.ts";
 import type { RemoteName, RemoteRepository } from "../services/index.ts";
 
 /** Gitaly sends no response header before its first message, for which git may have to count a large repository's objects. */
 const answerTimeoutMs = 30 * 60_000;
 const maxPatternBytes = 3 * 1024 ** 2;
-/** No bundle with more can be imported. */
-const maxRefs = 100_000;
+const maxRefs = 1_000_000;
 
 export interface StorageClientOptions {
   readonly tls: () => ClientTls;
@@ -57,7 +57,7 @@ export function storageClient({ address, token, ...repository }: RemoteName, { t
       const messages = fits
         ? client.repository.createBundleFromRefList({ repository, patterns: patterns.map(bytes) }, { signal })
         : client.repository.createBundle({ repository }, { signal });
-      return await openBundle(dataOf(messages, maxBytes)).catch((error: unknown) => {
+      return await openBundle(dataOf(messages, maxBytes), maxRefTableBytes).catch((error: unknown) => {
         // Only the message is the same in all servers.
         if (!CodedError.is(error) || !error.message.includes("refusing to create empty bundle")) throw error;
         return undefined;

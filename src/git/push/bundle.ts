@@ -17,14 +17,14 @@ export interface OpenBundle extends BundleHeader {
 }
 
 /** 100,000 refs fit in, and a push takes no more. */
-const maxHeaderBytes = 32 * 1024 * 1024;
+const defaultMaxHeaderBytes = 32 * 1024 * 1024;
 const newline = 0x0a;
 
 /** Reads a bundle up to its pack. Errors: `invalid_argument` if this is no bundle, or one that this version does not know; those of `source`. */
-export async function openBundle(source: AsyncIterable<Uint8Array>): Promise<OpenBundle> {
+export async function openBundle(source: AsyncIterable<Uint8Array>, maxHeaderBytes = defaultMaxHeaderBytes): Promise<OpenBundle> {
   const iterator = source[Symbol.asyncIterator]();
   try {
-    const { header, rest } = await readHeader(iterator);
+    const { header, rest } = await readHeader(iterator, maxHeaderBytes);
     return { ...parseHeader(header), pack: joined(rest, iterator) };
   } catch (error) {
     await iterator.return?.();
@@ -48,7 +48,7 @@ export async function* pushOf(
 }
 
 /** The header ends with an empty line. */
-async function readHeader(source: AsyncIterator<Uint8Array>): Promise<{ header: ByteString; rest: Uint8Array }> {
+async function readHeader(source: AsyncIterator<Uint8Array>, maxHeaderBytes: number): Promise<{ header: ByteString; rest: Uint8Array }> {
   const parts: Buffer[] = [];
   let bytes = 0;
   let last: number | undefined;

@@ -12,7 +12,8 @@ export interface PushRequest {
   readonly pushOptions: readonly ByteString[];
 }
 
-const maxChanges = 100_000;
+/** The most refs that one push may change. */
+export const maxChanges = 100_000;
 const maxPushOptions = 1000;
 /** All together. Hooks get them in their environment, which the platform limits: a longer one would keep hooks from starting. */
 const maxPushOptionBytes = 32 * 1024;

@@ -1,29 +1,21 @@
-import { mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, type Clock, CodedError, linkSignals, makeDir } from "../../base/index.ts";
-import { type ObjectFormat, oidLength, type RefUpdate, zeroOid } from "../../refs/index.ts";
-import type { GitDirectories } from "../processes/git-environment.ts";
-import { type GitInvocation, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
-import { readOutput } from "../processes/read-output.ts";
+import { type ByteString, type Clock, CodedError, linkSignals } from "../../base/index.ts";
+import type { RefUpdate } from "../../refs/index.ts";
+import type { GitInvocation } from "../processes/process-gate.ts";
 import type { ChildExit } from "../processes/spawner.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../scratch-repository.ts";
 import { FetchErrors } from "./fetch-errors.ts";
 import { type Remote, remoteAddress } from "./remote-address.ts";
 import { sshCommand } from "./ssh-command.ts";
 
-export interface RemoteSessionDeps {
-  readonly gate: ProcessGate;
+export interface RemoteSessionDeps extends ScratchDeps {
   readonly clock: Clock;
-  /** A directory for private files. */
-  readonly dir: string;
   /** A fetch that downloads more is ended. */
   readonly maxPackBytes: number;
   /** Whether git knows `http.curloptResolve`. */
   readonly pinsAddresses: boolean;
 }
-
-/** The repository on whose behalf a remote is contacted, or only the object format of one that does not exist yet. */
-export type RemoteBase = RepositoryView | { readonly objectFormat: ObjectFormat };
 
 export interface RemoteRefs {
   /** Object ids by ref name, without peeled tags. */
@@ -59,33 +51,31 @@ const sizeCheckEveryMs = 1000;
  * remote has no such repository.
  */
 export class RemoteSession implements AsyncDisposable {
-  readonly #directories: GitDirectories;
+  readonly #scratch: ScratchRepository;
   readonly #config: Readonly<Record<string, string>>;
-  readonly #base: RemoteBase;
   readonly #deps: RemoteSessionDeps;
 
-  private constructor(directories: GitDirectories, config: Readonly<Record<string, string>>, base: RemoteBase, deps: RemoteSessionDeps) {
-    this.#directories = directories;
+  private constructor(scratch: ScratchRepository, config: Readonly<Record<string, string>>, deps: RemoteSessionDeps) {
+    this.#scratch = scratch;
     this.#config = config;
-    this.#base = base;
     this.#deps = deps;
   }
 
   /** Errors: `invalid_argument` for a remote that is not allowed, `failed_precondition` if git is too old to honour its resolved address. */
-  static async open(remote: Remote, base: RemoteBase, deps: RemoteSessionDeps, signal: AbortSignal): Promise<RemoteSession> {
+  static async open(remote: Remote, base: ScratchBase, deps: RemoteSessionDeps, signal: AbortSignal): Promise<RemoteSession> {
     const { config, sshOptions } = remoteAddress(remote);
     if ("http.curloptResolve" in config && !deps.pinsAddresses) {
       throw new CodedError("failed_precondition", "resolved_address needs git 2.37 or newer");
     }
-    const borrowed = "snapshot" in base ? { alternates: [(await base.snapshot(signal)).objectDir] } : {};
-    const gitDir = await mkdtemp(join(deps.dir, "remote-"));
+    const scratch = await ScratchRepository.create(base, { withRefs: true, isRemote: true }, deps, signal);
     try {
-      await writeScratchRepository(gitDir, base);
-      const ssh = sshOptions && { "core.sshCommand": await sshCommand(remote, sshOptions, gitDir), "ssh.variant": "ssh" };
-      const directories = { gitDir, objectDir: join(gitDir, "objects"), ...borrowed };
-      return new RemoteSession(directories, { ...transportConfig, ...config, ...ssh }, base, deps);
+      const ssh = sshOptions && {
+        "core.sshCommand": await sshCommand(remote, sshOptions, scratch.directories.gitDir),
+        "ssh.variant": "ssh",
+      };
+      return new RemoteSession(scratch, { ...transportConfig, ...config, ...ssh }, deps);
     } catch (error) {
-      await rm(gitDir, { recursive: true, force: true });
+      await scratch[Symbol.asyncDispose]();
       throw error;
     }
   }
@@ -122,22 +112,12 @@ export class RemoteSession implements AsyncDisposable {
     } finally {
       stop.abort();
     }
-    return await this.#changes(signal);
+    return await this.#scratch.changes(signal);
   }
 
   /** A pack with the objects that these updates need beyond the history of the base. Errors: `git_failed`. */
-  async *pack(updates: readonly RefUpdate[], signal: AbortSignal): AsyncGenerator<Uint8Array> {
-    const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
-    await using child = await this.#deps.gate.start(
-      { command: "pack-objects", flags, directories: this.#directories, isRemote: true },
-      signal,
-    );
-    const known = new Set(refsOf(this.#base).values());
-    child.stdin.end([...updates.map(({ newOid }) => newOid), ...Array.from(known, (oid) => `^${oid}`), ""].join("\n"));
-    yield* child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
-    const exit = await child.exited;
-    signal.throwIfAborted();
-    if (exit.code !== 0) throw gitFailed("pack-objects", exit);
+  pack(updates: readonly RefUpdate[], signal: AbortSignal): AsyncGenerator<Uint8Array> {
+    return this.#scratch.pack(updates, signal);
   }
 
   /** Gives refs of the remote objects of the base, or deletes those without an `oid`. */
@@ -148,12 +128,15 @@ export class RemoteSession implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await rm(this.#directories.gitDir, { recursive: true, force: true });
+    await this.#scratch[Symbol.asyncDispose]();
   }
 
   async #contact(invocation: GitInvocation, signal: AbortSignal): Promise<{ readonly text: ByteString; readonly exit: ChildExit }> {
     const config = { ...this.#config, ...invocation.config };
-    await using child = await this.#deps.gate.start({ ...invocation, config, directories: this.#directories, isRemote: true }, signal);
+    await using child = await this.#deps.gate.start(
+      { ...invocation, config, directories: this.#scratch.directories, isRemote: true },
+      signal,
+    );
     child.stdin.end();
     let text = "";
     for await (const chunk of child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
@@ -168,7 +151,7 @@ export class RemoteSession implements AsyncDisposable {
   /** Rejects when the download is too large, or when `signal` aborts. */
   async #watchSize(signal: AbortSignal): Promise<never> {
     const { clock, maxPackBytes } = this.#deps;
-    const dir = this.#directories.objectDir;
+    const dir = this.#scratch.directories.objectDir;
     for (;;) {
       await clock.sleep(sizeCheckEveryMs, signal);
       // A dumb remote sends loose objects, or many packs. Git renames files meanwhile.
@@ -179,30 +162,6 @@ export class RemoteSession implements AsyncDisposable {
       }
     }
   }
-
-  async #changes(signal: AbortSignal): Promise<readonly RefUpdate[]> {
-    const listing = { command: "for-each-ref", flags: ["--format=%(objectname)%(refname)"], directories: this.#directories } as const;
-    const { text, exit } = await readOutput(this.#deps.gate, listing, "", signal);
-    if (exit.code !== 0) throw gitFailed("for-each-ref", exit);
-    const [zero, length] = [zeroOid(this.#base.objectFormat), oidLength(this.#base.objectFormat)];
-    const before = refsOf(this.#base);
-    const after = new Map(Array.from(text.matchAll(/[^\n]+/g), ([line]) => [line.slice(length), line.slice(0, length)]));
-    return [...new Set([...before.keys(), ...after.keys()])]
-      .map((ref) => ({ ref, oldOid: before.get(ref) ?? zero, newOid: after.get(ref) ?? zero }))
-      .filter(({ oldOid, newOid }) => oldOid !== newOid);
-  }
-}
-
-function refsOf(base: RemoteBase): ReadonlyMap<ByteString, string> {
-  return new Map("refs" in base ? Array.from(base.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]) : []);
-}
-
-async function writeScratchRepository(gitDir: string, base: RemoteBase): Promise<void> {
-  for (const dir of ["refs", "objects/pack"]) await makeDir(join(gitDir, dir));
-  await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
-  const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${base.objectFormat}\n`;
-  await writeFile(join(gitDir, "config"), config);
-  await writeFile(join(gitDir, "packed-refs"), Array.from(refsOf(base), ([name, oid]) => `${oid} ${name}\n`).join(""), "latin1");
 }
 
 /** Git's messages name the URL, from which the credentials were removed. */
