@@ -5,7 +5,7 @@ import { flagsOf } from "./openpgp-key.ts";
 import { readSignatureClaims } from "./openpgp-signature.ts";
 
 /** Whether a key of a keyring made a signature. `fingerprint` is that of the key or subkey, in upper-case hex. */
-export type Verification =
+type Verification =
   | { readonly status: "verified"; readonly fingerprint: string }
   | { readonly status: "unverified" | "revoked" | "expired" };
 
