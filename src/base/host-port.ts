@@ -16,3 +16,8 @@ export function splitHostPort(text: string): { host: string; port: number } | un
   const host = bracketed ?? plain;
   return host === undefined ? undefined : { host, port: Number(digits) };
 }
+
+/** HOST:PORT of a database server's name, which may continue with `/DATABASE`. */
+export function hostPortOf(name: string): string {
+  return name.replace(/(:\d+)\/[^/:]*$/, "$1");
+}

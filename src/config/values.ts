@@ -1,7 +1,7 @@
 import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
-import { parseGoDuration, parseLifetime } from "../base/index.ts";
+import { parseGoDuration, parseLifetime, standardPostgresUrl } from "../base/index.ts";
 import { maxWeight } from "../routing/index.ts";
 import { type HostPort, isHost, type PeerAddress, parseListenAddress, parsePeerAddress } from "./addresses.ts";
 import { hasUserInfo } from "./urls.ts";
@@ -205,9 +205,9 @@ function isDirectoryUrl(value: string): boolean {
   }
 }
 
-/** `postgres://…`. The slashes are required, because a password would not be recognised without them. */
+/** `postgres://…`, or another form that the driver takes. The slashes are required, because a password would not be recognised without them. */
 export const databaseUrl = text().refine(
-  (value) => URL.canParse(value) && /^postgres(ql)?:\/\//i.test(value),
+  (value) => URL.canParse(standardPostgresUrl(value)) && /^postgres(ql)?:\/\//.test(standardPostgresUrl(value)),
   "must be postgres://[USER[:PASSWORD]@]HOST[:PORT]/NAME",
 );
 

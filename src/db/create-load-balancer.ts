@@ -1,4 +1,4 @@
-import { backgroundClock, ProcessHold, splitHostPort, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { backgroundClock, hostPortOf, ProcessHold, splitHostPort, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { noMetrics, silentLogger } from "../observability/index.ts";
 import { checkOptions } from "./check-options.ts";
 import type { DiscoveryLoop } from "./discovery/discovery-loop.ts";
@@ -46,7 +46,7 @@ export async function createLoadBalancer(given: GivenLoadBalancerOptions, some: 
   const tokens = secret === undefined ? undefined : new PositionTokens({ secret, audience, expirationMs }, deps);
   const servers = listServers(options.primary, options.replicas);
   for (const { address } of servers) checkDriverTakes(address);
-  const { port = 5432 } = splitHostPort(servers[0]?.address.name ?? "") ?? {};
+  const { port = 5432 } = splitHostPort(hostPortOf(servers[0]?.address.name ?? "")) ?? {};
   // Checks and lookups go on for as long as the program does, but do not keep it alive.
   const background = { ...deps, clock: backgroundClock(deps.clock) };
   using hold = new ProcessHold();
@@ -64,7 +64,7 @@ export async function createLoadBalancer(given: GivenLoadBalancerOptions, some: 
   });
   discovery = prepared?.start({
     apply: (found, authority) => monitor.setFound(found, authority),
-    isUsable: (name) => monitor.hosts.snapshot.replicas.some((one) => one.usable && one.host.name === name),
+    isUsable: (name) => monitor.hosts.snapshot.replicas.some((one) => one.usable && hostPortOf(one.host.name) === name),
   });
   await Promise.all([monitor.ready, discovery?.ready, parserLoaded()]);
   if (discovery) {

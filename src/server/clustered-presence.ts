@@ -5,7 +5,7 @@ import type { Compactor } from "../maintenance/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
 import { redactStoreUrl } from "../storage/index.ts";
-import { type DatabasePlace, describeDatabase, withoutUserInfo } from "./database/open-database.ts";
+import { type DatabasePlace, describeDatabase, urlsForPeers } from "./database/open-database.ts";
 import type { EnteredGossip } from "./joining/enter-gossip.ts";
 import type { ClusterPlace } from "./joining/locate-cluster.ts";
 import { confirmDrain } from "./membership/confirm-drain.ts";
@@ -90,7 +90,7 @@ export class ClusteredPresence implements NodePresence {
       objectStorageUrl: redactStoreUrl(place.storeUrl),
       objectStorageEmbedded: place.storeEmbedded,
       databaseDirectory: database.kind === "embedded" ? database.directory : "",
-      databaseUrls: database.kind === "urls" ? [database.primary, ...database.replicas].map(withoutUserInfo) : [],
+      databaseUrls: database.kind === "urls" ? urlsForPeers([database.primary, ...database.replicas]) : [],
       gossipAddresses: this.#deps.membership.liveAddresses,
       replicas,
       hashSeed: String(seed),

@@ -100,25 +100,33 @@ async function checkDatabase(config: Config, signal: AbortSignal): Promise<strin
     if (role !== wanted) throw new CodedError("failed_precondition", `${name} is a ${role} and configured as the ${wanted}`);
     roles.push(`${name} is the ${role}`);
   }
-  return [...roles, ...(await foundServers(config))].join(", ");
+  return [...roles, ...(await checkTogether(config))].join(", ");
 }
 
-/** Describes the servers that discovery found and that are not configured. */
-async function foundServers({ database: { url, replicas, discovery, balancer } }: Config): Promise<string[]> {
-  if (url === undefined || discovery === undefined) return [];
+/** Checks the servers as one database. Describes those that discovery found, and those that reject the WAL functions. */
+async function checkTogether({ database: { url, replicas, discovery, balancer } }: Config): Promise<string[]> {
+  if (url === undefined || (discovery === undefined && replicas.length === 0)) return [];
   let failure: { readonly error: unknown } | undefined;
+  const notes: string[] = [];
   const logger: Logger = {
     ...silentLogger,
-    warn: (_message, fields) => {
-      if (fields?.["event"] === "service_discovery_failure") failure = { error: fields["error"] };
+    warn: (message, { event, host, error } = {}) => {
+      if (event === "service_discovery_failure") failure = { error };
+      if (event === "no_wal_position") notes.push(`${String(host)}: ${message} (${withCauses(error)})`);
     },
   };
-  await using database = await createLoadBalancer({ ...balancer, primary: url, replicas, discovery }, { ...parts, logger });
+  await using database = await createLoadBalancer(
+    { ...balancer, primary: url, replicas, ...(discovery && { discovery }) },
+    { ...parts, logger },
+  );
   if (failure) throw new Error("database.discovery", { cause: failure.error });
   const known = new Set(serverNames(url, replicas));
-  return database.status
+  const unfit = database.status.find(({ host, role }) => known.has(host) && role === "none");
+  if (unfit) throw new CodedError("failed_precondition", `${unfit.host} is not used: ${unfit.reason}`);
+  const found = database.status
     .filter(({ host }) => !known.has(host))
     .map(({ host, role, usable, reason }) => `${host} is found and ${usable ? `a ${role}` : `not usable: ${reason}`}`);
+  return [...found, ...notes];
 }
 
 async function roleOf(server: string, signal: AbortSignal): Promise<"primary" | "replica"> {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
-import { asPool, createLoadBalancer } from "../../src/db/index.ts";
+import { asPool, createLoadBalancer, primaryOf } from "../../src/db/index.ts";
 import { DrivenClock } from "../support/driven-clock.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { allUsable, patientDatabase } from "../support/patient-database.ts";
@@ -30,6 +30,21 @@ describe.skipIf(missing !== undefined)("PgBouncer with its default startup param
 
   const sleeping = async () => (await cluster.sql(cluster.primary, "SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'")).length;
   const slowInsert = "INSERT INTO t SELECT -1 FROM pg_sleep(600)";
+
+  test("a primary and a replica behind one pooler are both used", async () => {
+    const more = `reader = host=127.0.0.1 port=${standby.port} dbname=postgres user=postgres\n`;
+    await using pooler = await startPgbouncer({ serverPort: cluster.primary.port, more });
+    await using lb = await createLoadBalancer({
+      ...patientDatabase,
+      primary: pooler.url,
+      replicas: [pooler.url.replace(/app$/, "reader")],
+    });
+    await allUsable(lb);
+    const address = `127.0.0.1:${pooler.port}`;
+    expect(lb.status.map(({ host, role }) => `${host} ${role}`)).toEqual([`${address}/app primary`, `${address}/reader replica`]);
+    expect([await readPort(lb), await lb.usePrimary(() => readPort(lb))]).toEqual([standby.port, cluster.primary.port]);
+    expect(primaryOf(lb, { maxCheckAgeMs: 600_000 })).toBe(address);
+  });
 
   describe.each(["session", "transaction"] as const)("in %s mode", (mode) => {
     test("reads and writes work, and no setting of ours reaches the servers", async () => {

@@ -1,8 +1,11 @@
-import { splitHostPort } from "../../base/index.ts";
+import { hostPortOf, splitHostPort } from "../../base/index.ts";
 import type { DatabaseServer__Output } from "../../proto/gen/gitaly_gossip/v1/DatabaseServer.ts";
 import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, formatSeconds, formatTable } from "../output.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
+
+const noWalPosition =
+  "no_wal_position: the server rejects the WAL functions, so lag is unknown and reads that must see a write use the primary";
 
 /** Prints the database's servers as the asked node sees them. Returns 1 if none of them is the primary. */
 export async function runDbStatus(options: AddrOptions, context: CliContext): Promise<number> {
@@ -17,16 +20,19 @@ export async function runDbStatus(options: AddrOptions, context: CliContext): Pr
     io.stdout(formatJson(shown));
   } else {
     io.stdout(formatTable(["SERVER", "ROLE", "USABLE", "REASON", "BEHIND", "AGE", "POSITION"], servers.map(row)));
+    if (servers.some(({ reason }) => reason === "no_wal_position")) io.stdout(`\n${noWalPosition}\n`);
     if (age !== undefined) io.stdout(`\nlist of servers: ${formatSeconds(age)} old\n`);
   }
   return primary ? 0 : 1;
 }
 
 function shape(server: DatabaseServer__Output) {
-  const { host, port } = splitHostPort(server.host) ?? { host: server.host, port: 0 };
+  const address = hostPortOf(server.host);
+  const { host, port } = splitHostPort(address) ?? { host: server.host, port: 0 };
   return {
     host,
     port,
+    ...(address === server.host ? {} : { name: server.host }),
     role: server.role,
     usable: server.usable,
     reason: server.reason,

@@ -1,6 +1,6 @@
 import { Socket } from "node:net";
 import pg from "pg";
-import { abortable, type Clock, CodedError, type Random, startDeadline } from "../../base/index.ts";
+import { abortable, type Clock, CodedError, type Random, standardPostgresUrl, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { isSettledChange, type MonitorNode, serversOfNodes } from "./monitor-nodes.ts";
 import { waitAfterFailureMs } from "./pace.ts";
@@ -51,7 +51,8 @@ export class PgAutoFailoverSource implements DiscoverySource {
   #listener: pg.Client | undefined;
 
   constructor(options: PgAutoFailoverSourceOptions, deps: PgAutoFailoverSourceDeps) {
-    if (!URL.canParse(options.monitorUrl) || !/^postgres(ql)?:\/\//.test(options.monitorUrl)) {
+    const url = standardPostgresUrl(options.monitorUrl);
+    if (!URL.canParse(url) || !/^postgres(ql)?:\/\//.test(url)) {
       throw new CodedError("bad_config", "the monitor's URL must be postgres://USER@HOST:PORT/DATABASE", { key: "discovery.monitorUrl" });
     }
     this.#options = options;

@@ -1,10 +1,13 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, decodeUrlPart, hostPort, standardPostgresUrl } from "../../base/index.ts";
 
 /** Address of a server. `url` contains the password and is passed only to the driver. */
 export interface ServerAddress {
   readonly url: string;
-  /** HOST:PORT, without credentials. */
+  /** HOST:PORT, without credentials. Longer if servers share that: see `withDistinctNames`. */
   readonly name: string;
+  readonly database: string;
+  /** Equal for URLs that lead to the same sessions. A pooler or proxy may route by database, user or `options`. */
+  readonly identity: string;
 }
 
 /** Which of several servers to use, as in libpq. */
@@ -25,7 +28,7 @@ const maxServers = 256;
  * the text, which may contain a password.
  */
 export function parseConnectionUrl(text: string, key: string): ConnectionTarget {
-  const [, scheme, authority, rest] = /^([a-z]+:\/\/)([^/?#]*)(.*)$/s.exec(text) ?? [];
+  const [, scheme, authority, rest] = /^([a-z]+:\/\/)([^/?#]*)(.*)$/s.exec(standardPostgresUrl(text)) ?? [];
   if (scheme === undefined || authority === undefined || rest === undefined) throw notAUrl(key);
   const at = authority.lastIndexOf("@") + 1;
   const hosts = authority.slice(at).split(",");
@@ -48,7 +51,7 @@ export function parseConnectionUrl(text: string, key: string): ConnectionTarget 
  * Errors: `bad_config`, as above.
  */
 export function parseServerAddress(text: string, key: string, like?: ServerAddress): ServerAddress {
-  if (text.includes("://") || !like) {
+  if (standardPostgresUrl(text).includes("://") || !like) {
     const { servers } = parseConnectionUrl(text, key);
     const [server] = servers;
     if (!server || servers.length > 1)
@@ -58,8 +61,11 @@ export function parseServerAddress(text: string, key: string, like?: ServerAddre
   const url = new URL(like.url);
   const parsed = parseUrl(`postgres://${text}`, key);
   if (parsed.pathname !== "" || parsed.username !== "" || parsed.hostname === "") throw notAUrl(key);
+  const port = parsed.port || url.searchParams.get("port") || url.port;
+  // For the driver these parameters take precedence over the URL's host and port.
+  for (const name of ["host", "port"]) if (url.searchParams.has(name)) url.searchParams.delete(name);
   url.hostname = parsed.hostname;
-  if (parsed.port) url.port = parsed.port;
+  url.port = port;
   return addressOf(url, key);
 }
 
@@ -75,10 +81,18 @@ function addressOf(url: URL, key: string): ServerAddress {
   if (url.protocol !== "postgres:" && url.protocol !== "postgresql:") {
     throw new CodedError("bad_config", "a PostgreSQL connection URL must start with postgres://", { key, protocol: url.protocol });
   }
-  const host = url.hostname || url.searchParams.get("host") || "localhost";
+  // The driver's order of precedence.
+  const setting = (name: string, inUrl: string) =>
+    url.searchParams.get(name) || decodeUrlPart(inUrl) || process.env[`PG${name.toUpperCase()}`];
+  const host = setting("host", url.hostname.replace(/^\[|\]$/g, "")) || "localhost";
   if (host.includes(","))
     throw new CodedError("bad_config", "several servers must stand before the database's name: //HOST:PORT,HOST:PORT/", { key });
-  return { url: url.href, name: `${host}:${url.port || url.searchParams.get("port") || "5432"}` };
+  const port = Number.parseInt(setting("port", url.port) || "5432", 10);
+  if (!(port >= 0 && port <= 65_535)) throw notAUrl(key);
+  const name = hostPort(host, port);
+  const user = setting("user", url.username) ?? "";
+  const database = decodeUrlPart(url.pathname.slice(1)) || process.env["PGDATABASE"] || "";
+  return { url: url.href, name, database, identity: JSON.stringify([name, user, database || user, setting("options", "") ?? ""]) };
 }
 
 function distinctByName(servers: readonly ServerAddress[]): ServerAddress[] {

@@ -142,6 +142,14 @@ export function isMissingObject(error: unknown): boolean {
   return error instanceof Error && !CodedError.is(error) && missingObject.has(errnoOf(error) ?? "");
 }
 
+// Not supported, not in the prerequisite state (`wal_level`), no privilege, no such function, no such view.
+const refusedFunction: ReadonlySet<string> = new Set(["0A000", "55000", "42501", "42883", "42P01"]);
+
+/** Whether a server does not let us call a function. */
+export function isRefusedFunction(error: unknown): boolean {
+  return errorClass(error) === "statement" && refusedFunction.has(errnoOf(error) ?? "");
+}
+
 /** Whether the client gave up because the server did not answer. */
 export function isClientTimeout(error: unknown): boolean {
   return errorClass(error) === "slow" && errnoOf(error as Error) === undefined;

@@ -207,11 +207,14 @@ export class HostMonitor implements AsyncDisposable {
     server.asking = true;
     const startedMs = this.#deps.clock.monotonic();
     try {
+      const { walError } = server.probe;
       // A single server has no lag to compare, and some services do not support WAL functions.
       const facts = await server.probe.ask(this.#servers.size > 1 ? "full" : "role", patienceMs, signal);
       // After a failover the primary's name may lead to another server, while this connection still leads to the old one.
       if (server.listed.hint === "primary" && (facts.inRecovery || facts.readOnly)) server.probe.reconnect();
       server.answered(facts);
+      if (facts.walRefused && walError === undefined) this.#deps.log.walRefused(server.name, server.probe.walError);
+      void this.#retryConnect(server, signal);
     } catch (error) {
       const kind = errorClass(error);
       // The server has no free connection or answers other statements. It is alive, and its last state stays valid.
@@ -225,6 +228,15 @@ export class HostMonitor implements AsyncDisposable {
     } finally {
       server.asking = false;
     }
+  }
+
+  /** A passed check does not prove that statements can connect. Runs beside the checks, so that it cannot delay a failover. */
+  async #retryConnect(server: Server, signal: AbortSignal): Promise<void> {
+    const before = server.connectFailure;
+    const error = await server.retryConnect(signal);
+    if (signal.aborted || server.connectFailure === before) return;
+    if (error !== undefined) this.#deps.log.unusable(server.name, error);
+    this.wake();
   }
 
   #settle(asked: readonly Server[]): void {

@@ -5,11 +5,15 @@ import { reachedPosition, writtenPosition } from "./server-facts.ts";
 
 /** State of one server, for status pages. */
 export interface HostStatus {
+  /** HOST:PORT, followed by `/DATABASE` if several servers share that. */
   readonly host: string;
   /** The role in which it is used. "none": it fits no role. */
   readonly role: "primary" | "replica" | "none";
   readonly usable: boolean;
-  /** Why it is not usable. For a usable server "", or `stale_verdict` if the primary could not be asked. */
+  /**
+   * Why it is not usable. For a usable server "", `stale_verdict` if the primary could not be asked, or `no_wal_position`
+   * if the WAL functions are rejected.
+   */
   readonly reason: string;
   /** Missing bytes of the primary's log; null if unknown. */
   readonly lagBytes: number | null;
@@ -32,19 +36,24 @@ export interface HostStatus {
 /** State of all servers, the primary first. */
 export function hostStatuses(servers: readonly Server[], snapshot: HostSnapshot, nowMs: number): readonly HostStatus[] {
   const states = new Map(snapshot.replicas.map((state) => [state.host.name, state]));
+  const noPositions = snapshot.primary?.host.facts?.walRefused === true;
   const statuses = servers.map((server): HostStatus => {
-    const { role, reason } = server.role;
-    const state = states.get(server.name);
-    const answers = server.facts !== undefined || server.misses === 0;
-    const known = { ...said(server, snapshot, nowMs), host: server.name, role };
-    if (role === "primary" || !state) {
-      const why = role === "none" ? reason : answers ? "" : server.missReason;
-      return { ...known, usable: role !== "none" && answers, reason: why, lagBytes: null, lagSeconds: null };
-    }
-    const lagSeconds = state.lagMs === undefined ? null : state.lagMs / 1000;
-    return { ...known, usable: state.usable, reason: state.reason, lagBytes: state.lagBytes ?? null, lagSeconds };
+    const { role } = server.role;
+    const state = role === "primary" ? undefined : states.get(server.name);
+    const against = reasonAgainst(server);
+    const usable = state ? state.usable : against === "";
+    const reason = usable && (noPositions || server.facts?.walRefused) ? "no_wal_position" : (state?.reason ?? against);
+    const lagSeconds = state?.lagMs === undefined ? null : state.lagMs / 1000;
+    return { ...said(server, snapshot, nowMs), host: server.name, role, usable, reason, lagBytes: state?.lagBytes ?? null, lagSeconds };
   });
   return [...statuses.filter(({ role }) => role === "primary"), ...statuses.filter(({ role }) => role !== "primary")];
+}
+
+/** Why a server cannot run statements in its role, apart from lag; "" if it can. */
+function reasonAgainst({ role, facts, misses, missReason, connectFailure }: Server): string {
+  if (role.role === "none") return role.reason;
+  if (!facts) return misses === 0 ? "not_checked" : missReason;
+  return connectFailure;
 }
 
 function said({ facts, listed }: Server, { primary }: HostSnapshot, nowMs: number) {

@@ -109,12 +109,12 @@ export interface Lease extends Disposable {
 /** One PostgreSQL server in one role, with its connections. A server whose role changes gets a new host. */
 export class Host {
   readonly role: "primary" | "replica";
-  /** HOST:PORT, for logs, metrics and errors. */
+  /** The server's name, for logs, metrics and errors. */
   readonly name: string;
   /** Durations of its latest statements. */
   readonly latency = new LatencyWindow();
-  /** Whether the server's replication origins are readable. Without them a logical replica cannot report its position. */
-  originsReadable = false;
+  /** The server's latest successful check, which shows what it lets us query. */
+  facts: ServerFacts | undefined;
   /** This replica shows so many of the writes that `OwnWrites` counts. */
   shownWrites = 0;
   readonly #pool: ConnectionPool;
@@ -124,12 +124,13 @@ export class Host {
   readonly #statements: StatementDeps;
   readonly #cancels = new Set<Promise<void>>();
   #doubted = false;
+  #connectFailed = false;
   /** When a connection was last lost; undefined if that is long ago. */
   #lostAtMs: number | undefined;
   readonly #toCancel: OverdueStatements;
   readonly #toFail: OverdueStatements;
 
-  constructor(role: "primary" | "replica", address: ServerAddress, options: HostOptions, deps: HostDeps) {
+  constructor(role: "primary" | "replica", address: Pick<ServerAddress, "url" | "name">, options: HostOptions, deps: HostDeps) {
     this.role = role;
     this.name = address.name;
     this.#options = options;
@@ -213,6 +214,18 @@ export class Host {
     });
   }
 
+  /** Takes a connection if the last connect failed. Resolves with the error if that fails too. */
+  async retryConnect(signal: AbortSignal): Promise<unknown> {
+    if (!this.#connectFailed) return undefined;
+    try {
+      using _lease = await this.acquire(signal);
+      this.#connectFailed = false;
+      return undefined;
+    } catch (error) {
+      return errorClass(error) === "overload" ? undefined : error;
+    }
+  }
+
   /** Runs one statement on any connection. */
   query<R>(query: SqlQuery, use: ConnectionUse, signal: AbortSignal): Promise<QueryResult<R>> {
     return new Promise((resolve, reject) => {
@@ -267,12 +280,13 @@ export class Host {
   }
 
   async #facts(signal: AbortSignal): Promise<ServerFacts | undefined> {
-    const sql = factsSql("full", { origins: this.originsReadable, legacy: false });
+    if (this.facts?.walRefused) return undefined;
+    const sql = factsSql("full", { origins: this.facts?.originLsn !== undefined, legacy: false });
     const { rows } = await this.query<FactsRow>({ text: sql, values: undefined }, { discard: false, prepare: false }, signal);
     return rows[0] && factsOf(rows[0], this.#deps.clock.monotonic());
   }
 
-  #newClient(address: ServerAddress): RoleClient {
+  #newClient(address: Pick<ServerAddress, "url">): RoleClient {
     const { statementTimeoutMs, readOnlyReplicas } = this.#options;
     const defaults = this.#deps.sessionDefaults?.();
     const settings = startupSettings({ statementTimeoutMs, readOnly: this.role === "replica" && readOnlyReplicas }, defaults);
@@ -292,6 +306,7 @@ export class Host {
     await this.#runHook(client);
     connection.customized = this.#options.onConnect !== undefined;
     for (const tell of this.#deps.newConnections ?? []) if (tell(client) !== false) connection.customized = true;
+    this.#connectFailed = false;
   }
 
   async #runHook(client: RoleClient): Promise<void> {
@@ -333,7 +348,9 @@ export class Host {
   #refusal(error: unknown): NotConnectedError {
     // A hanging server and a busy pool cause the same message.
     const exhausted = error instanceof Error && error.message === poolTimeoutMessage && this.#pool.exhausted;
-    return new NotConnectedError(this.name, exhausted ? "overload" : connectErrorClass(error), error);
+    const reason = exhausted ? "overload" : connectErrorClass(error);
+    if (reason !== "overload") this.#connectFailed = true;
+    return new NotConnectedError(this.name, reason, error);
   }
 
   #lease(connection: PooledConnection): Lease {

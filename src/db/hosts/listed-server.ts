@@ -1,5 +1,6 @@
-import { CodedError, hostPort } from "../../base/index.ts";
+import { CodedError, hostPort, hostPortOf } from "../../base/index.ts";
 import { type ConnectionTarget, parseConnectionUrl, parseServerAddress, type ServerAddress } from "./connection-url.ts";
+import { withDistinctNames } from "./server-name.ts";
 
 /** A server that the configuration or discovery names. */
 export interface ListedServer {
@@ -31,12 +32,12 @@ const maxServers = 256;
 export function listServers(primary: string, replicas: readonly string[]): readonly ListedServer[] {
   const target = parseConnectionUrl(primary, "primary");
   const like = target.servers[0];
-  const listed = new Map(ofTarget(target).map((server) => [server.address.name, server]));
+  const listed = new Map(ofTarget(target).map((server) => [server.address.identity, server]));
   replicas.forEach((text, i) => {
     const address = parseServerAddress(text, `replicas[${i}]`, like);
-    const known = listed.get(address.name);
+    const known = listed.get(address.identity);
     listed.set(
-      address.name,
+      address.identity,
       known
         ? { ...known, reads: known.hint === "primary" ? "always" : "as_replica" }
         : {
@@ -49,10 +50,12 @@ export function listServers(primary: string, replicas: readonly string[]): reado
     );
   });
   if (listed.size > maxServers) throw new CodedError("bad_config", "too many database servers", { servers: listed.size, maxServers });
-  return [...listed.values()];
+  const servers = [...listed.values()];
+  const named = withDistinctNames(servers.map(({ address }) => address));
+  return servers.map((server, i) => ({ ...server, address: named[i] as ServerAddress }));
 }
 
-/** HOST:PORT of the configured servers, spelled as in `status`. Errors: `bad_config`. */
+/** Names of the configured servers, as in `status`. Errors: `bad_config`. */
 export function serverNames(primary: string, replicas: readonly string[]): readonly string[] {
   return listServers(primary, replicas).map(({ address }) => address.name);
 }
@@ -72,9 +75,9 @@ export function addFound(
   for (const { host, port, role } of found) {
     const address = parseServerAddress(hostPort(host, port), "discovery", like);
     const verdict = authoritative ? role : undefined;
-    const known = listed.get(address.name);
-    if (known) listed.set(address.name, { ...known, verdict });
-    else if (listed.size < maxServers)
+    const known = [...listed].filter(([name]) => hostPortOf(name) === address.name);
+    for (const [name, server] of known) listed.set(name, { ...server, verdict });
+    if (known.length === 0 && listed.size < maxServers)
       listed.set(address.name, { address, hint: role ?? "replica", verdict, mayWrite: true, reads: "as_replica" });
   }
   return [...listed.values()];

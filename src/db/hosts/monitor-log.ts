@@ -24,6 +24,16 @@ export class MonitorLog {
     else this.#logger.debug("database server does not respond to a health check", { host, error });
   }
 
+  walRefused(host: string, error: unknown): void {
+    const message = "database server rejects the WAL functions: lag is unknown, and reads that must see a write use the primary";
+    this.#logger.warn(message, { event: "no_wal_position", host, error });
+  }
+
+  /** Logs that a server responds to health checks, but connections for statements fail. */
+  unusable(host: string, error: unknown): void {
+    this.#logger.warn("database server responds to health checks, but accepts no connection for statements", { host, error });
+  }
+
   topology({ primary, verified, conflict, roles, identity }: Topology): void {
     if (verified && (primary !== this.#primary || !this.#verified)) {
       this.#say("primary_changed", "info", "primary found", { host: primary, before: this.#primary, timeline: identity?.timeline });

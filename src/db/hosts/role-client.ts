@@ -37,7 +37,7 @@ export interface ClientOptions {
 }
 
 /** The driver's settings for a connection to a server. */
-export function clientConfig({ url }: ServerAddress, options: ClientOptions): pg.ClientConfig {
+export function clientConfig({ url }: Pick<ServerAddress, "url">, options: ClientOptions): pg.ClientConfig {
   const { connectTimeoutMs, applicationName, password, ssl } = options;
   return {
     connectionString: url,

@@ -26,6 +26,10 @@ export interface ServerFacts {
   readonly subscriber: boolean;
   /** How far a logical replica has applied its publisher's log. Undefined without the privileges to see it, and with several origins. */
   readonly originLsn?: bigint;
+  /** The connection's database. A pooler may know it under another name. */
+  readonly database?: string | undefined;
+  /** The server rejects the WAL functions, as Aurora does, so only its role is known. */
+  readonly walRefused?: boolean;
   /** Start time of the server. Two names with the same start time lead to the same server. */
   readonly startedAt: string;
   /** Time of the check, by the monotonic clock. */
@@ -43,12 +47,14 @@ export const privilegesSql = `SELECT CASE WHEN current_setting('server_version_n
 const roleSql = `SELECT pg_is_in_recovery() AS in_recovery,
   current_setting('transaction_read_only') = 'on' AS read_only,
   current_setting('server_version_num')::int AS server_version,
+  current_database()::text AS database,
   pg_postmaster_start_time()::text AS started_at`;
 
 // The control file shows a new timeline only after a checkpoint. A primary's WAL file names and a standby's receiver show it at once.
 const fullSql = (legacy: boolean, origins: boolean) => `SELECT recovering AS in_recovery,
   current_setting('transaction_read_only') = 'on' AS read_only,
   current_setting('server_version_num')::int AS server_version,
+  current_database()::text AS database,
   pg_postmaster_start_time()::text AS started_at,
   (SELECT system_identifier::text FROM pg_control_system()) AS system_id,
   CASE WHEN recovering THEN greatest(
@@ -89,6 +95,7 @@ export interface FactsRow {
   readonly read_only: boolean;
   readonly server_version: number;
   readonly started_at: string;
+  readonly database?: string;
   readonly system_id?: string;
   readonly timeline?: number;
   readonly write_lsn?: string | null;
@@ -121,6 +128,7 @@ export function factsOf(row: FactsRow, checkedAtMs: number): ServerFacts {
     serverVersion: row.server_version,
     subscriber: row.subscriber ?? false,
     ...(originLsn ? { originLsn } : {}),
+    database: row.database,
     startedAt: row.started_at,
     checkedAtMs,
   };

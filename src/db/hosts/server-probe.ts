@@ -1,6 +1,6 @@
 import { type Clock, CodedError } from "../../base/index.ts";
 import type { ServerAddress } from "./connection-url.ts";
-import { connectErrorClass, NotConnectedError } from "./error-class.ts";
+import { connectErrorClass, isRefusedFunction, NotConnectedError } from "./error-class.ts";
 import { patiently } from "./patience.ts";
 import { type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
 import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts } from "./server-facts.ts";
@@ -23,6 +23,8 @@ interface Connected {
   /** Whether the progress of replication origins is readable. Undefined until the server was asked. */
   origins: boolean | undefined;
   defaults: SessionDefaults | undefined;
+  /** The server has rejected the WAL functions. The next connection tries them again. */
+  walRefused?: boolean;
 }
 
 // Limits the age of the probe's connection: the name may lead to another server by then, and a healthy server accepts new connections.
@@ -32,6 +34,8 @@ const maxLifetimeMs = 60_000;
 export class ServerProbe implements AsyncDisposable {
   /** As the latest connection showed them. Undefined until the server has responded. */
   sessionDefaults: SessionDefaults | undefined;
+  /** The error with which the server rejects the WAL functions; undefined if it does not. */
+  walError: unknown;
   readonly #address: ServerAddress;
   readonly #options: ProbeOptions;
   readonly #clock: Clock;
@@ -104,10 +108,24 @@ export class ServerProbe implements AsyncDisposable {
     const { client } = connected;
     connected.defaults ??= await querySessionDefaults(client);
     this.sessionDefaults = connected.defaults;
-    if (depth === "full" && connected.origins === undefined) {
-      connected.origins = (await client.query(privilegesSql)).rows[0].origins === true;
+    if (depth === "role") return await this.#facts(connected, "role");
+    if (!connected.walRefused) {
+      try {
+        connected.origins ??= (await client.query(privilegesSql)).rows[0].origins === true;
+        const facts = await this.#facts(connected, "full");
+        this.walError = undefined;
+        return facts;
+      } catch (error) {
+        if (!isRefusedFunction(error)) throw error;
+        connected.walRefused = true;
+        this.walError = error;
+      }
     }
-    const sql = factsSql(depth, { origins: connected.origins === true, legacy: !this.#options.useNewLoadBalancerQuery });
+    return { ...(await this.#facts(connected, "role")), walRefused: true };
+  }
+
+  async #facts({ client, origins }: Connected, depth: ProbeDepth): Promise<ServerFacts> {
+    const sql = factsSql(depth, { origins: origins === true, legacy: !this.#options.useNewLoadBalancerQuery });
     const { rows } = await client.query<FactsRow>(sql);
     const [row] = rows;
     if (!row) throw new CodedError("protocol_error", "a statement that returns one row returned none");

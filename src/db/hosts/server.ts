@@ -1,4 +1,5 @@
 import type { Clock } from "../../base/index.ts";
+import { errorClass } from "./error-class.ts";
 import type { Host } from "./host.ts";
 import { failed, type HealthOptions, type HostHealth, passed, takenOut, untried, weightOf } from "./host-health.ts";
 import type { ReplicaState } from "./host-list.ts";
@@ -27,12 +28,15 @@ export class Server {
   missReason = "";
   /** Whether a check is running. */
   asking = false;
+  /** Why connections for statements fail although checks pass; "" if they do not. */
+  connectFailure = "";
   health: HostHealth = untried;
   readonly #deps: ServerDeps;
   readonly #options: HealthOptions;
   readonly #hosts = new Map<"primary" | "replica", Host>();
   #role: RoleVerdict = { role: "replica", reason: "" };
   #verdict: Verdict | undefined;
+  #wasStandby = false;
   #ejections = 0;
   #ejectedUntilMs: number | undefined;
   /** Time of the first missed check in a row. */
@@ -51,7 +55,7 @@ export class Server {
 
   get candidate(): Candidate {
     const { hint, verdict, mayWrite } = this.listed;
-    return { name: this.name, hint, verdict, mayWrite, facts: this.facts, missed: this.misses > 0 };
+    return { name: this.name, hint, verdict, mayWrite, facts: this.facts, missed: this.misses > 0, wasStandby: this.#wasStandby };
   }
 
   get role(): RoleVerdict {
@@ -72,7 +76,7 @@ export class Server {
     let host = this.#hosts.get(role);
     if (!host) {
       host = this.#deps.openHost(role, this.listed);
-      host.originsReadable = this.facts?.originLsn !== undefined;
+      host.facts = this.facts;
       this.#hosts.set(role, host);
     }
     return host;
@@ -97,8 +101,16 @@ export class Server {
   answered(facts: ServerFacts): void {
     this.facts = facts;
     this.misses = 0;
-    const replica = this.#hosts.get("replica");
-    if (replica) replica.originsReadable = facts.originLsn !== undefined;
+    this.#wasStandby ||= facts.inRecovery;
+    for (const host of this.#hosts.values()) host.facts = facts;
+  }
+
+  /** Connects like a statement if the last such connect failed. Resolves with the error if this one fails too. */
+  async retryConnect(signal: AbortSignal): Promise<unknown> {
+    const host = this.#role.role === "none" ? undefined : this.#hosts.get(this.#role.role);
+    const error = await host?.retryConnect(signal);
+    this.connectFailure = error === undefined ? "" : errorClass(error);
+    return error;
   }
 
   missed(reason: string): void {
@@ -120,6 +132,7 @@ export class Server {
   judge(primary: KnownPrimary, limits: LagOptions & LagSwitches): void {
     if (this.role.role === "none") this.health = takenOut(this.health, this.role.reason);
     else if (this.misses > 0 || !this.facts) this.health = failed(this.health, this.missReason, this.#options);
+    else if (this.connectFailure !== "") this.health = takenOut(this.health, this.connectFailure);
     else if (this.role.role === "primary") this.health = passed(this.health, this.#deps.clock.monotonic(), this.#options);
     else {
       this.#verdict = judge(this.facts, primary, this.#verdict, limits);

@@ -13,6 +13,8 @@ export interface Candidate {
   readonly facts: ServerFacts | undefined;
   /** The server has missed a check since its latest answer. */
   readonly missed?: boolean;
+  /** An earlier check found it in recovery. */
+  readonly wasStandby?: boolean;
 }
 
 /** Identifies the database's log. Once it is known, no server with another log becomes primary. */
@@ -20,6 +22,7 @@ interface Identity {
   readonly systemId: string;
   /** The newest timeline on which a primary was seen. */
   readonly timeline: number;
+  readonly database?: string | undefined;
 }
 
 /** The role in which a server may be used. */
@@ -58,7 +61,7 @@ export function decideTopology(candidates: readonly Candidate[], before: Pick<To
   const best = eligible.filter((one) => one.facts?.timeline === latest);
   const chosen = best.length === 1 ? best[0] : undefined;
   const primary = chosen?.name ?? (best.length > 1 ? undefined : remaining(candidates, before.primary));
-  const known = chosen?.facts?.systemId ? { systemId: chosen.facts.systemId, timeline: chosen.facts.timeline } : identity;
+  const known = chosen?.facts?.systemId ? identityOf(chosen.facts) : identity;
   return {
     identity: known,
     primary,
@@ -73,6 +76,10 @@ export function decideTopology(candidates: readonly Candidate[], before: Pick<To
   };
 }
 
+function identityOf({ systemId, timeline, database }: ServerFacts): Identity {
+  return { systemId, timeline, ...(database === undefined ? {} : { database }) };
+}
+
 function writes({ facts, mayWrite }: Candidate): boolean {
   return mayWrite && facts !== undefined && !facts.inRecovery && !facts.readOnly;
 }
@@ -82,15 +89,23 @@ function ineligible(one: Candidate, all: readonly Candidate[], identity: Identit
   const { facts } = one;
   if (!facts) return "";
   const source = sourceReason(one, all, identity);
-  if (source !== "" || facts.systemId === "") return source;
+  if (source !== "") return source;
+  if (facts.systemId === "") return facts.walRefused && !isExpectedWriter(one, all) ? "not_verified" : "";
   if (identity) {
     if (facts.systemId !== identity.systemId) return "foreign_system";
+    if (facts.database !== identity.database && one.hint !== "primary") return "other_database";
     return facts.timeline < identity.timeline ? "old_timeline" : "";
   }
   if (one.hint !== "replica" || one.verdict === "primary") return "";
   // No log is known yet and the server is configured as a replica. It may be a promoted replica, a logical replica or an unrelated server.
   const siblings = all.filter((other) => other !== one && other.facts?.systemId === facts.systemId);
   return siblings.some((other) => other.hint === "primary" || (other.facts?.inRecovery && !facts.subscriber)) ? "" : "not_verified";
+}
+
+/** Without a system identifier, only a server's past or that of the configured primary shows that a replica was promoted. */
+function isExpectedWriter({ hint, verdict, wasStandby }: Candidate, all: readonly Candidate[]): boolean {
+  if (hint !== "replica" || verdict === "primary" || wasStandby) return true;
+  return all.some((other) => other.hint === "primary" && other.facts?.inRecovery);
 }
 
 function sourceReason(one: Candidate, all: readonly Candidate[], identity: Identity | undefined): string {
@@ -130,11 +145,13 @@ function roleOf(
   if (one.name === primary) return { role: "primary", reason: "" };
   if (!facts) return { role: "replica", reason: "" };
   const ours = !identity || facts.systemId === "" || facts.systemId === identity.systemId;
+  const leader = all.find((other) => other.name === primary);
+  const database = identity?.database ?? leader?.facts?.database;
+  if (ours && database !== undefined && facts.database !== database) return { role: "none", reason: "other_database" };
   if (facts.inRecovery) return ours ? { role: "replica", reason: "" } : { role: "none", reason: "foreign_system" };
   if (facts.subscriber && (!identity || !ours)) return { role: "replica", reason: "" };
   if (!ours) return { role: "none", reason: "foreign_system" };
   // This is the primary under another name, such as a cloud service's reader endpoint. Whoever lists that name wants to read there.
-  const leader = all.find((other) => other.name === primary);
   if (serverKey(leader?.facts) === serverKey(facts)) return { role: "replica", reason: "" };
   if (facts.readOnly) {
     // During a failover or maintenance this server may have the newest data.

@@ -44,7 +44,7 @@ export function judge(facts: ServerFacts, primary: KnownPrimary, before: Verdict
   const lagBytes = bytesBehind(facts, (facts.inRecovery && primary.history?.flushed) || primary.position);
   const measured = { stale: !primary.answers, lagBytes, lagMs: facts.replayDelayMs };
   const usable: Verdict = { usable: true, reason: "", ...measured };
-  // The check asked only for the role, since there is no other server to compare with.
+  // The check asked only for the role, since there is no other server to compare with or the server rejects the WAL functions.
   if (facts.systemId === "") return usable;
   const inTime = isInTime(facts, lagBytes === undefined ? undefined : primary.history, limits);
   if (inTime !== undefined) return inTime ? usable : { usable: false, reason: "lag", ...measured };

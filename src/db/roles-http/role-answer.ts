@@ -1,3 +1,4 @@
+import { hostPortOf } from "../../base/index.ts";
 import type { HostStatus } from "../hosts/host-status.ts";
 import type { LagLimit, RoleQuestion } from "./role-question.ts";
 
@@ -32,7 +33,9 @@ export interface RoleAnswer {
 export function roleAnswer(question: RoleQuestion, view: RoleView, options: RoleEndpointOptions): RoleAnswer {
   const { server } = question;
   if (server === undefined) return anyServer(question, view, options);
-  const status = view.status.find((one) => one.host.toLowerCase() === server);
+  // Several servers may be behind one pooler.
+  const named = view.status.filter((one) => hostPortOf(one.host).toLowerCase() === server);
+  const status = named.find((one) => reasonAgainst(question, one, view, options) === "") ?? named[0];
   if (!status) return { status: 404, body: { server, reason: "unknown_server" } };
   return answer(status, reasonAgainst(question, status, view, options));
 }
@@ -40,7 +43,8 @@ export function roleAnswer(question: RoleQuestion, view: RoleView, options: Role
 /** HOST:PORT of the confirmed primary; undefined if there is none. */
 export function primaryOf(view: RoleView, given: Partial<RoleEndpointOptions> = {}): string | undefined {
   const options = { ...defaultRoleEndpointOptions, ...given };
-  return view.status.find((one) => againstPrimary(one, view, options) === "")?.host;
+  const primary = view.status.find((one) => againstPrimary(one, view, options) === "");
+  return primary && hostPortOf(primary.host);
 }
 
 /** Answers a question that names no server. Of several suitable servers, the one with the least lag answers. */

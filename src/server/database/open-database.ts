@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type Clock, CodedError, type Late, type Random } from "../../base/index.ts";
+import { type Clock, CodedError, decodeUrlPart, type Late, type Random, standardPostgresUrl } from "../../base/index.ts";
 import { startEmbeddedPostgres } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import {
@@ -55,13 +55,31 @@ export function describeDatabase(place: DatabasePlace): string {
 }
 
 /** A database URL without user names and passwords, neither before the host nor as parameters. Other nodes and people may see it. */
-export function withoutUserInfo(url: string): string {
+export function withoutUserInfo(given: string): string {
+  const url = standardPostgresUrl(given);
   if (!URL.canParse(url) || !url.includes("://")) return "(not a url)";
   const parsed = new URL(url);
   parsed.username = "";
   parsed.password = "";
   for (const name of [...parsed.searchParams.keys()]) if (secretParameter.test(name)) parsed.searchParams.delete(name);
   return parsed.href;
+}
+
+/** The URLs for joining nodes, without passwords. They keep user names only if those tell two servers apart, as behind one pooler. */
+export function urlsForPeers(urls: readonly string[]): string[] {
+  const plain = urls.map(withoutUserInfo);
+  const withUsers = urls.map(withoutPassword);
+  return new Set(withUsers).size > new Set(plain).size ? withUsers : plain;
+}
+
+function withoutPassword(given: string): string {
+  const plain = withoutUserInfo(given);
+  if (!URL.canParse(plain)) return plain;
+  const { searchParams, username } = new URL(standardPostgresUrl(given));
+  const user = searchParams.get("user") || decodeUrlPart(username);
+  const url = new URL(plain);
+  if (user) url.searchParams.set("user", user);
+  return url.href;
 }
 
 /**

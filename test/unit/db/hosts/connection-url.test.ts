@@ -1,3 +1,4 @@
+import pg from "pg";
 import { expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
 import { parseConnectionUrl, parseServerAddress } from "../../../../src/db/hosts/connection-url.ts";
@@ -11,7 +12,7 @@ test("a server's name contains no credentials", () => {
 });
 
 test("a bare host takes the other parts from the primary's URL", () => {
-  expect(parseServerAddress("db2", "replicas[0]", primary)).toEqual({
+  expect(parseServerAddress("db2", "replicas[0]", primary)).toMatchObject({
     name: "db2:6000",
     url: "postgres://user:secret@db2:6000/app?sslmode=require",
   });
@@ -64,4 +65,36 @@ test.each([
   }
   expect(CodedError.is(failure, "bad_config")).toBe(true);
   expect(JSON.stringify([failure, (failure as Error).message, (failure as Error).cause])).not.toContain("secret");
+});
+
+const driverView = (connectionString: string) => {
+  const { host, port, user, password, database, ssl } = new pg.Client({ connectionString });
+  return { host, port, user, password, database, ssl };
+};
+
+test.each([
+  "postgresql://u:p%40w@/db?host=/run/postgresql",
+  "postgres://u:p w%@/db?host=/run/my%20dir&port=6000&sslmode=verify-full",
+  "postgres://u@/db",
+  "postgres://u:p@%2Frun%2Fpostgresql/db",
+  "postgres://u:a:b@c@h/db",
+  "postgres://u:100% x@h/db",
+  "postgres://u@ignored:1/db?host=real&port=2",
+  "postgres://u@/db?host=::1",
+  "POSTGRES://u:p@h/db?sslmode=no-verify",
+  "pg://u:p@h:7/db",
+  "socket:/run/postgresql?db=app&user=u",
+  "socket://u:p@/run/postgresql?db=app",
+  "/run/postgresql app",
+])("%s leads where the driver connects", (text) => {
+  const { url, name } = parseServerAddress(text, "replicas[0]", primary);
+  const view = driverView(text);
+  expect(driverView(url)).toEqual(view);
+  expect(name.replace(/[[\]]/g, "")).toBe(`${view.host}:${view.port}`);
+});
+
+test("a bare host replaces a host and port that are parameters, and keeps the TLS settings", () => {
+  const like = parseServerAddress("postgres://u:p@/db?host=db1&port=6000&sslmode=verify-full", "primary");
+  expect(driverView(parseServerAddress("db2", "replicas[0]", like).url)).toEqual({ ...driverView(like.url), host: "db2" });
+  expect(driverView(parseServerAddress("db2:7", "replicas[0]", like).url)).toMatchObject({ host: "db2", port: 7 });
 });

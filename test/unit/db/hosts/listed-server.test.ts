@@ -75,3 +75,14 @@ test("a configured list beyond the maximum is refused, and a found one is cut", 
   const found = many.map((host) => ({ host, port: 1 }));
   expect(addFound(listServers("postgres://u@a/x", []), found, { authoritative: false })).toHaveLength(256);
 });
+
+test("servers behind one pooler stay separate, and discovery matches them by host and port", () => {
+  const configured = listServers("postgres://u@a/x", ["postgres://u@a/y", "postgres://v@a/x", "postgres://u:p@a:5432/y", "b"]);
+  const found = addFound(configured, [{ host: "a", port: 5432, role: "primary" }], { authoritative: true });
+  expect(found.map(({ address, verdict }) => [address.name, verdict])).toEqual([
+    ["a:5432/x", "primary"],
+    ["a:5432/y", "primary"],
+    ["a:5432/x#2", "primary"],
+    ["b:5432", undefined],
+  ]);
+});
