@@ -286,11 +286,17 @@ export const databaseKeys = {
   "database.switches.use_new_load_balancer_query": key(
     "boolean",
     flag,
-    "A cascading standby reports its own WAL position, as in GitLab.",
+    "A cascading standby reports its own WAL position, as in GitLab. Also set by the variable `USE_NEW_LOAD_BALANCER_QUERY`.",
     true,
   ),
   "database.switches.ignore_replication_lag_time": key("boolean", flag, "Ignores the time limit on replication lag.", false),
   "database.switches.double_replication_lag_time": key("boolean", flag, "Doubles the time limit on replication lag.", false),
+  "database.switches.force_release_hosts": key(
+    "boolean",
+    flag,
+    "A connection failure or a new primary releases the connections to all servers.",
+    false,
+  ),
   "database.switches.atomic_sticking": key(
     "boolean",
     flag,

@@ -26,6 +26,7 @@ export function databaseConfig(value: ValueOf): Config["database"] {
         useNewLoadBalancerQuery: value("database.switches.use_new_load_balancer_query"),
         ignoreReplicationLagTime: value("database.switches.ignore_replication_lag_time"),
         doubleReplicationLagTime: value("database.switches.double_replication_lag_time"),
+        forceReleaseHosts: value("database.switches.force_release_hosts"),
         atomicSticking: value("database.switches.atomic_sticking"),
       },
     },

@@ -66,6 +66,7 @@ export function mergeSources(input: ConfigInput): Merged {
   const candidates = [
     ...defaults(),
     ...withTokenFileRead(fromFile(input, problems, ignored), input, problems),
+    ...fromGitLabEnv(input),
     ...withTokenFileRead(fromEnv(input, problems, ignored), input, problems),
     ...fromFlags(input, problems),
   ];
@@ -176,6 +177,15 @@ function fromEnv({ env }: ConfigInput, problems: Problem[], ignored: string[]): 
     else ignored.push(name);
   }
   return found;
+}
+
+/** GitLab's variable for a key, with GitLab's spellings of booleans. Our own variable takes precedence. */
+function fromGitLabEnv({ env }: ConfigInput): Candidate[] {
+  const name = "USE_NEW_LOAD_BALANCER_QUERY";
+  const text = env[name];
+  if (!text) return [];
+  const raw = /^(true|t|yes|y|on|1)$/i.test(text) || (/^(false|f|no|n|off|0)$/i.test(text) ? false : text);
+  return [{ key: "database.switches.use_new_load_balancer_query", source: "environment", from: name, where: "environment", name, raw }];
 }
 
 function notBuiltEnv(name: string): NotBuilt | undefined {

@@ -84,6 +84,9 @@ function watched(options: LoadBalancerOptions, switches: Switches): HostMonitorO
     get ignoreReplicationLagTime() {
       return switches.ignoreReplicationLagTime;
     },
+    get forceReleaseHosts() {
+      return switches.forceReleaseHosts;
+    },
     get doubleReplicationLagTime() {
       return switches.doubleReplicationLagTime;
     },

@@ -11,6 +11,7 @@ import { PrimaryShedError } from "./overload/primary-shed-error.ts";
 import type { RetryBudget } from "./overload/retry-budget.ts";
 import type { Session } from "./session.ts";
 import type { Sticking } from "./sticking/sticking.ts";
+import { runStickyRead } from "./sticky-reads.ts";
 
 /** How often, and for how long, the primary is tried. */
 export interface ExecutorOptions {
@@ -68,6 +69,13 @@ export interface ReadPlan {
   asWrite?<T>(onPrimary: () => Promise<T>): Promise<T>;
 }
 
+/** A read on the primary. */
+interface PrimaryRead extends Pick<ReadPlan, "session" | "repeatable"> {
+  /** While the primary is unavailable, a replica that has the session's writes may serve it. Default false. */
+  readonly movable?: boolean;
+  readonly hasReplica?: PrimaryPlan["hasReplica"];
+}
+
 /** A first try that failed. */
 interface FailedTry {
   readonly host: Host;
@@ -86,6 +94,8 @@ interface PrimaryPlan {
   readonly reading: boolean;
   /** A read that does wait for the end of a failover, if nothing of it was sent. Default false. */
   readonly patient?: boolean;
+  /** Whether a replica can serve it instead, which ends the retries. */
+  readonly hasReplica?: (() => Promise<boolean>) | undefined;
 }
 
 /** Work that may write. */
@@ -191,7 +201,8 @@ export class Executor {
         reason = "missing";
         break;
       }
-      if (kind === "statement" || kind === "slow") throw failure.error;
+      // Without even the server's timeout error, the connection is dead.
+      if (kind === "statement" || (kind === "slow" && !(lost && plan.repeatable))) throw failure.error;
       // One lost connection may have been idle and dead for long. After a second loss the server itself is at fault.
       if (kind === "lost" && !lostOnce.has(host)) {
         lostOnce.add(host);
@@ -205,7 +216,10 @@ export class Executor {
     reason ??= plan.followsWrites && session.stuck ? "sticky" : noReplicaReason(this.#deps.hosts.snapshot);
     // A statement that a replica refused as a write has not been tried yet.
     if (failure && reason !== "misroute") this.#spendRetry(failure.error);
-    const onPrimary = () => this.#readPrimary({ session, repeatable: plan.repeatable && reason !== "misroute" }, attempt, reason, signal);
+    const movable =
+      plan.repeatable && plan.followsWrites && (reason === "sticky" || (reason === "no_replica" && session.required.length > 0));
+    const onPrimary = () =>
+      this.#readPrimary({ session, repeatable: plan.repeatable && reason !== "misroute", movable }, attempt, reason, signal);
     const mayWrite = reason === "misroute" || !plan.repeatable;
     const run = mayWrite && plan.asWrite ? plan.asWrite(onPrimary) : onPrimary();
     return await run.catch((error: unknown) => {
@@ -215,26 +229,26 @@ export class Executor {
   }
 
   /** Runs a read that belongs on the primary. */
-  async readPrimary<T>(
-    plan: Pick<ReadPlan, "session" | "repeatable">,
-    attempt: Attempt<T>,
-    reason: "sticky" | "block" | "ambiguous",
-    signal: AbortSignal,
-  ): Promise<T> {
+  async readPrimary<T>(plan: PrimaryRead, attempt: Attempt<T>, reason: "sticky" | "block" | "ambiguous", signal: AbortSignal): Promise<T> {
     this.#noteRead();
     return await this.#readPrimary(plan, attempt, reason, signal);
   }
 
   async #readPrimary<T>(
-    { session, repeatable }: Pick<ReadPlan, "session" | "repeatable">,
+    { session, repeatable, movable, hasReplica }: PrimaryRead,
     attempt: Attempt<T>,
     reason: FallbackReason | "block" | "ambiguous",
     signal: AbortSignal,
   ): Promise<T> {
+    if (movable) {
+      const onPrimary = (hasReplica: () => Promise<boolean>) =>
+        this.#readPrimary({ session, repeatable, hasReplica }, attempt, reason, signal);
+      return await runStickyRead({ session, attempt, onPrimary }, this.#deps, signal);
+    }
     const { gate } = this.#deps;
     // Programs that know nothing of sessions do not repeat refused reads either. Theirs wait for the end of a failover.
     const patient = session.seesOwnWrites;
-    const plan = { idempotent: repeatable, refusedWhole: true, undoneWhenLost: repeatable, reading: true, patient };
+    const plan = { idempotent: repeatable, refusedWhole: true, undoneWhenLost: repeatable, reading: true, patient, hasReplica };
     using permit = (await gate?.enter(this.#readKind(session, reason), signal)) ?? Permit.none;
     let served: Host | undefined;
     const onHost = (host: Host) => {
@@ -306,7 +320,7 @@ export class Executor {
       const final = maybeDone ? outcomeUnknown(host, failure) : lost || untouched ? finalError(host, kind, failure) : failure;
       if (lost ? !plan.idempotent || plan.reading : !untouched) throw final;
       const delayMs = this.#delayMs(tries, plan.reading && !plan.patient);
-      if (delayMs === undefined || clock.monotonic() + delayMs >= endMs) throw final;
+      if (delayMs === undefined || clock.monotonic() + delayMs >= endMs || (plan.hasReplica && (await plan.hasReplica()))) throw final;
       // A new primary ends the wait.
       using patience = startDeadline(clock, delayMs, signal);
       await hosts.primaryOtherThan(host, patience.signal).catch(() => signal.throwIfAborted());

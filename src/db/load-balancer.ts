@@ -150,6 +150,7 @@ export class LoadBalancer implements AsyncDisposable {
 
   /** What the clients of {@link asPool} use. */
   clientBackend(options: ClientBackendOptions = {}): ClientBackend {
+    if (options.readYourWrites) this.#sticking.expectPoolReads();
     return new ClientBackend(options, {
       frames: this.#frames,
       router: this.#router,
@@ -262,6 +263,7 @@ export class LoadBalancer implements AsyncDisposable {
     const job = options.job && jobBinding(options.job, this.name);
     const binding = { keys: stickingKeys(options.stick ?? []), token: this.openToken(options.token), required: job?.required ?? [] };
     const session = new Session(binding, job?.primary);
+    session.explicit = true;
     try {
       return await this.#frames.run(outermostFrame(session), fn);
     } finally {

@@ -118,7 +118,13 @@ export class Router {
     }
     const onPrimary = (host: Host, permit: Permit) => begin(heldHost(host, permit), { readOnly, isolationLevel });
     if (readOnly) {
-      return await executor.readPrimary({ session, repeatable }, onPrimary, route.reason === "sticky" ? "sticky" : "block", signal);
+      const sticky = route.reason === "sticky";
+      return await executor.readPrimary(
+        { session, repeatable, movable: sticky && standbyCan },
+        onPrimary,
+        sticky ? "sticky" : "block",
+        signal,
+      );
     }
     return await executor.write(transactionPlan, onPrimary, signal);
   }
@@ -144,7 +150,7 @@ export class Router {
     const { session } = frame;
     mark(frame);
     if (frame.ignoreWrites) return undefined;
-    this.#deps.sticking.own.note();
+    this.#deps.sticking.noteWrite(session, acknowledged);
     session.unpublished = true;
     if (acknowledged) session.acknowledged = true;
     if (session.ended) return this.#deps.sticking.publish(session);
@@ -164,7 +170,8 @@ export class Router {
     // A replica accepts one statement at a time, and the server does not parse several statements with parameters.
     if (!route.replica || analysis.statementCount > 1) {
       const reason = route.replica ? "ambiguous" : route.reason === "sticky" ? "sticky" : "block";
-      return executor.readPrimary({ session: frame.session, repeatable }, attempt, reason, signal);
+      const movable = reason === "sticky" && repeatable && analysis.statementCount <= 1;
+      return executor.readPrimary({ session: frame.session, repeatable, movable }, attempt, reason, signal);
     }
     return executor.read(new RoutedRead(this, classifier, frame, analysis, text, { repeatable, maxStalenessMs }), attempt, signal);
   }

@@ -4,6 +4,7 @@ import type { QueryResult, SqlQuery } from "./hosts/query.ts";
 import type { IsolationLevel } from "./isolation-level.ts";
 import type { Position } from "./position/position.ts";
 import type { TokenStickingStore } from "./sticking/token-sticking-store.ts";
+import type { WriteBatch } from "./sticking/write-positions.ts";
 
 /** The surrounding transaction. */
 export interface OpenTransaction {
@@ -35,7 +36,13 @@ export class Session {
   readonly binding: SessionBinding;
   /** Reads go to the primary from now on. */
   stuck: boolean;
+  /** It was stuck from its start, so nothing says which replica would do. */
+  readonly primaryOnly: boolean;
   performedWrite = false;
+  /** The batch of its latest acknowledged write. */
+  lastWrite: WriteBatch | undefined;
+  /** Created by `session()`, so that further reads may follow its writes. */
+  explicit = false;
   /** The session has written, and the position is not stored for its keys yet. */
   unpublished = false;
   /** Since when the session's keys mean "primary", which lasts until the position of its writes is known. */
@@ -60,6 +67,7 @@ export class Session {
     this.binding = binding;
     this.required = binding.required;
     this.stuck = stuck;
+    this.primaryOnly = stuck;
   }
 }
 

@@ -1,3 +1,5 @@
+import { type AddedLater, CodedError } from "../base/index.ts";
+
 /** Kind of work that a process does. New behaviour is enabled for jobs first, since a failed job is retried without anyone noticing. */
 export type ProcessRole = "web" | "job";
 
@@ -13,6 +15,8 @@ export interface SwitchValues {
   readonly doubleReplicationLagTime: boolean;
   /** Redis compares positions before it writes or removes one. Off, for Redis servers without scripts: the last write wins. Default on. */
   readonly atomicSticking: boolean;
+  /** A connection failure or a new primary releases the connections to all servers, not only the affected one. A boolean, default off. */
+  readonly forceReleaseHosts?: AddedLater;
 }
 
 export type SwitchName = keyof SwitchValues;
@@ -22,12 +26,13 @@ export type SwitchSetting = boolean | { readonly [role in ProcessRole]?: boolean
 
 export type SwitchSettings = { readonly [name in SwitchName]?: SwitchSetting };
 
-export const defaultSwitches: SwitchValues = {
+export const defaultSwitches: Readonly<Record<SwitchName, boolean>> = {
   replicaReads: true,
   useNewLoadBalancerQuery: true,
   ignoreReplicationLagTime: false,
   doubleReplicationLagTime: false,
   atomicSticking: true,
+  forceReleaseHosts: false,
 };
 
 /** The switches of one process. Readers always see the current value. */
@@ -41,8 +46,12 @@ export class Switches implements SwitchValues {
     for (const [name, setting] of Object.entries(settings)) this.set(name as SwitchName, setting);
   }
 
-  /** Changes one switch. Every process may receive the same setting; each applies the part for its role. */
+  /** Changes one switch. Every process may receive the same setting; each applies the part for its role. Errors: `bad_config`. */
   set(name: SwitchName, setting: SwitchSetting): void {
+    const key = `switches.${name}`;
+    if (!Object.hasOwn(defaultSwitches, name))
+      throw new CodedError("bad_config", "unknown switch", { key, known: Object.keys(defaultSwitches) });
+    if (!isSetting(setting)) throw new CodedError("bad_config", "a switch takes a boolean, or booleans for `web` and `job`", { key });
     this.#values[name] = typeof setting === "boolean" ? setting : (setting[this.role] ?? defaultSwitches[name]);
   }
 
@@ -65,4 +74,13 @@ export class Switches implements SwitchValues {
   get atomicSticking(): boolean {
     return this.#values.atomicSticking;
   }
+
+  get forceReleaseHosts(): boolean {
+    return this.#values.forceReleaseHosts;
+  }
+}
+
+function isSetting(setting: unknown): boolean {
+  if (typeof setting !== "object" || setting === null) return typeof setting === "boolean";
+  return Object.entries(setting).every(([role, on]) => (role === "web" || role === "job") && (on === undefined || typeof on === "boolean"));
 }

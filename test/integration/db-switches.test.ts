@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from "vitest";
 import { createLoadBalancer, type LoadBalancer, Switches } from "../../src/db/index.ts";
+import { allUsable, patientDatabase } from "../support/patient-database.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
 import { until } from "../support/until.ts";
 
@@ -51,3 +52,23 @@ test("a switch lifts the time limit of replica lag, and the limit is back at the
     await cluster.sql(replica, "SELECT pg_wal_replay_resume()");
   }
 });
+
+test.each([true, false])(
+  "with forceReleaseHosts %s, a lost connection to the primary decides whether a replica's is reused",
+  async (on) => {
+    await using lb = await createLoadBalancer({
+      ...patientDatabase,
+      primary: cluster.primary.url,
+      replicas: [replica.url],
+      idleTimeoutMs: 600_000,
+    });
+    await allUsable(lb);
+    lb.switches.set("forceReleaseHosts", on);
+    const backend = async () =>
+      (await lb.query("SELECT pid FROM pg_stat_activity WHERE state = 'active' AND application_name = 'gitaly'")).rows;
+    const before = await backend();
+    await expect(lb.query("SELECT pg_terminate_backend(pg_backend_pid())")).rejects.toMatchObject({ code: "outcome_unknown" });
+    expect(before).toHaveLength(1);
+    expect((await backend())[0]?.["pid"] !== before[0]?.["pid"]).toBe(on);
+  },
+);

@@ -70,6 +70,7 @@ export function scene({
     monitor: { reportFailure: (host: Host) => void reported.push(host.name) } as unknown as HostMonitor,
     sticking: {
       serves: (_session: Session, { host }: ReplicaState) => !stale.includes(host.name),
+      replicasFor: async () => new Set(),
       moveOn: async (session: Session) => {
         moves.push(session);
         session.pinned = undefined;

@@ -7,6 +7,8 @@ interface PrimaryState {
   readonly host: Host;
   /** End of its log at the last check; undefined if unknown. */
   readonly position: Position | undefined;
+  /** The checks show that it is unavailable. */
+  readonly down?: boolean;
 }
 
 /** A server for reads, as of its last check. */

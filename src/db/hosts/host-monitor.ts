@@ -21,6 +21,8 @@ export interface HostMonitorOptions extends LagOptions, LagSwitches, HealthOptio
   readonly replicaCheckIntervalMs: number;
   /** Time limit for statements that still run when their server leaves the list or changes its role. Default 120000 ms. */
   readonly disconnectTimeoutMs: number;
+  /** The switch of this name. */
+  readonly forceReleaseHosts?: boolean;
 }
 
 export const defaultHostMonitorOptions: HostMonitorOptions = {
@@ -69,6 +71,7 @@ export class HostMonitor implements AsyncDisposable {
   #topology: Pick<Topology, "identity" | "primary" | "verified" | "conflict">;
   #primaryEnd: Position | undefined;
   #verifiedAtMs: number;
+  #releasedAtMs = Number.NEGATIVE_INFINITY;
   #wake = sharedAbortController();
 
   constructor(servers: readonly ListedServer[], options: HostMonitorOptions & HostOptions, deps: HostMonitorDeps) {
@@ -152,6 +155,7 @@ export class HostMonitor implements AsyncDisposable {
       new Host(role, address, this.#options, {
         ...this.#deps,
         onRoleDoubt: () => this.wake(),
+        onConnectionFailure: () => this.#releaseAll(),
         sessionDefaults: () => probe.sessionDefaults,
         isHealthy: () => server.misses === 0,
       });
@@ -174,6 +178,14 @@ export class HostMonitor implements AsyncDisposable {
       this.#wake = sharedAbortController();
       await this.#round(probeTimeoutMs);
     }
+  }
+
+  /** With the switch on, replaces the connections to all servers. At most once per check interval, since failures come in bursts. */
+  #releaseAll(): void {
+    const nowMs = this.#deps.clock.monotonic();
+    if (!this.#options.forceReleaseHosts || nowMs - this.#releasedAtMs < this.#options.replicaCheckIntervalMs) return;
+    this.#releasedAtMs = nowMs;
+    for (const server of this.#servers.values()) server.releaseConnections();
   }
 
   #isUndecided(server: Server): boolean {
@@ -264,6 +276,7 @@ export class HostMonitor implements AsyncDisposable {
       if (role) server.assume(role);
     }
     this.#deps.log.topology(decided);
+    if (decided.primary !== this.#topology.primary) this.#releaseAll();
     this.#topology = decided;
     if (decided.verified) this.#verifiedAtMs = this.#deps.clock.monotonic();
     const facts = decided.primary === undefined ? undefined : this.#servers.get(decided.primary)?.facts;
@@ -306,7 +319,7 @@ export class HostMonitor implements AsyncDisposable {
     const primary = name === undefined ? undefined : this.#servers.get(name);
     const replicas = [...this.#servers.values()].flatMap((server) => server.replicaState(known) ?? []);
     const snapshot = {
-      primary: primary && { host: primary.host("primary"), position: known.position },
+      primary: primary && { host: primary.host("primary"), position: known.position, down: primary.down },
       withoutPrimary: primary ? "" : conflict.length > 0 ? "two_primaries" : "no_primary",
       replicas,
     };

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type pg from "pg";
 import { type AddedLater, abortable, type Clock, CodedError, forgetAbort, onAbort, startDeadline } from "../../base/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
-import type { Position } from "../position/position.ts";
+import { type Position, parseLsn } from "../position/position.ts";
 import { requestCancel } from "./cancel-request.ts";
 import { ConnectionPool, type PooledConnection, type Waiter } from "./connection-pool.ts";
 import type { ServerAddress } from "./connection-url.ts";
@@ -14,7 +14,7 @@ import { defaultPreparedOptions, type PreparedOptions, PreparedTexts } from "./p
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
 import { resetSession } from "./reset-session.ts";
 import { type AnnouncedRole, type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
-import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, writtenPosition } from "./server-facts.ts";
+import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, type WrittenRow, writtenSql } from "./server-facts.ts";
 import { defaultStatementTimeoutMs, type SessionDefaults, startupSettings } from "./session-defaults.ts";
 import { Statement, type StatementDeps } from "./statement.ts";
 
@@ -83,6 +83,8 @@ export interface HostDeps {
   readonly logger: Logger;
   /** Called when a connection shows that the server may have another role. */
   readonly onRoleDoubt?: (host: Host) => void;
+  /** Called when a connection is lost or cannot be opened. */
+  readonly onConnectionFailure?: () => void;
   /** The defaults of the server's sessions, as of its last check. */
   readonly sessionDefaults?: () => SessionDefaults | undefined;
   /** Whether the server responded to its last check. Default: it did. */
@@ -125,6 +127,8 @@ export class Host {
   readonly #cancels = new Set<Promise<void>>();
   #doubted = false;
   #connectFailed = false;
+  /** Connections that were opened until this time are not reused. */
+  #releasedAtMs = Number.NEGATIVE_INFINITY;
   /** When a connection was last lost; undefined if that is long ago. */
   #lostAtMs: number | undefined;
   readonly #toCancel: OverdueStatements;
@@ -236,14 +240,14 @@ export class Host {
 
   /** What readers of this server see, as a position in the primary's log, which `primary` identifies. Undefined if unknown. */
   async reached(primary: Position | undefined, signal: AbortSignal): Promise<Position | undefined> {
-    const facts = await this.#facts(signal);
-    return facts && reachedPosition(facts, primary);
+    const row = await this.#walRow<FactsRow>(factsSql("full", { origins: this.facts?.originLsn !== undefined, legacy: false }), signal);
+    return row && reachedPosition(factsOf(row, this.#deps.clock.monotonic()), primary);
   }
 
   /** The end of the primary's log, which covers everything committed so far. Undefined if the server is not a primary. */
   async written(signal: AbortSignal): Promise<Position | undefined> {
-    const facts = await this.#facts(signal);
-    return facts && writtenPosition(facts);
+    const row = await this.#walRow<WrittenRow>(writtenSql, signal);
+    return row && { systemId: row.system_id, timeline: row.timeline, lsn: parseLsn(row.write_lsn) };
   }
 
   /** Waits for running statements, then closes all connections. */
@@ -274,16 +278,20 @@ export class Host {
     return forced ? "forced" : "gentle";
   }
 
+  /** Closes idle connections at once and the others when they are returned. The host stays in use. */
+  releaseConnections(): void {
+    this.#releasedAtMs = this.#deps.clock.monotonic();
+    for (let left = this.#pool.idle; left > 0; left--) this.#giveBack(this.#pool.take() as PooledConnection);
+  }
+
   /** Ends every lent connection. Statements that run on them fail with a lost connection. */
   cut(): void {
     this.#pool.cut();
   }
 
-  async #facts(signal: AbortSignal): Promise<ServerFacts | undefined> {
+  async #walRow<R>(text: string, signal: AbortSignal): Promise<R | undefined> {
     if (this.facts?.walRefused) return undefined;
-    const sql = factsSql("full", { origins: this.facts?.originLsn !== undefined, legacy: false });
-    const { rows } = await this.query<FactsRow>({ text: sql, values: undefined }, { discard: false, prepare: false }, signal);
-    return rows[0] && factsOf(rows[0], this.#deps.clock.monotonic());
+    return (await this.query<R>({ text, values: undefined }, { discard: false, prepare: false }, signal)).rows[0];
   }
 
   #newClient(address: Pick<ServerAddress, "url">): RoleClient {
@@ -350,6 +358,7 @@ export class Host {
     const exhausted = error instanceof Error && error.message === poolTimeoutMessage && this.#pool.exhausted;
     const reason = exhausted ? "overload" : connectErrorClass(error);
     if (reason !== "overload") this.#connectFailed = true;
+    if (reason === "connect_failed") this.#deps.onConnectionFailure?.();
     return new NotConnectedError(this.name, reason, error);
   }
 
@@ -379,6 +388,7 @@ export class Host {
   #giveBack(connection: PooledConnection): void {
     // The next user must not inherit an unfinished transaction.
     if (connection.client.getTransactionStatus() !== "I") connection.broken = true;
+    if (connection.openedAtMs <= this.#releasedAtMs) connection.unwanted = true;
     this.#pool.give(connection);
   }
 
@@ -388,6 +398,7 @@ export class Host {
     // After an abort the error is the caller's reason and says nothing about the server.
     const kind = signal.aborted ? "statement" : errorClass(error);
     if (kind === "lost") this.#lostAtMs = this.#deps.clock.monotonic();
+    if (kind === "lost" || isClientTimeout(error)) this.#deps.onConnectionFailure?.();
     // Without the timeouts, a server that answers few statements in time would look fast.
     if (kind === "slow") {
       const nowMs = this.#deps.clock.monotonic();

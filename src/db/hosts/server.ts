@@ -62,6 +62,11 @@ export class Server {
     return this.#role;
   }
 
+  /** Whether it is unavailable. One slow check does not prove that. */
+  get down(): boolean {
+    return this.misses > 0 && (!this.facts || this.missReason !== "slow");
+  }
+
   /** Sets the role. A server that becomes a replica must pass its checks before it serves reads. */
   assume(role: RoleVerdict): void {
     if (role.role !== this.#role.role) {
@@ -85,6 +90,10 @@ export class Server {
   /** Whether a request after `sinceMs` was answered within `withinMs`. */
   answeredSince(sinceMs: number, withinMs: number): boolean {
     return [...this.#hosts.values()].some((host) => host.latency.answeredSince(sinceMs, withinMs));
+  }
+
+  releaseConnections(): void {
+    for (const host of this.#hosts.values()) host.releaseConnections();
   }
 
   owns(host: Host): boolean {

@@ -101,6 +101,7 @@ export class OwnWrites {
   /** Begins to ask the replicas that lack some of the first `wanted` writes. */
   #pursue(wanted: number): void {
     this.#wanted = wanted;
+    if (this.#deps.hosts.snapshot.primary?.host.facts?.walRefused) return;
     for (const { host, usable } of this.#deps.hosts.snapshot.replicas) {
       if (usable && host.shownWrites < wanted && !this.#watched.has(host)) void this.#watch(host);
     }
@@ -171,11 +172,11 @@ export class OwnWrites {
     this.#watched.delete(host);
   }
 
-  /** A position that covers what the latest read must see. After a failover the old primary's positions mean nothing. */
+  /** A position that covers what the latest read must see. After a failover the new primary's position replaces the old one's. */
   #locate(): Promise<Located | undefined> {
     const primary = this.#deps.hosts.snapshot.primary?.host;
     const known = this.#located;
-    if (known && known.count >= this.#wanted && known.primary === primary) return Promise.resolve(known);
+    if (known && known.count >= this.#wanted && (!primary || known.primary === primary)) return Promise.resolve(known);
     this.#locating ??= this.#ask(primary).finally(() => {
       this.#locating = undefined;
     });

@@ -5,10 +5,10 @@ import type { Host } from "../hosts/host.ts";
 import type { HostList, ReplicaState } from "../hosts/host-list.ts";
 import { isReached, type Position, unknownPosition } from "../position/position.ts";
 import type { Session } from "../session.ts";
-import { NextFlight } from "./next-flight.ts";
 import { OwnWrites } from "./own-writes.ts";
 import type { StickingStore } from "./sticking-store.ts";
 import type { TokenStickingStore } from "./token-sticking-store.ts";
+import { type WriteBatch, WritePositions } from "./write-positions.ts";
 
 /** How reads follow writes. */
 export interface StickingOptions {
@@ -59,17 +59,18 @@ const maxAnnouncedKeys = 10_000;
  */
 export class Sticking {
   /** What this process has written, for reads that belong to no session. */
-  readonly own: OwnWrites;
+  readonly #own: OwnWrites;
   readonly #database: string;
   readonly #options: StickingOptions;
   readonly #deps: StickingDeps;
   readonly #picks: Counter;
   readonly #failures: Counter;
-  readonly #written = new NextFlight(() => this.#askPrimary());
+  readonly #positions: WritePositions;
   readonly #asked = new SingleFlight<Position | undefined>();
   /** Every announcement and every publication has a number. For each key the latest one decides. */
   #count = 0;
   readonly #latest = new LRUCache<string, number>({ max: maxAnnouncedKeys });
+  #poolReads = false;
   #warnedAtMs = Number.NEGATIVE_INFINITY;
 
   /** `database` is the load balancer's name. The same keys are independent in another database. */
@@ -77,7 +78,8 @@ export class Sticking {
     this.#database = database;
     this.#options = options;
     this.#deps = deps;
-    this.own = new OwnWrites({
+    this.#positions = new WritePositions(() => this.#askPrimary(), backgroundClock(deps.clock));
+    this.#own = new OwnWrites({
       hosts: deps.hosts,
       clock: backgroundClock(deps.clock),
       written: () => this.written(),
@@ -99,12 +101,37 @@ export class Sticking {
    */
   prepare(session: Session): Promise<void> | undefined {
     if (session.stuck || this.#deps.hosts.snapshot.replicas.length === 0) return undefined;
-    const { keys, token, required } = session.binding;
-    if (keys.length === 0 && (token?.empty ?? true) && required.length === 0) {
-      return session.seesOwnWrites ? this.own.follow(session) : undefined;
-    }
+    if (isUnbound(session)) return session.seesOwnWrites ? this.#own.follow(session) : undefined;
     session.prepared ??= this.#prepare(session);
     return session.prepared;
+  }
+
+  /** From now on, reads that must see all writes of this process may come at any time. */
+  expectPoolReads(): void {
+    this.#poolReads = true;
+    if (this.#hasPositions) this.#positions.locateNow();
+  }
+
+  /** Records that the session may have written. Call it before the caller learns of the write. */
+  noteWrite(session: Session, acknowledged: boolean): void {
+    if (acknowledged) session.lastWrite = this.#positions.acknowledged();
+    this.#own.note();
+    if (!acknowledged || !this.#hasPositions) return;
+    if (this.#poolReads) this.#positions.locateNow();
+    // The end of the session queries the position anyway.
+    else if (session.explicit) this.#positions.locateSoon();
+  }
+
+  /** The usable replicas that have the last acknowledged write which the session must see. Needs no primary. Never rejects. */
+  async replicasFor(session: Session): Promise<ReadonlySet<Host>> {
+    const required = await this.#acknowledgedFor(session);
+    if (!required || required.some(({ systemId }) => systemId === "")) return new Set();
+    const usable = this.#usable();
+    const has = (reached: Position | undefined) => required.length === 0 || hasReached(required, reached);
+    const known = usable.filter(({ reached }) => has(reached));
+    if (known.length > 0) return new Set(known.map(({ host }) => host));
+    const reached = await Promise.all(usable.map(({ host }) => this.reachedBy(host)));
+    return new Set(usable.filter((_, i) => has(reached[i])).map(({ host }) => host));
   }
 
   /** Whether a replica has reached what this session must see. */
@@ -116,9 +143,11 @@ export class Sticking {
   async moveOn(session: Session): Promise<void> {
     session.pinned = undefined;
     using patience = startDeadline(this.#deps.clock, this.#options.replicaPositionTimeoutMs);
-    const position = await abortable(this.written(), patience.signal).catch(() => unknownPosition);
-    // Without a primary nothing shows how old the replicas' data is. An older answer is better than none.
-    if (position.systemId === "") return;
+    const current = await abortable(this.written(), patience.signal).catch(() => unknownPosition);
+    // Without a primary nothing shows how old the replicas' data is. Older data is better than none, if it has the caller's writes.
+    const write = this.#lastWriteFor(session);
+    if (current.systemId === "" && !write) return;
+    const position = current.systemId === "" ? (write?.position ?? unknownPosition) : current;
     session.required = [...session.required, position];
     session.caughtUp = undefined;
     await this.#pick(session, []);
@@ -143,12 +172,16 @@ export class Sticking {
   /** Stores the position of the session's writes for its keys and its token. Never rejects. */
   async publish(session: Session): Promise<void> {
     if (!session.unpublished) return;
+    const { announced, lastWrite } = session;
     session.unpublished = false;
     session.announced = undefined;
     const { keys, token } = session.binding;
     if ((keys.length === 0 && !token) || !this.#matters) return;
+    const isLatest = keys.every((key) => this.#latest.get(key) === announced?.number);
     const number = this.#take(keys);
-    const position = await this.written();
+    const current = await this.written();
+    // An earlier position does for a primary that has failed since, unless another session has written for these keys.
+    const position = current.systemId === "" && isLatest ? (lastWrite?.position ?? current) : current;
     // No write was confirmed to the caller. Keys without a position would send all their reads to a primary that is unavailable.
     if (position.systemId === "" && !session.acknowledged) return;
     await token?.write([this.#database], position);
@@ -173,7 +206,7 @@ export class Sticking {
 
   /** The end of the primary's log, asked after this call began. `unknownPosition` if the primary does not answer. */
   written(): Promise<Position> {
-    return this.#written.run();
+    return this.#positions.current();
   }
 
   /** Whether a usable replica has reached all of `required`. Asks the replicas if the last checks do not prove it. */
@@ -204,6 +237,19 @@ export class Sticking {
     if (stuck || pinned?.role !== "replica" || (!prepared && (binding.keys.length > 0 || binding.token?.empty === false))) return undefined;
     const reached = await this.reachedBy(pinned);
     return hasReached(required, reached) ? reached : undefined;
+  }
+
+  #lastWriteFor(session: Session): WriteBatch | undefined {
+    return session.seesOwnWrites && isUnbound(session) ? this.#positions.latest : session.lastWrite;
+  }
+
+  /** The positions of the acknowledged writes that the session must see. Undefined if they are not known. */
+  async #acknowledgedFor(session: Session): Promise<readonly Position[] | undefined> {
+    const write = this.#lastWriteFor(session);
+    // The session's own write is later than all that it was bound to.
+    if (write) return write.position && [write.position];
+    const found = session.primaryOnly ? undefined : await this.#lookUp(session);
+    return found && [...session.required, ...found.map(({ position }) => position)];
   }
 
   /** Replaces what was announced for the keys. */
@@ -325,9 +371,19 @@ export class Sticking {
     return this.#deps.discovers || this.#deps.hosts.snapshot.replicas.length > 0;
   }
 
+  /** Whether there are replicas whose positions can be compared with the primary's. */
+  get #hasPositions(): boolean {
+    const { primary, replicas } = this.#deps.hosts.snapshot;
+    return replicas.length > 0 && !primary?.host.facts?.walRefused;
+  }
+
   #usable(): readonly ReplicaState[] {
     return this.#deps.hosts.snapshot.replicas.filter((replica) => replica.usable);
   }
+}
+
+function isUnbound({ binding: { keys, token, required } }: Session): boolean {
+  return keys.length === 0 && (token?.empty ?? true) && required.length === 0;
 }
 
 function hasReached(required: readonly Position[], reached: Position | undefined): boolean {

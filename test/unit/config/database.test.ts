@@ -56,6 +56,7 @@ const settings: readonly [key: string, toml: string, env: string, expected: obje
   ["switches.use_new_load_balancer_query", "false", "false", { switches: { useNewLoadBalancerQuery: false } }],
   ["switches.ignore_replication_lag_time", "true", "true", { switches: { ignoreReplicationLagTime: true } }],
   ["switches.double_replication_lag_time", "true", "true", { switches: { doubleReplicationLagTime: true } }],
+  ["switches.force_release_hosts", "true", "true", { switches: { forceReleaseHosts: true } }],
   ["switches.atomic_sticking", "false", "false", { switches: { atomicSticking: false } }],
 ];
 
@@ -91,6 +92,13 @@ test.each(all)("database.%s = %s is read from the file and from the environment"
   const place = key.startsWith("discovery.") ? 'database.url = "postgres://h/d"\ndatabase.discovery.record = "r.test"\n' : "";
   expect(load(`${place}${more}database.${key} = ${toml}`)).toMatchObject(expected);
   expect(load(`${place}${more}`, { [envName(`database.${key}`)]: env })).toMatchObject(expected);
+});
+
+test("GitLab's USE_NEW_LOAD_BALANCER_QUERY overrides the file, and our own variable overrides it", () => {
+  const value = (env: Record<string, string>) => load("database.switches.use_new_load_balancer_query = true", env).balancer.switches.useNewLoadBalancerQuery;
+  expect(["false", "No", "on", ""].map((text) => value({ USE_NEW_LOAD_BALANCER_QUERY: text }))).toEqual([false, false, true, true]);
+  expect(value({ USE_NEW_LOAD_BALANCER_QUERY: "false", GITALY_DATABASE_SWITCHES_USE_NEW_LOAD_BALANCER_QUERY: "true" })).toBe(true);
+  expect(() => value({ USE_NEW_LOAD_BALANCER_QUERY: "maybe" })).toThrow(expect.objectContaining({ code: "bad_config" }));
 });
 
 test("the tables above name every key of the database but where its servers are", () => {

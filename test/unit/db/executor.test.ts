@@ -59,12 +59,12 @@ describe("a write", () => {
     expect(failure).toMatchObject({ code: "outcome_unknown", cause: later({ name: "p" } as Host) });
   });
 
-  test("whose server stops answering has an unknown outcome, and a read fails", async () => {
+  test("whose server stops answering has an unknown outcome, and a read moves on", async () => {
     const silence = () => new Error("Query read timeout");
     const { clock, script, write, read, reported } = scene({ replicas: 1 });
     expect(await clock.until(failureOf(write(script(silence))))).toMatchObject({ code: "outcome_unknown" });
     expect(reported).toEqual(["p"]);
-    expect(await clock.until(failureOf(read(script(silence))))).toMatchObject({ code: "database_unavailable" });
+    expect(await clock.until(read(script(silence)))).toBe("p");
     expect(reported).toEqual(["p", "r0"]);
   });
 

@@ -18,3 +18,14 @@ test("one setting serves processes of every role: each applies its own part or t
   job.set("replicaReads", { web: false });
   expect([web.replicaReads, job.replicaReads]).toEqual([false, true]);
 });
+
+test.each([
+  ["replicaRead", false],
+  ["constructor", true],
+  ["replicaReads", { jobs: false }],
+  ["replicaReads", "false"],
+])("the switch %s with the setting %o is refused, and nothing changes", (name, setting) => {
+  const switches = new Switches({}, "job");
+  expect(() => switches.set(name as SwitchName, setting as never)).toThrow(expect.objectContaining({ code: "bad_config" }));
+  expect(switches.replicaReads).toBe(true);
+});
