@@ -106,6 +106,7 @@ class Findings {
   recalls = false;
   resets: string | undefined;
   readonly reasons = new Set<string>();
+  readonly insertsInto = new Set<string>();
   readonly pureFunctions: ReadonlySet<string>;
 
   constructor(pureFunctions: ReadonlySet<string>) {
@@ -230,7 +231,7 @@ function addOther(type: string, body: SyntaxNode, findings: Findings): void {
     else if (type === "DeclareCursorStmt") addStatement(...onlyEntry(body["query"]), findings);
     return;
   }
-  addEffects(body, findings, { runs: !definitions.has(type) });
+  addEffects({ [type]: body }, findings, { runs: !definitions.has(type) });
   // Everything that is not proven to read runs on the primary: DDL, maintenance, locks, NOTIFY, and statements of later grammars.
   findings.add("write", dataStatements[type] ?? verbOf(type));
 }
@@ -239,8 +240,15 @@ function addOther(type: string, body: SyntaxNode, findings: Findings): void {
 function addEffects(body: SyntaxNode, findings: Findings, { runs }: { readonly runs: boolean }): void {
   visit(body, (key, value) => {
     if (key === "FuncCall" && runs) addCallEffect(value, findings);
+    else if (key in dataStatements && runs) addTarget(key, value, findings);
     else if (namesTemporary(key, value)) findings.leaveState(temporaryObject, { bound: key === "relpersistence" });
   });
+}
+
+function addTarget(type: string, statement: unknown, findings: Findings): void {
+  const table = (statement as { relation?: { relname?: string } }).relation?.relname ?? "";
+  if (type === "InsertStmt") findings.insertsInto.add(table);
+  if (type === "UpdateStmt" && table === "pg_settings") findings.leaveState("UPDATE pg_settings");
 }
 
 const temporaryObject = "a temporary object";
@@ -352,8 +360,10 @@ function visit(root: SyntaxNode, onField: (key: string, value: unknown) => void)
 function addQuery(root: SyntaxNode, findings: Findings): void {
   visit(root, (key, value) => {
     const verb = dataStatements[key];
-    if (verb) findings.add("write", `${verb} inside a query`);
-    else if (key === "intoClause") {
+    if (verb) {
+      findings.add("write", `${verb} inside a query`);
+      addTarget(key, value, findings);
+    } else if (key === "intoClause") {
       findings.add("write", "SELECT INTO");
       addEffects(value as SyntaxNode, findings, { runs: false });
     } else if (key === "LockingClause") findings.add("write", lockName(value));
@@ -391,7 +401,18 @@ function addCallEffect(call: unknown, findings: Findings): void {
   findings.needsReset ||= effect === "unknown";
   findings.locks ||= /^pg_(try_)?advisory_lock/.test(bare);
   findings.advancesSequence ||= bare === "nextval" || bare === "setval";
-  findings.recalls ||= bare === "currval" || bare === "lastval";
+  findings.recalls ||= bare === "lastval" || (bare === "currval" && !namesOwnSequence(call, findings.insertsInto));
+}
+
+/** Whether a call names one of these tables, or a sequence that is named after one, which the INSERT itself advances. */
+function namesOwnSequence(call: unknown, tables: ReadonlySet<string>): boolean {
+  let found = false;
+  visit(call as SyntaxNode, (key, value) => {
+    if (key !== "sval" || typeof value !== "string") return;
+    const name = value.replace(/^.*\.|"/g, "");
+    found ||= tables.has(name) || tables.has(name.replace(/_[^_]+_seq$/, ""));
+  });
+  return found;
 }
 
 function nameOf(call: unknown): readonly string[] {

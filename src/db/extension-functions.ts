@@ -29,4 +29,5 @@ export const extensionFunctions: ReadonlySet<string> = new Set(
 );
 
 /** The same for PostGIS, pgcrypto's OpenPGP functions, and the built-in hash functions. */
-export const extensionPrefix = /^(st_|postgis_\w*version$|pgp_|hash(text|int[248]|bpchar|name|oid|float[48])(extended)?$)/;
+export const extensionPrefix =
+  /^(st_|postgis_\w*version$|pgp_(key_id|armor_headers|(sym|pub)_(en|de)crypt(_bytea)?)$|hash(text|int[248]|bpchar|name|oid|float[48])(extended)?$)/;

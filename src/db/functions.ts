@@ -51,6 +51,10 @@ const leavingState =
 /** Built-in functions that run SQL which they get as an argument. */
 const runningSql = /^(query_to_xml|cursor_to_xml|ts_stat$|ts_rewrite$)/;
 
+/** Names that only begin like those of built-in functions that write. */
+const notBuiltIn =
+  /^(lo_(?!(close|creat|create|export|from_bytea|get|import|lseek|lseek64|open|put|tell|tell64|truncate|truncate64|unlink)$)|dblink(?!$|_exec$))/;
+
 /** Extensions are installed in these schemas by default, or by hosted databases. */
 const extensionSchemas: ReadonlySet<string> = new Set(["pg_catalog", "public", "extensions"]);
 
@@ -59,7 +63,7 @@ export function functionEffect(name: readonly string[], pureFunctions: ReadonlyS
   const bare = name.at(-1) ?? "";
   if (pureFunctions.has(name.join("."))) return "none";
   if (leavingState.test(bare)) return "state";
-  if (runningSql.test(bare)) return "unknown";
+  if (runningSql.test(bare) || notBuiltIn.test(bare)) return "unknown";
   if (functionKind(name, pureFunctions) !== "unknown") return "none";
   const mayBeExtension = name.length === 1 || extensionSchemas.has(name[0] ?? "");
   return mayBeExtension && (extensionFunctions.has(bare) || extensionPrefix.test(bare)) ? "none" : "unknown";

@@ -1,8 +1,9 @@
-const quoted = /"[^"]*"|\b[eE](?:'[^'\\]*(?:\\[\s\S][^'\\]*)*')+|(?:'[^']*')+/g;
-/** Quotes inside comments and dollar quotes would be misread. */
-const unsupported = /--|\/\*|\$(?!\d)/;
+const quotedOrComment = /"[^"]*"|\b[eE](?:'[^'\\]*(?:\\[\s\S][^'\\]*)*'(?:\s+(?='))?)+|(?:'[^']*')+|--[^\n\r]*|\/\*[\s\S]*?\*\//g;
+/** Quotes inside nested comments and dollar quotes would be misread. */
+const unsupported = /\/\*|\$(?!\d)/;
 const numbers = /(?<![\w$"])\$?\d+(?:\.\d+)?(?![\w"])/g;
-const constants = /(?<![\w$"])(?:(?:-?1|''|NULL|DEFAULT|true|false)\s*,\s*)+(?:-?1|''|NULL|DEFAULT|true|false)(?![\w$"])/gi;
+const constant = String.raw`(?:-?1|''|NULL|DEFAULT|true|false)(?:::\w+)?`;
+const constants = new RegExp(String.raw`(?<![\w$"])(?:${constant}\s*,\s*)+${constant}(?![\w$"])`, "gi");
 const repeatedRows = /(\([^()]*(?:\([^()]*\)[^()]*)*\))(?:\s*,\s*\1)+/g;
 
 /**
@@ -11,7 +12,7 @@ const repeatedRows = /(\([^()]*(?:\([^()]*\)[^()]*)*\))(?:\s*,\s*\1)+/g;
  */
 export function skeletonOf(text: string): string | undefined {
   try {
-    const withoutStrings = text.replace(quoted, (found) => (found.startsWith('"') ? found : "''"));
+    const withoutStrings = text.replace(quotedOrComment, shortened);
     if (unsupported.test(withoutStrings)) return undefined;
     return withoutStrings.replace(numbers, "1").replace(constants, "''").replace(repeatedRows, "$1");
   } catch (error) {
@@ -19,4 +20,9 @@ export function skeletonOf(text: string): string | undefined {
     if (error instanceof RangeError) return undefined;
     throw error;
   }
+}
+
+function shortened(token: string): string {
+  if (token.startsWith('"') || (token.startsWith("/*") && token.includes("/*", 2))) return token;
+  return /^[-/]/.test(token) ? " " : "''";
 }

@@ -33,6 +33,7 @@ const changes = [
   "DO $$ BEGIN PERFORM set_tenant(2); END $$",
   "EXPLAIN (ANALYZE, COSTS off, TIMING off, SUMMARY off) SELECT set_tenant(1)",
   "SET ROLE reader",
+  "UPDATE pg_settings SET setting = '5MB' WHERE name = 'work_mem'",
   "RESET ROLE",
   "CALL become_reader()",
   "SELECT pg_try_advisory_lock(1)",
@@ -49,7 +50,7 @@ const changes = [
 
 /** Each shows state. A custom setting that was once set stays defined, and empty, on any pooled connection. */
 const observations = [
-  "SELECT current_user, nullif(current_setting('app.tenant', true), '') AS tenant",
+  "SELECT current_user, current_setting('work_mem'), nullif(current_setting('app.tenant', true), '') AS tenant",
   "SELECT tenant FROM notes ORDER BY id",
   "SELECT * FROM mine",
   "SELECT * FROM scratch",

@@ -90,6 +90,9 @@ describe("a client", () => {
     for (const client of clients.slice(1)) await client.query("SELECT set_tenant(1)");
     await pool.query("INSERT INTO t VALUES (1)");
     await expect(clients[0]?.query("SELECT set_tenant(1)")).rejects.toMatchObject({ message: expect.stringContaining("pinned") });
+    for (const text of ["BEGIN", "INSERT INTO t VALUES (2)"]) await clients[0]?.query(text);
+    await expect(clients[0]?.query("SELECT set_tenant(1)")).rejects.toMatchObject({ message: expect.stringContaining("pinned") });
+    expect([(await clients[0]?.query("COMMIT"))?.command, await stored()]).toEqual(["ROLLBACK", 1]);
     for (const client of clients) client.release();
     await until("the pool has its size again", () => pool.totalCount <= 2);
   });
@@ -142,6 +145,7 @@ describe("a client", () => {
 describe("a connection on which an unknown function ran", () => {
   test("is reset and reused, also for named statements", async () => {
     const { pool } = await open({ poolSize: 1, replicas: [] });
+    pool.on("connect", (driver) => void driver.on("error", () => {}));
     const named = { name: "pid", text: "SELECT pg_backend_pid() AS pid" };
     const before = (await pool.query(named)).rows;
     await pool.query("SELECT set_tenant(1)");
@@ -171,7 +175,7 @@ describe("cancelling by process id", () => {
     const earlyId = early ? idOf(client) : undefined;
     const running = client.query(text).catch((error: unknown) => error);
     await sleeping(text === insert ? cluster.primary : replica);
-    expect((await pool.query("SELECT pg_cancel_backend($1);", [earlyId ?? idOf(client)])).rows).toEqual([{ pg_cancel_backend: true }]);
+    expect((await pool.query("SELECT pg_cancel_backend($1) AS ok; -- abort", [earlyId ?? idOf(client)])).rows).toEqual([{ ok: true }]);
     expect(await running).toMatchObject({ code: "57014" });
     expect([await isOnReplica(client), await stored()]).toEqual([true, 0]);
     client.release();
@@ -235,8 +239,13 @@ describe("a read-only transaction", () => {
     client.on("error", (error) => errors.push(error));
     for (const text of ["BEGIN READ ONLY", "SELECT 1", "SELECT set_tenant(3)", "COMMIT"]) await client.query(text);
     expect(await tenantOf(client)).toBe("3");
-    await expect(client.query("INSERT INTO t VALUES (1)")).rejects.toMatchObject(needsPrimary);
-    expect(errors).toHaveLength(1);
+    await client.query("BEGIN READ ONLY");
+    expect([await value(client, "SELECT twice(1)"), await tenantOf(client)]).toEqual([2, "3"]);
+    await expect(client.query("SELECT pg_backend_pid()")).rejects.toMatchObject(needsPrimary);
+    await client.query("COMMIT");
+    for (const text of ["INSERT INTO t VALUES (1)", "SELECT writes()"])
+      await expect(client.query(text)).rejects.toMatchObject(needsPrimary);
+    expect(errors).toHaveLength(2);
     client.release();
   });
 });
@@ -249,6 +258,16 @@ describe("a burst", () => {
       await times(1500, () => pool.query("INSERT INTO t VALUES (1)"));
       expect(new Set(await times(300, () => value(pool, "SELECT count(*) FROM t")))).toEqual(new Set(["1500"]));
     });
+  });
+
+  test("of clients that are pinned until their release is not refused", async () => {
+    const { pool } = await open();
+    await times(200, async (n) => {
+      const client = await pool.connect();
+      for (const text of n % 2 ? ["SELECT writes()"] : ["BEGIN", "SELECT writes()", "COMMIT"]) await client.query(text);
+      client.release();
+    });
+    expect(await stored()).toBe(200);
   });
 
   test("waits for busy connections longer than for a new one", async () => {

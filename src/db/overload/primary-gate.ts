@@ -1,4 +1,4 @@
-import type { Clock, Random } from "../../base/index.ts";
+import { type Clock, forgetAbort, onAbort, type Random } from "../../base/index.ts";
 import type { Counter, Metrics } from "../../observability/index.ts";
 import { FallbackBudget } from "./fallback-budget.ts";
 import { type OverloadOptions, readSlots } from "./overload-options.ts";
@@ -98,13 +98,13 @@ export class PrimaryGate {
       const leave = () => {
         lane.waiting.delete(turn);
         timer[Symbol.dispose]();
-        signal.removeEventListener("abort", onAbort);
+        forgetAbort(signal, giveUp);
       };
       const turn = (permit: Permit) => {
         leave();
         resolve(permit);
       };
-      const onAbort = () => {
+      const giveUp = () => {
         leave();
         reject(signal.reason);
       };
@@ -112,7 +112,7 @@ export class PrimaryGate {
         leave();
         reject(this.#refuse(lane, this.#full(lane) ? "slots" : "rate"));
       });
-      signal.addEventListener("abort", onAbort, { once: true });
+      onAbort(signal, giveUp);
       lane.waiting.add(turn);
       this.#callWhenFilled();
     });

@@ -1,5 +1,7 @@
+import { types } from "node:util";
 import pg from "pg";
 import { CodedError } from "../../base/index.ts";
+import { internalsOf } from "../hosts/driver-internals.ts";
 import { poolEndedMessage } from "../hosts/error-class.ts";
 import type { QueryObject, QueryResult, Values } from "../hosts/query.ts";
 import type { LoadBalancer } from "../load-balancer.ts";
@@ -45,7 +47,7 @@ class Pool extends pg.Pool {
     super();
     this.#lb = lb;
     this.#backend = backend;
-    this.#stopListening = backend.onConnection((client) => this.emit("connect", client as pg.PoolClient));
+    this.#stopListening = backend.onConnection((client) => this.#connected(client));
     const lend = (client: PoolClient) => void this.#out.add(client);
     const released = (client: PoolClient, error: unknown) => this.#released(client, error);
     // Libraries that manage clients themselves create them with this class.
@@ -89,6 +91,12 @@ class Pool extends pg.Pool {
   async #query(given: string | QueryObject, values: Values): Promise<QueryResult> {
     this.#refuseEnded();
     return await (this.#backend.processIds.intercept(given, values) ?? this.#backend.query(given, values));
+  }
+
+  /** Returns whether a listener has sent a statement, or may do so later. Many only add an error handler. */
+  #connected(client: pg.Client): boolean {
+    if (!this.emit("connect", client as pg.PoolClient)) return false;
+    return internalsOf(client).readyForQuery === false || this.listeners("connect").some(types.isAsyncFunction);
   }
 
   async #lend(): Promise<PoolClient> {

@@ -108,10 +108,19 @@ export class ClientSession {
     if (this.#held?.role === "replica" && !this.#held.inTransaction) await this.#checkReplicaServes(this.#held, analysis);
     // State on a replica would keep the client from writing.
     if (this.#prologue && (pinnedBy !== undefined || analysis.refusedByStandby)) await this.#restartOnPrimary(this.#prologue);
-    const pins = this.#held?.role === "replica" ? analysis.leavesState || analysis.needsReset : true;
-    if (pinnedBy !== undefined && pins) this.#pin ??= await this.#backend.pins.acquire(pinnedBy, this.#backend.signal);
-    const held = this.#held ?? (await this.#hold(analysis, text));
-    this.#process.throwIfCancelled();
+    const onlyAsksForId = pinnedBy !== undefined && !analysis.leavesState && !analysis.needsReset;
+    if (onlyAsksForId && this.#held?.role === "replica") throw needsPrimary(undefined);
+    const wasHeld = this.#held !== undefined;
+    let held = this.#held ?? (await this.#hold(analysis, text));
+    if (pinnedBy !== undefined) this.#pin ??= this.#backend.pins.tryAcquire(pinnedBy);
+    if (pinnedBy !== undefined && !this.#pin && !this.#isIdentified) {
+      // A client that waited with its connection would keep it from others. Its transaction, if any, is rolled back.
+      this.#letGo(false);
+      if (wasHeld) throw this.#backend.pins.refusal(pinnedBy);
+      this.#pin = await this.#backend.pins.acquire(pinnedBy, this.#backend.signal);
+      held = await this.#hold(analysis, text);
+    }
+    if (!wasHeld) this.#process.throwIfCancelled();
     this.#mayHoldLocks ||= analysis.locks === true;
     return held;
   }
@@ -126,7 +135,8 @@ export class ClientSession {
   async #onHeld(step: Step, held: HeldConnection): Promise<QueryResult<unknown>> {
     const { query, analysis } = step;
     if (!held.inTransaction && this.#backend.refusesWrites && held.role === "primary") return await this.#withoutWrites(step, held);
-    const prologue = held.role === "replica" && analysis.begins && !held.inTransaction ? [] : this.#prologue;
+    const prologue = held.role === "replica" && analysis.begins && !held.inTransaction && !this.#pin ? [] : this.#prologue;
+    const wasInTransaction = held.inTransaction;
     this.#prologue = undefined;
     try {
       const result = await held.query(query, analysis);
@@ -136,7 +146,9 @@ export class ClientSession {
       if (prologue?.length && (errorClass(error) === "misroute" || isMissingObject(error))) {
         return await (await this.#restartOnPrimary(prologue)).query(query, analysis);
       }
-      throw held.role === "replica" && isStandbyLimit(error) ? needsPrimary(error) : error;
+      if (held.role !== "replica" || errorClass(error) !== "misroute") throw error;
+      if (!wasInTransaction && this.#pin) throw this.#stuckOnReplica(held, error);
+      throw isStandbyLimit(error) ? needsPrimary(error) : error;
     }
   }
 
@@ -166,14 +178,17 @@ export class ClientSession {
   /** A client that a read-only transaction has pinned to a replica cannot write, and must not miss writes. */
   async #checkReplicaServes(held: HeldConnection, { kind, opens, begins }: Analysis): Promise<void> {
     const mayWrite = kind === "write" || (opens && !begins?.readOnly);
-    if (!mayWrite && (await this.#backend.mayRead(held))) return;
+    if (mayWrite || !(await this.#backend.mayRead(held))) throw this.#stuckOnReplica(held);
+  }
+
+  #stuckOnReplica(held: HeldConnection, cause?: unknown): CodedError {
     const message =
       "the statement needs the primary, but a read-only transaction may have left state on a replica; " +
       "run that transaction inside usePrimary(), or declare its functions in pureFunctions";
-    const error = new CodedError("failed_precondition", message, { host: held.host.name });
+    const error = new CodedError("failed_precondition", message, { host: held.host.name }, { cause });
     // An ORM that keeps its clients replaces this one.
     this.#emit("error", error);
-    throw error;
+    return error;
   }
 
   async #hold(analysis: Analysis, text: string, onPrimary = false): Promise<HeldConnection> {

@@ -26,17 +26,24 @@ export class Pins {
     this.#deps = deps;
   }
 
+  /** Undefined if no more clients may be pinned now. */
+  tryAcquire(reason: string): Disposable | undefined {
+    this.#log(reason);
+    return this.#permits.tryAcquire();
+  }
+
   /** Waits until one more client may be pinned. Errors: `database_unavailable`, the signal's reason. */
   async acquire(reason: string, signal: AbortSignal): Promise<Disposable> {
-    this.#log(reason);
-    const free = this.#permits.tryAcquire();
-    if (free) return free;
     using deadline = startDeadline(this.#deps.clock, this.#waitMs, signal);
-    return await this.#permits.acquire(deadline.signal).catch((cause: unknown) => {
+    return await this.#permits.acquire(deadline.signal).catch(() => {
       signal.throwIfAborted();
-      const message = "too many clients are pinned to a connection; release them, declare pureFunctions, or raise poolSize";
-      throw new CodedError("database_unavailable", message, { reason, limit: this.#limit }, { cause, retryAfterMs: 1000 });
+      throw this.refusal(reason);
     });
+  }
+
+  refusal(reason: string): CodedError {
+    const message = "too many clients are pinned to a connection; release them, declare pureFunctions, or raise poolSize";
+    return new CodedError("database_unavailable", message, { reason, limit: this.#limit }, { retryAfterMs: 1000 });
   }
 
   /** Reports a client that was released while it held session-level advisory locks. */

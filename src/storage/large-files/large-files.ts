@@ -67,7 +67,9 @@ export class LargeFiles {
     const inherited = (await this.#ancestorsOf(life, signal)).find(({ repoId }) => repoId === earlier.repoId);
     if (!inherited) return false;
     const marks = await listAll(this.#deps.store, contentsPrefix(earlier), signal);
-    return marks.every(({ key }) => (forksOfAcceptedKey(key) ?? 0) < inherited.fork);
+    // A file's first mark follows its content, and has the fewest forks.
+    const firstMarks = marks.filter((_, at) => forksOfAcceptedKey(marks[at - 1]?.key ?? "") === undefined);
+    return firstMarks.every(({ key }) => (forksOfAcceptedKey(key) ?? 0) < inherited.fork);
   }
 
   /**

@@ -16,6 +16,7 @@ test.each([
   `INSERT INTO t VALUES ${rows((n) => `(${n}, 'it''s ${n}; mine()', NULL, now())`)}`,
   `INSERT INTO "t" VALUES ${rows((n) => `($${n + 1}, DEFAULT, E'\\'; SET a = ${n}')`)}`,
   `SELECT FROM t WHERE id IN (${rows((n) => `'name ${n}'`)})`,
+  `SELECT FROM t WHERE id IN (${rows((n) => `'name ${n}'::text`)}) /* it's a tag */ -- it's the end`,
 ])("leaves no state: %#", (text) => {
   expect(pinOf(text)).toBeUndefined();
 });
@@ -31,6 +32,9 @@ test.each([
   ["SELECT query_to_xml('SELECT mine()', true, true, '')", "function query_to_xml"],
   ["CREATE FUNCTION pg_temp.f() RETURNS int RETURN 1", "a temporary object"],
   ["CREATE TEMP SEQUENCE s", "a temporary object"],
+  ["UPDATE pg_settings SET setting = 'a' WHERE name = 'search_path'", "UPDATE pg_settings"],
+  ["SELECT pgp_login()", "function pgp_login"],
+  ["SELECT lo_login()", "function lo_login"],
   ["LOAD 'auto_explain'", "LOAD"],
   ["SELECT 1; RESET ROLE", "SET role"],
   [`INSERT INTO t VALUES ${rows((n) => `(${n}, ${n === 8000 ? "mine()" : "'a'"})`)}`, "a text that was not parsed"],
@@ -38,4 +42,15 @@ test.each([
   [`INSERT INTO t /* ' */ VALUES (mine(), 'a') /* ' */, ${rows((n) => `(${n}, 'a')`)}`, "a text that was not parsed"],
 ])("may leave state: %#", (text, reason) => {
   expect(pinOf(text)).toBe(reason);
+});
+
+test.each([
+  ["INSERT INTO t VALUES (DEFAULT, currval('public.t_id_seq'))", false],
+  ["INSERT INTO t VALUES (DEFAULT, currval(pg_get_serial_sequence('t', 'id')))", false],
+  ["INSERT INTO t VALUES (nextval('s'), currval('s'))", false],
+  ["INSERT INTO t DEFAULT VALUES; SELECT lastval()", false],
+  ["INSERT INTO child VALUES (currval('t_id_seq'))", true],
+  ["SELECT 1; SELECT lastval()", true],
+])("%s needs a sequence value of an earlier text: %s", (text, recalls) => {
+  expect(new Classifier().analyse(text).recalls).toBe(recalls);
 });

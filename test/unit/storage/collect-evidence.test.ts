@@ -373,7 +373,7 @@ test.each([
   const earlier = await create();
   if (when === "before") await addLargeFile(earlier);
   const fork = await storage.fork({ path: "b", source: earlier }, neverAborted);
-  if (when === "after") await addLargeFile(earlier);
+  await addLargeFile(earlier);
   await storage.remove("a", neverAborted);
   await storage.fork({ path: "a", source: fork }, neverAborted);
   const restoring = storage.restore({ path: "a", earlier, copies: async () => [] }, neverAborted);
