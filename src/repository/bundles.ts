@@ -1,14 +1,20 @@
 import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle, type PushReport, pushOf } from "../git/index.ts";
-import { defaultHead, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
-import { createFilled } from "./create-filled.ts";
-import type { CreateOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
+import { defaultHead, maxRefTableBytes, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
+import { createFilled, type NewRepository } from "./create-filled.ts";
+import { refBatches } from "./ref-batches.ts";
+import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
+
+interface BundleTarget extends NewRepository {
+  readonly repositories: Repositories;
+}
 
 const branches = "refs/heads/";
 
 /**
  * Gives the refs of a repository the values that a git bundle has for them, whatever they were; the other refs stay. That is a push, with its
- * limits, hooks and all checks but those of metadata, and it moves all refs or none. With `updatesHead`, HEAD names the branch that it names in the bundle, if that can be
+ * limits, hooks and all checks but those of metadata, and it moves all refs or none, up to 100,000 at a time.
+ * With `updatesHead`, HEAD names the branch that it names in the bundle, if that can be
  * told. Errors: those of `Repositories.write`, `invalid_argument` if this is no bundle, `failed_precondition` if the repository lacks what the
  * bundle builds on or refuses a ref, `outcome_unknown`.
  */
@@ -19,13 +25,10 @@ export async function fetchBundle(
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
-  let head: ByteString | undefined;
-  {
-    await using write = await repositories.write(name, signal, caller);
-    const open = await openBundle(bundle);
-    head = updatesHead ? headOf(open, write.base.refs) : undefined;
-    await push(write, open, signal);
-  }
+  await using base = await repositories.open(name, signal, { toWrite: true });
+  const open = await openBundle(bundle, maxRefTableBytes);
+  const head = updatesHead ? headOf(open, base.refs) : undefined;
+  await push({ repositories, name, caller }, base, open, signal);
   if (head !== undefined) await repositories.setHead(name, head, signal, caller);
 }
 
@@ -40,18 +43,24 @@ export async function createFromBundle(
   if (await repositories.exists(name, signal)) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
-  const open = await openBundle(bundle);
+  const open = await openBundle(bundle, maxRefTableBytes);
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
+  const target = { repositories, name, caller };
   const fill = async () => {
-    await using write = await repositories.write(name, signal, caller);
-    await push(write, open, signal);
+    await using base = await repositories.open(name, signal, { toWrite: true });
+    await push(target, base, open, signal);
   };
-  await createFilled({ repositories, name, caller }, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, fill, signal);
+  await createFilled(target, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, fill, signal);
 }
 
-async function push(write: RepositoryWrite, { refs, objectFormat, prerequisites, pack }: OpenBundle, signal: AbortSignal): Promise<void> {
-  const { base } = write;
+async function push(
+  { repositories, name, caller }: BundleTarget,
+  base: RepositoryVersion,
+  open: OpenBundle,
+  signal: AbortSignal,
+): Promise<void> {
+  const { refs, objectFormat, prerequisites, pack } = open;
   if (base.objectFormat !== objectFormat) {
     throw new CodedError("invalid_argument", "the bundle and the repository have ids of different formats", { objectFormat });
   }
@@ -61,14 +70,15 @@ async function push(write: RepositoryWrite, { refs, objectFormat, prerequisites,
     const oldOid = base.refs.get(ref)?.oid ?? zeroOid(objectFormat);
     if (ref !== "HEAD" && oldOid !== newOid) updates.push({ ref, oldOid, newOid });
   }
-  let report: PushReport | undefined;
-  const onReport = (one: PushReport) => {
-    report = one;
-  };
   // Clients expect that the whole bundle is read, even if it brings nothing new.
   if (updates.length === 0) for await (const _unread of pack) signal.throwIfAborted();
-  else for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack), signal, { onReport, isImport: true }));
-  if (report) checkReport(report, "bundle");
+  for (const batch of refBatches({ updates, pack }, objectFormat)) {
+    await using write = await repositories.write(name, signal, caller);
+    const reports: PushReport[] = [];
+    const options = { onReport: (report: PushReport) => void reports.push(report), isImport: true };
+    for await (const _text of write.receivePack(pushOf(batch.updates, objectFormat, batch.pack), signal, options));
+    for (const report of reports) checkReport(report, "bundle");
+  }
 }
 
 async function checkPrerequisites(base: RepositoryVersion, oids: readonly string[], signal: AbortSignal): Promise<void> {

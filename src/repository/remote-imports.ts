@@ -3,6 +3,7 @@ import { type Git, type PushReport, pushOf, type Remote, type RemoteFetch } from
 import { defaultHead, isRefName, isZeroOid, type RefUpdate } from "../refs/index.ts";
 import { checkReport } from "./bundles.ts";
 import { createFilled } from "./create-filled.ts";
+import { refBatches } from "./ref-batches.ts";
 import type { Repositories } from "./repositories.ts";
 
 /** A repository that gets refs from a remote. */
@@ -55,7 +56,11 @@ export async function createFromRemote(
   const head = targets.get("HEAD") ?? [...refs].find(([ref, oid]) => ref.startsWith("refs/heads/") && oid === refs.get("HEAD"))?.[0];
   const headChosen = head !== undefined && isRefName(head);
   const updates = fetched.filter(({ ref }) => isRefName(ref));
-  const fill = () => importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
+  const fill = async () => {
+    for (const batch of refBatches({ updates, pack: session.pack(updates, signal) }, objectFormat)) {
+      await importRefs(target, batch.updates, () => batch.pack, signal);
+    }
+  };
   await createFilled(target, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, fill, signal);
 }
 

@@ -46,8 +46,8 @@ export async function createReplica(target: ReplicaTarget, replica: Replica, sig
   const { objectFormat, expiresAtMs, hooks = [] } = replica;
   const options = { objectFormat, head: headOf(replica), headChosen: true, ...(expiresAtMs !== undefined && { expiresAtMs }) };
   const fill = async () => {
-    await copyRefs(target, replica, signal);
     if (hooks.length > 0) await repositories.customHooks.set(name, hooks, signal, caller);
+    await copyRefs(target, replica, signal);
   };
   await createFilled(target, options, fill, signal);
 }

@@ -1,9 +1,11 @@
+import { realpath } from "node:fs/promises";
 import { dirname, join, relative, resolve } from "node:path";
 import { CodedError, type RepositoryName, toByteString } from "../../base/index.ts";
 import { allAlternates, readAlternates } from "../../git/index.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { dissociate, writeAlternate } from "./alternates.ts";
 import type { DiskAccess } from "./disk-access.ts";
+import { undefinedIfGone } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 import { listRepositories } from "./list-repositories.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
@@ -47,12 +49,13 @@ export async function unlinkMembers(
   pool: RepositoryName,
   signal: AbortSignal,
 ): Promise<void> {
-  const poolDir = await storage.locate(pool.relativePath);
-  // A missing or broken pool has nothing to lend.
-  if ((await missingParts(toByteString(poolDir))).length > 0) return;
+  const resolved = (path: string) => realpath(path).catch(undefinedIfGone);
+  // A broken pool lends its objects too.
+  const poolObjects = await resolved(join(await storage.locate(pool.relativePath), "objects"));
+  if (poolObjects === undefined) return;
   for await (const relativePath of listRepositories(storage.path, { prefix: "", after: "" }, signal)) {
     const alternates = await allAlternates(join(storage.path, relativePath, "objects"));
-    if (!alternates.includes(join(poolDir, "objects"))) continue;
+    if (!(await Promise.all(alternates.map(resolved))).includes(poolObjects)) continue;
     await pools.unlink({ storageName: pool.storageName, relativePath }, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
     });
