@@ -58,7 +58,7 @@ export const databaseKeys = {
     "integer",
     integer(0, 1_000_000),
     "Maximum requests queued for a connection to one server; more are rejected immediately.",
-    1000,
+    100_000,
   ),
   "database.prepare_after": key(
     "integer",
@@ -150,7 +150,7 @@ export const databaseKeys = {
     "integer",
     integer(0, 1_000_000),
     "Maximum reads of one kind queued for the primary; more are rejected immediately.",
-    200,
+    100_000,
   ),
   "database.overload.adaptive": key("boolean", flag, "Lowers the limit while the primary is short of connections or failing.", true),
   "database.overload.retry_share": key("number", numberFrom(0, 1), "Retry budget, as a share of all requests.", 0.1),

@@ -19,7 +19,6 @@ import type {
   TransactionOptions,
 } from "./options.ts";
 import { type OptionsAndWork, optionsAndWork } from "./options-and-work.ts";
-import { PrimaryGate } from "./overload/primary-gate.ts";
 import { RetryBudget } from "./overload/retry-budget.ts";
 import { PinnedConnection } from "./pinned-connection.ts";
 import { ClientBackend, type ClientBackendOptions } from "./pool/client-backend.ts";
@@ -27,6 +26,7 @@ import { Pins } from "./pool/pins.ts";
 import { PoolClient, submitAlone } from "./pool/pool-client.ts";
 import { isSubmittable, type Submittable } from "./pool/submittable.ts";
 import type { Position } from "./position/position.ts";
+import { primaryGateOf } from "./primary-gate-of.ts";
 import { queryFrom } from "./query-arguments.ts";
 import { type ReadOnlyKnown, Router } from "./router.ts";
 import { closedError, RunningCalls } from "./running-calls.ts";
@@ -105,7 +105,7 @@ export class LoadBalancer implements AsyncDisposable {
       hosts,
       metrics: this.#metrics,
       sticking: this.#sticking,
-      gate: primaryGate(options, this.#metrics, deps),
+      gate: primaryGateOf(options, this.#metrics, deps),
       retries: new RetryBudget(options.overload, { clock }),
     });
     this.#router = new Router({ classifier: this.#classifier, executor, sticking: this.#sticking, switches: deps.switches });
@@ -389,17 +389,4 @@ export class LoadBalancer implements AsyncDisposable {
   #within<T>(change: Partial<Frame>, fn: () => Promise<T>): Promise<T> {
     return this.#frames.run({ ...this.#frames.current, ...change }, fn);
   }
-}
-
-/** Undefined if no server but the primary serves reads. */
-function primaryGate(
-  options: LoadBalancerOptions,
-  { shed }: DbMetrics,
-  deps: LoadBalancerDeps & LoadBalancerParts,
-): PrimaryGate | undefined {
-  const { servers, hosts } = deps.monitor;
-  if (!deps.discovery && servers.filter(({ listed }) => listed.reads !== "never").length < 2) return undefined;
-  const { poolSize, queueTimeoutMs, overload } = options;
-  const strained = () => (hosts.snapshot.primary?.host.outstanding ?? 0) > poolSize;
-  return new PrimaryGate({ ...overload, poolSize, queueTimeoutMs }, { ...deps, shed, strained });
 }

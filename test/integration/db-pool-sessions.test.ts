@@ -155,7 +155,7 @@ describe("a connection on which an unknown function ran", () => {
   test.each(["onConnect", "connect"])("keeps the settings of the %s hook", async (hook) => {
     const set = (driver: pg.ClientBase) => driver.query("SET app.tenant = '9'");
     const { pool } = await open({ poolSize: 1, replicas: [], ...(hook === "onConnect" && { onConnect: set }) });
-    if (hook === "connect") pool.on("connect", set);
+    if (hook === "connect") pool.on("connect", (driver) => void set(driver));
     await pool.query("SELECT set_tenant(1)");
     expect(await tenantOf(pool)).toBe("9");
   });

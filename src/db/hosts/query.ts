@@ -1,4 +1,4 @@
-import type { RoleClient } from "./role-client.ts";
+import type pg from "pg";
 
 /** Parameters of a statement: `$1` is the first. */
 export type Values = readonly unknown[] | undefined;
@@ -39,7 +39,9 @@ export interface SqlQuery {
 
 /** The connection on which a statement runs. */
 export interface RunningOn {
-  readonly driver: RoleClient;
+  readonly driver: pg.Client;
+  /** Whether no pooler stands between the driver and the server. */
+  readonly direct: boolean;
   readonly role: "primary" | "replica";
   /** The connection is closed instead of reused when it is returned. */
   discard(): void;

@@ -118,7 +118,7 @@ export class Statement implements Waiter {
     const discard = () => {
       connection.unwanted = true;
     };
-    return { driver: connection.client, role: this.#deps.role, discard };
+    return { driver: connection.client, direct: connection.client.direct, role: this.#deps.role, discard };
   }
 
   #send(connection: PooledConnection, prepare: boolean): void {

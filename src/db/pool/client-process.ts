@@ -82,6 +82,6 @@ export class ClientProcess implements StatementObserver, Disposable {
 }
 
 /** Whether `pg_cancel_backend` on the primary finds the connection by its process id. A pooler makes up its own ids. */
-export function hasServerId({ role, driver }: RunningOn): boolean {
-  return role === "primary" && driver.direct;
+export function hasServerId({ role, direct }: RunningOn): boolean {
+  return role === "primary" && direct;
 }

@@ -1,4 +1,5 @@
 import { AsyncResource } from "node:async_hooks";
+import type pg from "pg";
 import { type Clock, CodedError } from "../../base/index.ts";
 import type { Analysis } from "../analyse.ts";
 import { errorClass, isClientTimeout } from "../hosts/error-class.ts";
@@ -43,6 +44,7 @@ export class HeldConnection implements RunningOn {
   readonly #deps: HeldConnectionDeps;
   /** The open transaction may write. */
   #writing = false;
+  #mayHaveState = false;
   /** Why nothing more may run on the connection. It may still run an abandoned statement. */
   #lost: CodedError | undefined;
 
@@ -51,8 +53,17 @@ export class HeldConnection implements RunningOn {
   }
 
   /** The driver's client, for its events. */
-  get driver(): Lease["driver"] {
+  get driver(): pg.Client {
     return this.#deps.lease.driver;
+  }
+
+  get direct(): boolean {
+    return this.#deps.lease.driver.direct;
+  }
+
+  /** Whether the connection is in no transaction and nothing may be left on it. */
+  get done(): boolean {
+    return !this.#mayHaveState && !this.inTransaction;
   }
 
   get host(): HeldConnectionDeps["host"] {
@@ -87,7 +98,7 @@ export class HeldConnection implements RunningOn {
     const { signal } = limit;
     const alone = lease.transactionStatus === "I";
     const writes = alone && !harmless.has(analysis.kind);
-    markUsed(lease, analysis);
+    this.#noteState(analysis);
     try {
       const result = await lease.query<R>({ ...query, several: true }, signal);
       await this.#noteAnswer(analysis, { alone, succeeded: result.command !== "ROLLBACK" });
@@ -114,7 +125,7 @@ export class HeldConnection implements RunningOn {
     if (this.#lost) throw this.#lost;
     const { host, lease, onMisroute, onWrite, signal } = this.#deps;
     const alone = lease.transactionStatus === "I";
-    markUsed(lease, analysis);
+    this.#noteState(analysis);
     let answered = false;
     let noted: Promise<void> | undefined;
     const onError = (error: Error) => {
@@ -141,6 +152,11 @@ export class HeldConnection implements RunningOn {
   cut(): void {
     this.#deps.lease.discard();
     this.driver.end().catch(() => {});
+  }
+
+  #noteState(analysis: Analysis): void {
+    markUsed(this.#deps.lease, analysis);
+    this.#mayHaveState ||= analysis.pinnedBy !== undefined;
   }
 
   /** Reports a write that is complete now: the text's own, or that of the transaction which it has ended. */

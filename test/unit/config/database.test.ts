@@ -95,7 +95,8 @@ test.each(all)("database.%s = %s is read from the file and from the environment"
 });
 
 test("GitLab's USE_NEW_LOAD_BALANCER_QUERY overrides the file, and our own variable overrides it", () => {
-  const value = (env: Record<string, string>) => load("database.switches.use_new_load_balancer_query = true", env).balancer.switches.useNewLoadBalancerQuery;
+  const value = (env: Record<string, string>) =>
+    load("database.switches.use_new_load_balancer_query = true", env).balancer.switches.useNewLoadBalancerQuery;
   expect(["false", "No", "on", ""].map((text) => value({ USE_NEW_LOAD_BALANCER_QUERY: text }))).toEqual([false, false, true, true]);
   expect(value({ USE_NEW_LOAD_BALANCER_QUERY: "false", GITALY_DATABASE_SWITCHES_USE_NEW_LOAD_BALANCER_QUERY: "true" })).toBe(true);
   expect(() => value({ USE_NEW_LOAD_BALANCER_QUERY: "maybe" })).toThrow(expect.objectContaining({ code: "bad_config" }));
@@ -118,6 +119,8 @@ test("whatever the load balancer can be told can be set, with the same defaults,
   const decided = [
     ...["name", "replicas", "processRole", "followsLateWork", "overload.sharedBy", "sticking.audience"],
     ...["pureFunctions", "cacheEntries", "cacheChars", "maxCachedChars", "maxParsedChars"],
+    // A node fails fast: its requests wait for `connect_timeout`.
+    "queueTimeoutMs",
     // They have their place in the switches.
     ...["useNewLoadBalancerQuery", "ignoreReplicationLagTime", "doubleReplicationLagTime", "switches"],
   ];
