@@ -107,7 +107,8 @@ test("a prepared statement that has disappeared, as behind a pooler, causes no e
   expect(await preparedOnPrimary(lb)).toEqual([write]);
   // The load balancer does not know that this removes its prepared statements.
   await cluster.sql(cluster.primary, "CREATE FUNCTION forget() RETURNS int LANGUAGE plpgsql AS 'BEGIN DEALLOCATE ALL; RETURN 1; END'");
-  await lb.query("SELECT forget()");
+  await cluster.sql(cluster.primary, "CREATE VIEW forgetting AS SELECT forget()");
+  await lb.usePrimary(() => lb.query("SELECT * FROM forgetting"));
   await times(3, async () => expect((await lb.query(write, [2])).rowCount).toBe(1));
   expect((await cluster.sql(cluster.primary, "SELECT count(*)::int AS n FROM gone"))[0]).toEqual({ n: 7 });
   expect(await preparedOnPrimary(lb)).toEqual([]);

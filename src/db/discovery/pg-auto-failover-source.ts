@@ -51,7 +51,7 @@ export class PgAutoFailoverSource implements DiscoverySource {
   #listener: pg.Client | undefined;
 
   constructor(options: PgAutoFailoverSourceOptions, deps: PgAutoFailoverSourceDeps) {
-    const url = standardPostgresUrl(options.monitorUrl);
+    const url = standardPostgresUrl(options.monitorUrl ?? "");
     if (!URL.canParse(url) || !/^postgres(ql)?:\/\//.test(url)) {
       throw new CodedError("bad_config", "the monitor's URL must be postgres://USER@HOST:PORT/DATABASE", { key: "discovery.monitorUrl" });
     }

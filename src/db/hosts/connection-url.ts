@@ -28,7 +28,7 @@ const maxServers = 256;
  * the text, which may contain a password.
  */
 export function parseConnectionUrl(text: string, key: string): ConnectionTarget {
-  const [, scheme, authority, rest] = /^([a-z]+:\/\/)([^/?#]*)(.*)$/s.exec(standardPostgresUrl(text)) ?? [];
+  const [, scheme, authority, rest] = /^([a-z]+:\/\/)([^/?#]*)(.*)$/s.exec(typeof text === "string" ? standardPostgresUrl(text) : "") ?? [];
   if (scheme === undefined || authority === undefined || rest === undefined) throw notAUrl(key);
   const at = authority.lastIndexOf("@") + 1;
   const hosts = authority.slice(at).split(",");

@@ -126,7 +126,8 @@ export class Host {
   readonly #statements: StatementDeps;
   readonly #cancels = new Set<Promise<void>>();
   #doubted = false;
-  #connectFailed = false;
+  /** Consecutive failed connects. */
+  #failedConnects = 0;
   /** Connections that were opened until this time are not reused. */
   #releasedAtMs = Number.NEGATIVE_INFINITY;
   /** When a connection was last lost; undefined if that is long ago. */
@@ -218,12 +219,13 @@ export class Host {
     });
   }
 
-  /** Takes a connection if the last connect failed. Resolves with the error if that fails too. */
+  /** Takes a connection if the latest connects failed. Resolves with the error if that fails too. */
   async retryConnect(signal: AbortSignal): Promise<unknown> {
-    if (!this.#connectFailed) return undefined;
+    // After one failure on the primary, the caller's own retry connects again.
+    if (this.#failedConnects < (this.role === "primary" ? 2 : 1)) return undefined;
     try {
       using _lease = await this.acquire(signal);
-      this.#connectFailed = false;
+      this.#failedConnects = 0;
       return undefined;
     } catch (error) {
       return errorClass(error) === "overload" ? undefined : error;
@@ -314,7 +316,7 @@ export class Host {
     await this.#runHook(client);
     connection.customized = this.#options.onConnect !== undefined;
     for (const tell of this.#deps.newConnections ?? []) if (tell(client) !== false) connection.customized = true;
-    this.#connectFailed = false;
+    this.#failedConnects = 0;
   }
 
   async #runHook(client: RoleClient): Promise<void> {
@@ -357,7 +359,7 @@ export class Host {
     // A hanging server and a busy pool cause the same message.
     const exhausted = error instanceof Error && error.message === poolTimeoutMessage && this.#pool.exhausted;
     const reason = exhausted ? "overload" : connectErrorClass(error);
-    if (reason !== "overload") this.#connectFailed = true;
+    if (reason !== "overload") this.#failedConnects++;
     if (reason === "connect_failed") this.#deps.onConnectionFailure?.();
     return new NotConnectedError(this.name, reason, error);
   }

@@ -32,6 +32,8 @@ const promptGapMs = 2.5;
 const promptBurst = 4;
 // Otherwise one query covers the writes of this time.
 const batchMs = 25;
+// A failed query is retried this often if no further write or read causes one.
+const maxRetries = 3;
 
 /** Learns the positions of writes soon after they are acknowledged, so that replicas can serve them if the primary then fails. */
 export class WritePositions {
@@ -43,6 +45,7 @@ export class WritePositions {
   /** The batch that the next query covers. */
   #open: WriteBatch | undefined;
   #timer: Disposable | undefined;
+  #failures = 0;
   /** A leaky bucket of the latest writes: it is empty at this time. */
   #calmAtMs = Number.NEGATIVE_INFINITY;
 
@@ -89,8 +92,13 @@ export class WritePositions {
   }
 
   #settle(batch: WriteBatch, position: Position): void {
-    if (position.systemId !== "") batch.locate(position);
-    else if (this.#open) batch.deferTo(this.#open);
+    if (position.systemId !== "") {
+      this.#failures = 0;
+      batch.locate(position);
+      return;
+    }
+    if (this.#open) batch.deferTo(this.#open);
     else this.#open = batch;
+    if (++this.#failures <= maxRetries) this.locateSoon();
   }
 }
