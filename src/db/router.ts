@@ -1,7 +1,8 @@
 import { CodedError } from "../base/index.ts";
 import { type Analysis, refuseUseless } from "./analyse.ts";
 import type { Classifier } from "./classify.ts";
-import type { Executor, ReadPlan, WritePlan } from "./executor.ts";
+import type { Executor } from "./executor.ts";
+import type { ReadPlan, WritePlan } from "./executor-plans.ts";
 import { isStandbyLimit } from "./hosts/error-class.ts";
 import type { Host, Lease } from "./hosts/host.ts";
 import type { ReplicaState } from "./hosts/host-list.ts";

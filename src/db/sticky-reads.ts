@@ -1,7 +1,7 @@
 import { CodedError, type Random } from "../base/index.ts";
 import type { DbMetrics } from "./db-metrics.ts";
+import type { Attempt } from "./executor-plans.ts";
 import { errorClass, isClientTimeout, isMissingObject } from "./hosts/error-class.ts";
-import type { Host } from "./hosts/host.ts";
 import { type HostList, pickReplica } from "./hosts/host-list.ts";
 import { Permit } from "./overload/permit.ts";
 import { PrimaryShedError } from "./overload/primary-shed-error.ts";
@@ -18,7 +18,7 @@ export interface StickyReadsDeps {
 /** A read that goes to the primary only because it must see a write. */
 export interface StickyRead<T> {
   readonly session: Session;
-  readonly attempt: (host: Host, permit: Permit) => Promise<T>;
+  readonly attempt: Attempt<T>;
   /** Runs it on the primary. It stops retrying there when `hasReplica` resolves with true. */
   readonly onPrimary: (hasReplica: () => Promise<boolean>) => Promise<T>;
 }

@@ -1,6 +1,7 @@
 import { neverAborted, type Random } from "../../src/base/index.ts";
 import { defineDbMetrics } from "../../src/db/db-metrics.ts";
-import { defaultExecutorOptions, Executor, type WritePlan } from "../../src/db/executor.ts";
+import { defaultExecutorOptions, Executor } from "../../src/db/executor.ts";
+import type { WritePlan } from "../../src/db/executor-plans.ts";
 import { NotConnectedError } from "../../src/db/hosts/error-class.ts";
 import type { Host } from "../../src/db/hosts/host.ts";
 import { HostList, type ReplicaState } from "../../src/db/hosts/host-list.ts";

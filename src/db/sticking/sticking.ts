@@ -7,15 +7,12 @@ import { isReached, type Position, unknownPosition } from "../position/position.
 import type { Session } from "../session.ts";
 import { OwnWrites } from "./own-writes.ts";
 import type { StickingStore } from "./sticking-store.ts";
+import { type Found, StoredPositions, type StoredPositionsOptions } from "./stored-positions.ts";
 import type { TokenStickingStore } from "./token-sticking-store.ts";
 import { type WriteBatch, WritePositions } from "./write-positions.ts";
 
 /** How reads follow writes. */
-export interface StickingOptions {
-  /** Time limit of the sticking store. After it `onStoreFailure` decides. Default 50 ms. */
-  readonly storeTimeoutMs: number;
-  /** Where a session reads if the store fails: on the primary, or, with "ignore", on any server. Default "primary". */
-  readonly onStoreFailure: "primary" | "ignore";
+export interface StickingOptions extends StoredPositionsOptions {
   /** Time limit for a replica to report its position while a read waits. Default 100 ms. */
   readonly replicaPositionTimeoutMs: number;
   /**
@@ -42,14 +39,6 @@ export interface StickingDeps {
   readonly metrics: Metrics;
 }
 
-/** A position from a store. */
-interface Found {
-  readonly store: StickingStore;
-  readonly key: string;
-  readonly position: Position;
-}
-
-const warnEveryMs = 60_000;
 const announceEveryMs = 1000;
 const maxAnnouncedKeys = 10_000;
 
@@ -65,13 +54,13 @@ export class Sticking {
   readonly #deps: StickingDeps;
   readonly #picks: Counter;
   readonly #failures: Counter;
+  readonly #stored: StoredPositions;
   readonly #positions: WritePositions;
   readonly #asked = new SingleFlight<Position | undefined>();
   /** Every announcement and every publication has a number. For each key the latest one decides. */
   #count = 0;
   readonly #latest = new LRUCache<string, number>({ max: maxAnnouncedKeys });
   #poolReads = false;
-  #warnedAtMs = Number.NEGATIVE_INFINITY;
 
   /** `database` is the load balancer's name. The same keys are independent in another database. */
   constructor(database: string, options: StickingOptions, deps: StickingDeps) {
@@ -93,6 +82,7 @@ export class Sticking {
     this.#failures = deps.metrics.counter("dblb_sticking_failures_total", "Failed sticking store operations and position lookups", [
       "step",
     ]);
+    this.#stored = new StoredPositions(database, options, { ...deps, failures: this.#failures });
   }
 
   /**
@@ -166,7 +156,7 @@ export class Sticking {
     const fresh = announced && nowMs - announced.atMs < announceEveryMs;
     if (fresh && keys.every((key) => this.#latest.get(key) === announced.number)) return undefined;
     session.announced = { number: this.#take(keys), atMs: nowMs };
-    return this.#note(keys, unknownPosition);
+    return this.#stored.write(keys, unknownPosition);
   }
 
   /** Stores the position of the session's writes for its keys and its token. Never rejects. */
@@ -185,7 +175,7 @@ export class Sticking {
     // No write was confirmed to the caller. Keys without a position would send all their reads to a primary that is unavailable.
     if (position.systemId === "" && !session.acknowledged) return;
     await token?.write([this.#database], position);
-    await this.#note(this.#current(keys, number), position);
+    await this.#stored.write(this.#current(keys, number), position);
   }
 
   /** Stores the primary's current position for every key. Never rejects. */
@@ -193,7 +183,7 @@ export class Sticking {
     if (keys.length === 0 || !this.#matters) return;
     const number = this.#take(keys);
     const position = await this.written();
-    await this.#note(this.#current(keys, number), position);
+    await this.#stored.write(this.#current(keys, number), position);
   }
 
   /**
@@ -248,7 +238,7 @@ export class Sticking {
     const write = this.#lastWriteFor(session);
     // The session's own write is later than all that it was bound to.
     if (write) return write.position && [write.position];
-    const found = session.primaryOnly ? undefined : await this.#lookUp(session);
+    const found = session.primaryOnly ? undefined : await this.#stored.lookUp(session);
     return found && [...session.required, ...found.map(({ position }) => position)];
   }
 
@@ -265,7 +255,7 @@ export class Sticking {
   }
 
   async #prepare(session: Session): Promise<void> {
-    const found = await this.#lookUp(session);
+    const found = await this.#stored.lookUp(session);
     if (!found) {
       session.stuck = true;
       this.#picks.add(1, { result: "store_failed" });
@@ -273,22 +263,6 @@ export class Sticking {
     }
     session.required = [...session.binding.required, ...found.map(({ position }) => position)];
     if (session.required.length > 0) await this.#pick(session, found);
-  }
-
-  /** Reads the positions of the session's keys and token. Undefined if a store fails and the option `onStoreFailure` is "primary". */
-  async #lookUp({ binding }: Session): Promise<readonly Found[] | undefined> {
-    const sources = [
-      { store: this.#deps.store, keys: binding.keys.map((key) => `${this.#database}/${key}`) },
-      ...(binding.token ? [{ store: binding.token, keys: [this.#database] }] : []),
-    ];
-    const found: Found[] = [];
-    for (const { store, keys } of sources) {
-      if (keys.length === 0) continue;
-      const positions = await this.#bounded("read", (signal) => store.read(keys, signal));
-      if (!positions && this.#options.onStoreFailure === "primary") return undefined;
-      for (const [i, position] of positions?.entries() ?? []) if (position) found.push({ store, key: keys[i] as string, position });
-    }
-    return found;
   }
 
   /**
@@ -324,13 +298,7 @@ export class Sticking {
    */
   #picked(all: boolean, found: readonly Found[]): void {
     this.#picks.add(1, { result: all ? "all" : "some" });
-    if (!all) return;
-    for (const { store, key, position } of found) void this.#bounded("release", (signal) => store.release(key, position, signal));
-  }
-
-  async #note(keys: readonly string[], position: Position): Promise<void> {
-    const names = keys.map((key) => `${this.#database}/${key}`);
-    if (names.length > 0) await this.#bounded("write", (signal) => this.#deps.store.write(names, position, signal));
+    if (all) this.#stored.release(found);
   }
 
   async #askPrimary(): Promise<Position> {
@@ -348,22 +316,6 @@ export class Sticking {
   async #askReplica(host: Host): Promise<Position | undefined> {
     using deadline = startDeadline(this.#deps.clock, this.#options.replicaPositionTimeoutMs);
     return await host.reached(this.#deps.hosts.snapshot.primary?.position, deadline.signal);
-  }
-
-  /** Calls a store with a time limit. Undefined if it fails. */
-  async #bounded<T>(step: "read" | "write" | "release", use: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
-    using deadline = startDeadline(this.#deps.clock, this.#options.storeTimeoutMs);
-    try {
-      return await abortable(use(deadline.signal), deadline.signal);
-    } catch (error) {
-      this.#failures.add(1, { step });
-      const now = this.#deps.clock.monotonic();
-      if (now - this.#warnedAtMs >= warnEveryMs) {
-        this.#warnedAtMs = now;
-        this.#deps.logger.warn("the sticking store failed or timed out", { step, error });
-      }
-      return undefined;
-    }
   }
 
   /** Whether any process may read from a replica. */
