@@ -7,7 +7,7 @@ import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "..
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { readDescriptorSet, serviceDefinitions } from "../proto/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
-import { timeoutOf } from "./deadline.ts";
+import { defaultTimeoutOf, timeoutOf } from "./deadline.ts";
 import { statusTrailers } from "./errors.ts";
 import type { ServiceMap } from "./handler.ts";
 import { healthService } from "./health-service.ts";
@@ -124,7 +124,7 @@ class GrpcServer implements RpcServer {
   }
 
   /** Starts each call when its headers have arrived, so that callers that may not call cannot fill the memory with messages. */
-  #onCall({ unaryDeadlineMs, streamDeadlineMs }: RpcOptions, { access, nodeName: node }: RpcDeps, runtime: CallRuntime): OnCall {
+  #onCall(options: RpcOptions, { access, nodeName: node }: RpcDeps, runtime: CallRuntime): OnCall {
     return (stream, headers, connection) => {
       const { ":path": path = "", "content-type": contentType = "", "grpc-timeout": timeout } = headers;
       // An answer to HEAD has no body, so nothing would hold back the handler of a long one.
@@ -136,8 +136,8 @@ class GrpcServer implements RpcServer {
         const trailers = statusTrailers({ code: status.UNIMPLEMENTED, message, details: [] });
         return new Response(stream).fail({ ...trailers, "gitaly-node": node });
       }
-      const { service, type } = served.method;
-      const defaultMs = type === "unary" ? unaryDeadlineMs : streamDeadlineMs;
+      const { service } = served.method;
+      const defaultMs = defaultTimeoutOf(served.method, options);
       const timeoutMs = timeout === undefined ? defaultMs : timeoutOf(String(timeout));
       let refusal = access?.isOpen(service) === false ? access.refusalOf(headers.authorization) : undefined;
       if (timeoutMs === undefined) refusal ??= new CodedError("invalid_argument", "metadata grpc-timeout is not a time");

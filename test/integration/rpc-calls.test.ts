@@ -8,6 +8,7 @@ import type { ProtoGrpcType } from "../../src/proto/gen/smarthttp.ts";
 import type { CallContext } from "../../src/rpc/index.ts";
 import { deferred } from "../support/deferred.ts";
 import { failureOf } from "../support/failure-of.ts";
+import { GitalyCaller } from "../support/gitaly-scene.ts";
 import { grpcObject } from "../support/grpc-object.ts";
 import { readAll } from "../support/read-all.ts";
 import { startRpcNodes } from "../support/rpc-nodes.ts";
@@ -123,6 +124,19 @@ test("a client that does not read cannot hold its handler beyond the deadline", 
   call.cancel();
   client.close();
 });
+
+test.each(["BackupRepository", "RestoreRepository", "ReplicateRepository", "CreateFork", "CreateRepositoryFromURL", "FetchRemote"])(
+  "%s has the default deadline of a stream",
+  async (name) => {
+    const endless = (_request: never, { signal }: CallContext) =>
+      new Promise<object>((_resolve, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
+    const rpc = { unaryDeadlineMs: 3_600_000, streamDeadlineMs: 50 };
+    await using cluster = await startRpcNodes(1, () => ({ "gitaly.RepositoryService": { [name]: endless } }), { rpc });
+    const caller = new GitalyCaller({ grpc: cluster.nodes[0]?.address ?? "", http: "" });
+    const request = { repository, sourceRepository: repository };
+    expect((await caller.failure(`gitaly.RepositoryService/${name}`, request)).code).toBe(status.DEADLINE_EXCEEDED);
+  },
+);
 
 test.each(["RefService/FindTag", "OperationService/UserFFBranch"])(
   "%s, which a node lacks, fails with UNIMPLEMENTED and its name",
