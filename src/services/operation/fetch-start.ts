@@ -13,14 +13,14 @@ interface Start {
 }
 
 /**
- * Finds the commit that a call starts from, and adds it with its history to the draft if another repository has it. Errors: `invalid_argument`,
- * `repository_not_found`, those of `Draft.fetch` and of the other server.
+ * Finds the commit that a call starts from, and adds it with its history to the draft if another repository has it. Errors: `invalid_argument`
+ * (with `isUnknownStart` if there is no such commit), `repository_not_found`, those of `Draft.fetch` and of the other server.
  */
 export async function fetchStart(deps: StartDeps, draft: Draft, { repository, name }: Start, call: CallContext): Promise<string> {
   await using other = repository ? await openStart(deps, repository, call) : undefined;
   const start = other ?? localStart(draft.base, call.signal);
   const oid = (await start.branch(name)) ?? (await start.findCommit(name));
-  if (oid === undefined) throw new CodedError("invalid_argument", "resolve start ref: reference not found");
+  if (oid === undefined) throw new CodedError("invalid_argument", "resolve start ref: reference not found", { isUnknownStart: true });
   await other?.fetch(oid, draft);
   return oid;
 }

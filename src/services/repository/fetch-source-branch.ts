@@ -12,7 +12,7 @@ import { fetchStart } from "../operation/fetch-start.ts";
 import { refProblemTexts } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage" | "logger">;
 
 /** FetchSourceBranch: gives a ref the commit that a branch has in another repository. No hooks run. */
 export function fetchSourceBranch(deps: Deps) {
@@ -32,6 +32,8 @@ export function fetchSourceBranch(deps: Deps) {
         newOid = await fetchStart(deps, draft, { repository: request.sourceRepository, name: branch }, call);
       } catch (error) {
         if (!isMissing(error)) throw error;
+        if (CodedError.is(error, "git_failed"))
+          deps.logger.warn("the source branch cannot be fetched", { relativePath: name.relativePath, error });
         return { result: false };
       }
       if (draft.hasFetched) await write.keep(draft.pack(newOid, [], signal), signal);
@@ -46,8 +48,9 @@ export function fetchSourceBranch(deps: Deps) {
   };
 }
 
+/** Whether Gitaly reports this failure as a result of false. */
 function isMissing(error: unknown): boolean {
   // A refusal by another server says nothing about the branch.
-  if (CodedError.is(error) && "grpcCode" in error.fields) return false;
-  return CodedError.is(error, "invalid_argument") || CodedError.is(error, "repository_not_found") || CodedError.is(error, "git_failed");
+  if (!CodedError.is(error) || "grpcCode" in error.fields) return false;
+  return "isUnknownStart" in error.fields || error.code === "repository_not_found" || error.code === "git_failed";
 }

@@ -99,6 +99,16 @@ describe.each(["cluster", "standalone"] as const)("%s", (kind) => {
     expect((await stranger.failure(`${service}/FetchSourceBranch`, request("main"))).code).toBe(status.PERMISSION_DENIED);
   });
 
+  test("FetchSourceBranch does not report a bad configuration as a missing branch", async () => {
+    const repository = await node.create();
+    const sourceRepository = { ...repository, storageName: "other" };
+    const request = { repository, sourceRepository, sourceBranch: bytes("main"), targetRef: bytes("refs/tmp/a") };
+    for (const servers of ["no JSON", JSON.stringify({ other: { address: "unknown://" } }), "{}"]) {
+      const caller = new GitalyCaller(inject("gitalyNodes")[kind], () => ({ "gitaly-servers": btoa(servers) }));
+      expect((await caller.failure(`${service}/FetchSourceBranch`, request)).code).toBe(status.INVALID_ARGUMENT);
+    }
+  });
+
   test("commits, reverts and rebases start from the other server", async () => {
     const { sourceRepository: startRepository, repository } = await forked("start");
     const next = (path: string) => commit(other.caller, startRepository, path);
