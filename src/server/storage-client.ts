@@ -57,11 +57,16 @@ export function storageClient({ address, token, ...repository }: RemoteName, { t
       const messages = fits
         ? client.repository.createBundleFromRefList({ repository, patterns: patterns.map(bytes) }, { signal })
         : client.repository.createBundle({ repository }, { signal });
-      return await openBundle(dataOf(messages, maxBytes), maxRefTableBytes).catch((error: unknown) => {
+      try {
+        const bundle = await openBundle(dataOf(messages, maxBytes), maxRefTableBytes);
+        if (bundle.refs.size > 0) return bundle;
+        // Git writes a header without refs before it fails. Only the call's status tells whether the source is empty.
+        for await (const _unread of bundle.pack);
+      } catch (error) {
         // Only the message is the same in all servers.
         if (!CodedError.is(error) || !error.message.includes("refusing to create empty bundle")) throw error;
-        return undefined;
-      });
+      }
+      return undefined;
     },
     customHooks: (signal) => dataOf(client.repository.getCustomHooks({ repository }, { signal }), maxBytes),
     [Symbol.asyncDispose]: () => client.close(),
