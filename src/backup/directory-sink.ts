@@ -1,19 +1,23 @@
 import { open, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { CodedError, errnoOf, makeDir, type Random, randomHex } from "../base/index.ts";
+import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex } from "../base/index.ts";
 import { checkKey, type Sink, type SinkEntry, type SinkFile } from "./sink.ts";
 
 /** Holds the files that are being written, so that Gitaly never takes one for the latest manifest or backup id. */
 const tempDirName = ".tmp";
+/** A temporary file that was not written for this long belongs to a killed node. Nodes may share the directory. */
+const abandonedAfterMs = 24 * 3_600_000;
 
 /** Backups as plain files below a directory, which is created when needed. */
 export class DirectorySink implements Sink {
   readonly #root: string;
   readonly #random: Random;
+  readonly #clock: Clock;
 
-  constructor(root: string, { random }: { readonly random: Random }) {
+  constructor(root: string, { random, clock }: { readonly random: Random; readonly clock: Clock }) {
     this.#root = root;
     this.#random = random;
+    this.#clock = clock;
   }
 
   async open(key: string, signal: AbortSignal): Promise<SinkFile | undefined> {
@@ -35,6 +39,7 @@ export class DirectorySink implements Sink {
     const temporary = join(this.#root, tempDirName, randomHex(this.#random, 16));
     try {
       for (const file of [temporary, path]) await makeDir(dirname(file), 0o700);
+      await this.#removeAbandoned();
       await writeFile(temporary, content, { mode: 0o600, signal });
       await sync(temporary);
       await rename(temporary, path);
@@ -60,6 +65,14 @@ export class DirectorySink implements Sink {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {}
+
+  async #removeAbandoned(): Promise<void> {
+    const dir = join(this.#root, tempDirName);
+    for (const name of await readdir(dir)) {
+      const facts = await stat(join(dir, name)).catch(unlessMissing);
+      if (facts?.isFile() && this.#clock.now() - facts.mtimeMs > abandonedAfterMs) await rm(join(dir, name), { force: true });
+    }
+  }
 
   #pathOf(key: string): string {
     return join(this.#root, checkKey(key));

@@ -40,7 +40,7 @@ export { TreeLanguages } from "./languages/languages-of-tree.ts";
 export { type FoundLicense, findLicense } from "./licenses/find-license.ts";
 export { type License, LicenseTexts } from "./licenses/license-texts.ts";
 export { objectTypes } from "./object-types.ts";
-export { readLines } from "./read-lines.ts";
+export { readLines, readRequestLines } from "./read-lines.ts";
 export { type FoundObject, readObjects } from "./read-objects.ts";
 export { objectDates } from "./refs/object-dates.ts";
 export { compileRefPattern } from "./refs/ref-pattern.ts";

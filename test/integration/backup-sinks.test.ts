@@ -1,6 +1,10 @@
+import { mkdir, readdir, utimes, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { neverAborted } from "../../src/base/index.ts";
+import { openSink } from "../../src/backup/index.ts";
+import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { noMetrics } from "../../src/observability/index.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
 import { tempDir } from "../support/temp-dir.ts";
@@ -19,4 +23,15 @@ test.each([
     code: status.FAILED_PRECONDITION,
     message: expect.stringContaining(reason),
   });
+});
+
+test("a write removes the temporary files of killed nodes, but not those of running backups", async () => {
+  await using dir = await tempDir();
+  const temporary = join(dir.path, ".tmp");
+  await mkdir(temporary);
+  for (const name of ["abandoned", "running"]) await writeFile(join(temporary, name), "half a bundle");
+  await utimes(join(temporary, "abandoned"), 0, 0);
+  await using sink = await openSink(dir.path, dir.path, { clock: systemClock, random: systemRandom, metrics: noMetrics });
+  await sink.write("id", Buffer.from("text"), neverAborted);
+  expect(await readdir(temporary)).toEqual(["running"]);
 });

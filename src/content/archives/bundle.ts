@@ -1,6 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
+import { readRequestLines } from "../read-lines.ts";
 
 /**
  * Makes a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns for which there is no ref do
@@ -26,7 +26,7 @@ export async function* bundle(
 /** Replaces `--all`, which gitaly-backup sends for an increment, by the names of the refs. Git takes it on its standard input only from 2.42 on. */
 async function* withoutAll({ refs }: Pick<RepositoryVersion, "refs">, patterns: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const all = () => `${Array.from(refs.withPrefix("refs/"), ({ name }) => `${name}\n`).join("")}HEAD`;
-  for await (const lines of readLines(patterns)) {
+  for await (const lines of readRequestLines(patterns)) {
     for (const line of lines) yield Buffer.from(`${line === "--all" ? all() : line}\n`, "latin1");
   }
 }

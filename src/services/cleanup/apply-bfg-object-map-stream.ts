@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { objectTypes, readLines } from "../../content/index.ts";
+import { objectTypes, readLines, readRequestLines } from "../../content/index.ts";
 import type { ApplyBfgObjectMapStreamRequest__Output } from "../../proto/gen/gitaly/ApplyBfgObjectMapStreamRequest.ts";
 import type { ApplyBfgObjectMapStreamResponse } from "../../proto/gen/gitaly/ApplyBfgObjectMapStreamResponse.ts";
 import { type ObjectFormat, zeroOid } from "../../refs/index.ts";
@@ -62,7 +62,7 @@ export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" 
 /** The objects of a map that have changed. Errors: `invalid_argument`. */
 async function* readMap(text: AsyncIterable<Uint8Array>, format: ObjectFormat): AsyncGenerator<Rewritten> {
   let number = -1;
-  for await (const lines of readLines(text)) {
+  for await (const lines of readRequestLines(text)) {
     for (const line of lines.map((one) => one.replace(/\r$/, ""))) {
       number++;
       if (line === header) continue;

@@ -36,4 +36,11 @@ onEachKindOfNode((node) => {
     ]);
     expect(await refsOn(node, repository)).toEqual(stays);
   });
+
+  test("an endless line is an invalid argument", async () => {
+    const repository = await node.create();
+    const objectMap = Buffer.alloc(3 * 1024 ** 2, "a");
+    const failure = { code: status.INVALID_ARGUMENT, message: "a line of the request is too long" };
+    expect(await node.failure(method, Array(6).fill({ repository, objectMap }))).toMatchObject(failure);
+  });
 });
