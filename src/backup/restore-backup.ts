@@ -26,8 +26,8 @@ interface Source {
 }
 
 /**
- * Gives a repository the refs, HEAD and custom hooks of a backup, and creates it if it is missing. Nothing changes before the whole backup is
- * read. Errors: `not_found`, `corrupt`, those of the sink and of `replicate`.
+ * Gives a repository the refs, HEAD and custom hooks of a backup, and creates it if it is missing. Lost objects are replaced. Nothing changes before
+ * the whole backup is read. Errors: `not_found`, `corrupt`, those of the sink and of `replicate`.
  */
 export async function restoreBackup(
   target: ReplicaTarget,
@@ -51,10 +51,13 @@ export async function restoreBackup(
     hooks: await readHooks(sink, last, signal),
     withContent: async (base, use) => {
       await using draft = await Draft.begin(base);
-      const restored = (await hasHistory(draft, refs, signal)) ? refs : await unbundle(draft, { sink, steps, refs, logger }, signal);
-      const input = newHistory(draft, restored);
-      const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
-      await use(restored, () => draft.output({ command: "pack-objects", flags, input }, signal));
+      const source = { sink, steps, refs, logger };
+      const own = Array.from(base.refs.withPrefix("refs/"), ({ oid }) => oid);
+      if (own.length > 0 && !(await hasHistory(draft, own, [], signal)))
+        return await use(await repair(target, draft, source, signal), "stored");
+      const known = [...knownTips(base)];
+      const restored = (await hasHistory(draft, refs.values(), known, signal)) ? refs : await unbundle(draft, source, known, signal);
+      await use(restored, () => packOf(draft, restored.values(), known, signal));
     },
   };
   await replicate(target, replica, signal);
@@ -72,10 +75,10 @@ async function readHooks(sink: Sink, { custom_hooks_path: key }: Step, signal: A
   return archive && (await readHookArchive(archive.body));
 }
 
-/** Whether the draft and its repository have all objects that the refs need. */
-async function hasHistory(draft: Draft, refs: RefList, signal: AbortSignal): Promise<boolean> {
+/** Whether the draft and its repository have all objects that `tips` reach, apart from the history of `known`. */
+async function hasHistory(draft: Draft, tips: Iterable<string>, known: readonly string[], signal: AbortSignal): Promise<boolean> {
   try {
-    await draft.read({ command: "rev-list", flags: ["--objects", "--stdin", "--quiet"], input: newHistory(draft, refs) }, signal);
+    await draft.read({ command: "rev-list", flags: ["--objects", "--stdin", "--quiet"], input: revisions(tips, known) }, signal);
     return true;
   } catch (error) {
     if (!CodedError.is(error, "git_failed")) throw error;
@@ -83,13 +86,36 @@ async function hasHistory(draft: Draft, refs: RefList, signal: AbortSignal): Pro
   }
 }
 
-/** The revisions that select what the refs reach beyond the history of the draft's repository. */
-function newHistory({ base }: Draft, refs: RefList): string {
-  return [...new Set(refs.values()), ...Array.from(knownTips(base), (oid) => `^${oid}`), ""].join("\n");
+function packOf(draft: Draft, tips: Iterable<string>, known: readonly string[], signal: AbortSignal): AsyncIterable<Uint8Array> {
+  const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
+  return draft.output({ command: "pack-objects", flags, input: revisions(tips, known) }, signal);
 }
 
-/** Adds the objects of all steps to the draft, and returns the refs to restore. */
-async function unbundle(draft: Draft, { sink, steps, refs, logger }: Source, signal: AbortSignal): Promise<RefList> {
+function revisions(tips: Iterable<string>, known: readonly string[]): string {
+  return [...new Set(tips), ...known.map((oid) => `^${oid}`), ""].join("\n");
+}
+
+/** Stores the backup's whole history in a repository that has lost objects, and returns the refs to restore. */
+async function repair({ repositories, name, caller }: ReplicaTarget, draft: Draft, source: Source, signal: AbortSignal): Promise<RefList> {
+  source.logger.warn("the repository has lost objects; the whole history of the backup is restored");
+  const restored = await unbundle(draft, source, [], signal);
+  {
+    await using write = await repositories.write(name, signal, caller);
+    await write.keep(packOf(draft, restored.values(), [], signal), signal, { isImport: true });
+  }
+  await using version = await repositories.open(name, signal, { toWrite: true });
+  await using repaired = await Draft.begin(version);
+  if (await hasHistory(repaired, restored.values(), [], signal)) return restored;
+  throw new CodedError("corrupt", "the repository is still damaged; remove it and restore it again");
+}
+
+/** Adds the objects of all steps to the draft, and returns the refs to restore. The history of `known` is complete. */
+async function unbundle(
+  draft: Draft,
+  { sink, steps, refs, logger }: Source,
+  known: readonly string[],
+  signal: AbortSignal,
+): Promise<RefList> {
   const bundled = new Map<ByteString, string>();
   let absent: string | undefined;
   for (const { bundle_path: key } of steps) {
@@ -100,7 +126,7 @@ async function unbundle(draft: Draft, { sink, steps, refs, logger }: Source, sig
   }
   const present = await objectTypes(draft, refs.values(), signal);
   const lost = [...refs].filter(([, oid]) => !present.has(oid)).map(([name]) => name);
-  if (absent !== undefined && !(await hasHistory(draft, refs, signal))) {
+  if (absent !== undefined && !(await hasHistory(draft, refs.values(), known, signal))) {
     throw new CodedError("corrupt", "a bundle of the backup is missing", { key: absent });
   }
   if (lost.length === 0) return refs;

@@ -242,8 +242,14 @@ export interface Git extends AsyncDisposable {
    */
   checkTogether(view: RepositoryView, check: CheckRequest, signal: AbortSignal): Promise<CheckedTogether>;
 
-  /** Takes a pack into the quarantine and checks its objects. They may need others of the repository. Errors: `git_failed`. */
-  takePack(view: RepositoryView, quarantineDir: string, pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<LocalPack>;
+  /** Takes a pack into the quarantine and checks its objects. They may need others of the repository. Errors: `git_failed`, in an import `failed_precondition`. */
+  takePack(
+    view: RepositoryView,
+    quarantineDir: string,
+    pack: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+    options?: Pick<ReceivePackOptions, "isImport">,
+  ): Promise<LocalPack>;
 
   /** The refs among `commands` whose new value needs objects that neither `view` nor the pack in `quarantineDir` has. */
   disconnected(

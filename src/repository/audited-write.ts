@@ -42,8 +42,8 @@ export class AuditedWrite implements RepositoryWrite {
     }
   }
 
-  async keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
-    await this.#write.keep(pack, signal);
+  async keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
+    await this.#write.keep(pack, signal, options);
   }
 
   async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {

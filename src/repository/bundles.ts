@@ -89,7 +89,7 @@ async function checkPrerequisites(base: RepositoryVersion, oids: readonly string
 }
 
 /** Throws unless all refs of an atomic import have moved. Errors: `failed_precondition`, that of the report. */
-export function checkReport({ changes, reasons, error }: PushReport, source: "bundle" | "remote"): void {
+export function checkReport({ changes, reasons, error }: PushReport, source: "bundle" | "source"): void {
   if (error !== undefined) throw error;
   // In an atomic push, the others are refused because of one.
   const refused = reasons.findIndex((reason) => reason !== undefined && reason !== "atomic push failure");

@@ -16,6 +16,7 @@ export { type Conversations, createConversations, type FetchRequest } from "./co
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
+export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
 export { openForCaller, writeForCaller } from "./open-for-caller.ts";
 export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";

@@ -1,17 +1,12 @@
-import { type Caller, CodedError, type RepositoryName } from "../base/index.ts";
-import { type Git, type PushReport, pushOf, type Remote, type RemoteFetch } from "../git/index.ts";
-import { defaultHead, isRefName, isZeroOid, type RefUpdate } from "../refs/index.ts";
-import { checkReport } from "./bundles.ts";
+import { CodedError } from "../base/index.ts";
+import type { Git, Remote, RemoteFetch } from "../git/index.ts";
+import { defaultHead, isRefName, type RefUpdate } from "../refs/index.ts";
 import { createFilled } from "./create-filled.ts";
-import { refBatches } from "./ref-batches.ts";
-import type { Repositories } from "./repositories.ts";
+import { importRefs, type RefTarget } from "./import-refs.ts";
 
 /** A repository that gets refs from a remote. */
-export interface ImportTarget {
-  readonly repositories: Repositories;
+export interface ImportTarget extends RefTarget {
   readonly openRemote: Git["openRemote"];
-  readonly name: RepositoryName;
-  readonly caller: Caller;
 }
 
 /**
@@ -56,48 +51,6 @@ export async function createFromRemote(
   const head = targets.get("HEAD") ?? [...refs].find(([ref, oid]) => ref.startsWith("refs/heads/") && oid === refs.get("HEAD"))?.[0];
   const headChosen = head !== undefined && isRefName(head);
   const updates = fetched.filter(({ ref }) => isRefName(ref));
-  const fill = async () => {
-    for (const batch of refBatches({ updates, pack: session.pack(updates, signal) }, objectFormat)) {
-      await importRefs(target, batch.updates, () => batch.pack, signal);
-    }
-  };
+  const fill = () => importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
   await createFilled(target, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, fill, signal);
-}
-
-/**
- * Moves all refs or none, without hooks. Only the deletions of refs that are in the way of new ones come before. `objects` is called at most once,
- * with the updates that delete nothing, and yields a pack. Errors: those of `Repositories.write`, `failed_precondition`.
- */
-export async function importRefs(
-  { repositories, name, caller }: Omit<ImportTarget, "openRemote">,
-  updates: readonly RefUpdate[],
-  objects: (updates: readonly RefUpdate[]) => AsyncIterable<Uint8Array>,
-  signal: AbortSignal,
-): Promise<void> {
-  const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
-  const names = new Set(kept.map(({ ref }) => ref));
-  const directories = new Set(kept.flatMap(({ ref }) => parentsOf(ref)));
-  const isInTheWay = ({ ref }: RefUpdate) => directories.has(ref) || parentsOf(ref).some((parent) => names.has(parent));
-  const first = new Set(updates.filter((update) => isZeroOid(update.newOid) && isInTheWay(update)));
-  for (const step of [[...first], updates.filter((update) => !first.has(update))]) {
-    if (step.length === 0) continue;
-    await using write = await repositories.write(name, signal, caller);
-    const pack = async function* () {
-      if (step.some(({ newOid }) => !isZeroOid(newOid))) yield* objects(kept);
-    };
-    const reports: PushReport[] = [];
-    const options = {
-      runsHooks: false,
-      isPush: false,
-      isImport: true,
-      hideRefs: [],
-      onReport: (one: PushReport) => void reports.push(one),
-    };
-    for await (const _text of write.receivePack(pushOf(step, write.base.objectFormat, pack()), signal, options));
-    for (const report of reports) checkReport(report, "remote");
-  }
-}
-
-function parentsOf(ref: string): readonly string[] {
-  return Array.from(ref.matchAll(/\//g), ({ index }) => ref.slice(0, index));
 }

@@ -1,13 +1,13 @@
 import { type ByteString, CodedError } from "../base/index.ts";
-import { emptyPack, maxPushChanges, type OpenBundle } from "../git/index.ts";
+import type { OpenBundle } from "../git/index.ts";
 import { defaultHead, isRefName, type RefUpdate, zeroOid } from "../refs/index.ts";
 import { createFilled } from "./create-filled.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
-import { type ImportTarget, importRefs } from "./remote-imports.ts";
+import { type ImportedObjects, importRefs, type RefTarget } from "./import-refs.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
 
-/** Moves a repository's refs to `refs`. `pack` is called at most once, for the objects that the repository lacks. */
-type UseContent = (refs: ReadonlyMap<ByteString, string>, pack: () => AsyncIterable<Uint8Array>) => Promise<void>;
+/** Moves a repository's refs to `refs`. */
+type UseContent = (refs: ReadonlyMap<ByteString, string>, objects: ImportedObjects) => Promise<void>;
 
 /** What another storage or a backup has of a repository. */
 export interface Replica extends Omit<CreateOptions, "headChosen"> {
@@ -18,7 +18,7 @@ export interface Replica extends Omit<CreateOptions, "headChosen"> {
 }
 
 /** The repository that becomes a copy. */
-export type ReplicaTarget = Omit<ImportTarget, "openRemote">;
+export type ReplicaTarget = RefTarget;
 
 /** The content of a complete bundle; none without one. */
 export function contentOf(bundle: OpenBundle | undefined): Pick<Replica, "withContent"> {
@@ -59,27 +59,15 @@ function headOf({ head }: Replica): ByteString {
 async function copyRefs(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   if (version.objectFormat !== replica.objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
-  await replica.withContent(version, async (refs, pack) => {
-    const updates = updatesTo(version, refs);
-    let isSent = false;
-    const objects = async function* (): AsyncGenerator<Uint8Array> {
-      const chunks = isSent ? [emptyPack(version.objectFormat)] : pack();
-      isSent = true;
-      yield* chunks;
-    };
-    // More refs than one transaction takes move in several. The first pack has the objects of all.
-    for (let at = 0; at < updates.length; at += maxPushChanges)
-      await importRefs(target, updates.slice(at, at + maxPushChanges), objects, signal);
-  });
+  await replica.withContent(version, (refs, objects) => importRefs(target, updatesTo(version, refs), objects, signal));
 }
 
-/** The updates that give a version exactly these refs. Deletions come first, and its symbolic refs stay. */
+/** The updates that give a version exactly these refs. Its symbolic refs stay. */
 function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
   const zero = zeroOid(version.objectFormat);
   const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...refs.keys()]);
   return [...names]
     .filter((ref) => isRefName(ref) && !version.symbolicRefs.has(ref))
     .map((ref) => ({ ref, oldOid: version.refs.get(ref)?.oid ?? zero, newOid: refs.get(ref) ?? zero }))
-    .filter(({ oldOid, newOid }) => oldOid !== newOid)
-    .sort((one, other) => Number(other.newOid === zero) - Number(one.newOid === zero));
+    .filter(({ oldOid, newOid }) => oldOid !== newOid);
 }

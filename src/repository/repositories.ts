@@ -128,8 +128,11 @@ export interface RepositoryWrite extends AsyncDisposable {
   /** Serves one push of `git-receive-pack`: takes the objects into the quarantine, checks them, commits, and reports on each ref. */
   receivePack(body: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: PushOptions): AsyncIterable<Uint8Array>;
 
-  /** Makes the objects of a pack durable although no ref reaches them. They stay until the repository is pruned. Errors: `git_failed`, those of `commit`. */
-  keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void>;
+  /**
+   * Makes the objects of a pack durable although no ref reaches them. They stay until the repository is pruned. Errors: `git_failed`, those of
+   * `commit`; in an import, `failed_precondition` if the pack is refused.
+   */
+  keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void>;
 
   /**
    * Makes checked objects durable and moves the refs. Each ref moves only if it has the old value that its update

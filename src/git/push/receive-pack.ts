@@ -1,4 +1,4 @@
-import { abortable, type ByteString } from "../../base/index.ts";
+import { abortable, type ByteString, CodedError } from "../../base/index.ts";
 import type { LocalPack, RefUpdate } from "../../refs/index.ts";
 import type { PushReport, ReceivePackOptions } from "../git.ts";
 import { gitFailed } from "../processes/process-gate.ts";
@@ -14,6 +14,7 @@ import { pumpProgress } from "./push-progress.ts";
 import { mayHaveMoved, type PushOutcome, pushReport, unknownOutcome } from "./push-report.ts";
 import { readPushRequest } from "./push-request.ts";
 import { Quarantine } from "./quarantine.ts";
+import { unpackProblem } from "./unpack-problem.ts";
 
 export interface ReceivePackLimits extends PushLimits {
   /** The commands and options of a push may have this many bytes. Default: 32 MiB. */
@@ -34,10 +35,23 @@ export class ReceivePack {
     return abortOnReturn(options.signal, (signal) => this.#run(view, body, { ...options, signal }));
   }
 
-  async takePack(view: RepositoryView, quarantineDir: string, pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<LocalPack> {
-    const quarantine = new Quarantine(quarantineDir, await view.snapshot(signal), this.#deps);
+  async takePack(
+    view: RepositoryView,
+    quarantineDir: string,
+    pack: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+    { isImport = false }: Pick<ReceivePackOptions, "isImport"> = {},
+  ): Promise<LocalPack> {
+    const deps = isImport ? { ...this.#deps, fsckFlags: this.#deps.importFsckFlags } : this.#deps;
+    const quarantine = new Quarantine(quarantineDir, await view.snapshot(signal), deps);
     const { maxPackBytes } = this.#limits;
-    return await quarantine.indexPack(pack[Symbol.asyncIterator](), { maxPackBytes, onStderr: undefined, signal });
+    try {
+      return await quarantine.indexPack(pack[Symbol.asyncIterator](), { maxPackBytes, onStderr: undefined, signal });
+    } catch (cause) {
+      const problem = isImport ? unpackProblem(cause, quarantine.directories) : undefined;
+      if (!problem) throw cause;
+      throw new CodedError("failed_precondition", `the repository refuses the objects of the source: ${problem.reason}`, {}, { cause });
+    }
   }
 
   async disconnected(

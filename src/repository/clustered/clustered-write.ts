@@ -88,12 +88,13 @@ export class ClusteredWrite implements RepositoryWrite {
     return { inspection, publish: inspection.through(publish), ...(inspection.mayJoin ? { join: inspection.through(join) } : {}) };
   }
 
-  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
-    const pack = await this.#deps.git.takePack(this.#lease, await this.quarantineDir(), objects, signal);
+  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
+    const pack = await this.#deps.git.takePack(this.#lease, await this.quarantineDir(), objects, signal, options);
+    if (pack.objectCount === 0) return;
     await this.commit({ commands: [], atomic: true, pack, isPush: false }, signal);
     const { path, pruneEpoch, objectFormat } = this.#lease.generation;
     const newest = this.#deps.storage.lastKnown(path)?.generation;
-    if (!pack || !newest || newest.pruneEpoch === pruneEpoch) return;
+    if (!newest || newest.pruneEpoch === pruneEpoch) return;
     // The new objects may reuse unreachable ones that a prune has dropped meanwhile. With no ref to update, the commit did not check that.
     if ((await this.#disconnected(newest, await objectsAsUpdates(pack.indexFile, objectFormat), signal)).length === 0) return;
     throw new CodedError(

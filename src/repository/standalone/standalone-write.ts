@@ -69,9 +69,10 @@ export class StandaloneWrite implements RepositoryWrite {
     });
   }
 
-  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
+  async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
     const { view, relativePath, journalDir, quarantineDir } = this.#target;
-    const pack = await this.#deps.git.takePack(view, quarantineDir, objects, signal);
+    const pack = await this.#deps.git.takePack(view, quarantineDir, objects, signal, options);
+    if (pack.objectCount === 0) return;
     const target = { relativePath, journalDir, refStorage: view.config.refStorage, snapshot: await view.snapshot(signal) };
     await using _move = await RefMove.begin(target, { updates: [], atomic: true, pack }, this.#deps);
   }

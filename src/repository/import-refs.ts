@@ -1,0 +1,115 @@
+import { type Caller, CodedError, neverAborted, type RepositoryName } from "../base/index.ts";
+import { emptyPack, maxPushChanges, type PushReport, pushOf } from "../git/index.ts";
+import { isZeroOid, type RefUpdate } from "../refs/index.ts";
+import { checkReport } from "./bundles.ts";
+import { checkHistory } from "./check-history.ts";
+import type { Repositories } from "./repositories.ts";
+
+/** A repository whose refs are imported. */
+export interface RefTarget {
+  readonly repositories: Repositories;
+  readonly name: RepositoryName;
+  readonly caller: Caller;
+}
+
+/**
+ * Yields a pack for the updates that delete nothing, and is called at most once. "stored" if the caller has verified that the repository has
+ * their whole history.
+ */
+export type ImportedObjects = ((updates: readonly RefUpdate[]) => AsyncIterable<Uint8Array>) | "stored";
+
+/**
+ * Moves refs without hooks, in one transaction if possible. More than `batchSize` updates take several, and so does a ref `a/b` that replaces `a`
+ * or the reverse. No ref moves before all objects are checked and stored. Errors: those of `Repositories.write`, `failed_precondition`.
+ */
+export async function importRefs(
+  target: RefTarget,
+  updates: readonly RefUpdate[],
+  objects: ImportedObjects,
+  signal: AbortSignal,
+  batchSize: number = maxPushChanges,
+): Promise<void> {
+  const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
+  const deletions = updates.filter(({ newOid }) => isZeroOid(newOid));
+  const isInTheWay = collidesWith(kept);
+  const clearing = batchesOf(deletions.filter(isInTheWay), batchSize);
+  const moving = batchesOf([...kept, ...deletions.filter((update) => !isInTheWay(update))], batchSize);
+  const isAtomic = clearing.length + moving.length <= 1;
+  if (!isAtomic && objects !== "stored" && kept.length > 0) await storeObjects(target, kept, objects(kept), signal);
+  const rest = isAtomic || objects === "stored" ? objects : undefined;
+  let committed = 0;
+  try {
+    for (const batch of [...clearing, ...moving]) {
+      await transact(target, batch, rest, signal);
+      committed++;
+    }
+  } catch (error) {
+    for (const batch of clearing.slice(0, committed)) await undo(target, batch);
+    throw error;
+  }
+}
+
+/** Stores a pack, and checks that the updates then lack no object. */
+async function storeObjects(
+  { repositories, name, caller }: RefTarget,
+  updates: readonly RefUpdate[],
+  pack: AsyncIterable<Uint8Array>,
+  signal: AbortSignal,
+): Promise<void> {
+  {
+    await using write = await repositories.write(name, signal, caller);
+    await write.keep(pack, signal, { isImport: true });
+  }
+  await using version = await repositories.open(name, signal, { toWrite: true });
+  await checkHistory(version, updates, signal);
+}
+
+async function transact(
+  { repositories, name, caller }: RefTarget,
+  updates: readonly RefUpdate[],
+  objects: ImportedObjects | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  await using write = await repositories.write(name, signal, caller);
+  const { objectFormat } = write.base;
+  const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
+  const pack = async function* (): AsyncGenerator<Uint8Array> {
+    if (kept.length > 0) yield* typeof objects === "function" ? objects(kept) : [emptyPack(objectFormat)];
+  };
+  const reports: PushReport[] = [];
+  const options = {
+    runsHooks: false,
+    isPush: false,
+    isImport: true,
+    hideRefs: [],
+    known: objects === "stored" ? ("history" as const) : undefined,
+    onReport: (one: PushReport) => void reports.push(one),
+  };
+  for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack()), signal, options));
+  for (const report of reports) checkReport(report, "source");
+}
+
+/** Recreates deleted refs, also after a cancellation. The repository refuses that if their successors have arrived. */
+async function undo(target: RefTarget, deletions: readonly RefUpdate[]): Promise<void> {
+  const creations = deletions.map(({ ref, oldOid, newOid }) => ({ ref, oldOid: newOid, newOid: oldOid }));
+  await transact(target, creations, undefined, neverAborted).catch((error: unknown) => {
+    if (!CodedError.is(error)) throw error;
+  });
+}
+
+/** Tests whether a ref's name is a directory of one of `others`, or the reverse. */
+function collidesWith(others: readonly RefUpdate[]): (update: RefUpdate) => boolean {
+  const names = new Set(others.map(({ ref }) => ref));
+  const directories = new Set(others.flatMap(({ ref }) => parentsOf(ref)));
+  return ({ ref }) => directories.has(ref) || parentsOf(ref).some((parent) => names.has(parent));
+}
+
+function parentsOf(ref: string): readonly string[] {
+  return Array.from(ref.matchAll(/\//g), ({ index }) => ref.slice(0, index));
+}
+
+function batchesOf(updates: readonly RefUpdate[], size: number): readonly (readonly RefUpdate[])[] {
+  const batches: (readonly RefUpdate[])[] = [];
+  for (let at = 0; at < updates.length; at += size) batches.push(updates.slice(at, at + size));
+  return batches;
+}
