@@ -92,6 +92,15 @@ describe("servers that reject the WAL functions", () => {
     expect([await readPort(lb), await inSession(lb, 2, () => readPort(lb))]).toEqual([replica.port, replica.port]);
   });
 
+  test("are named by `gitaly check`, with the server's error", async () => {
+    const named = async () => {
+      const result = await databaseCheck(asApp(cluster.primary), asApp(replica));
+      return result?.ok === true && /rejects the WAL functions.*permission denied/.test(result.message);
+    };
+    // The check waits only a second for the servers' first response.
+    await until("the check names them", named, 60_000);
+  });
+
   // This test must run last, since it promotes the replica.
   test("still fail over", async () => {
     await using lb = await createLoadBalancer({ ...options, primary: asApp(cluster.primary), replicas: [asApp(replica)] });
