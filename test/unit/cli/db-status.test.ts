@@ -62,3 +62,10 @@ test("db status for people is a table with reasons, and fails where there is no 
   expect(none.code).toBe(1);
   expect(JSON.parse(none.stdout)).toMatchObject({ primary: null, discovery_age_seconds: null });
 });
+
+test("db status tells servers behind one pooler apart, and explains rejected WAL functions", async () => {
+  const servers = [{ ...primary, host: "[::1]:6432/app", reason: "no_wal_position" }];
+  const { stdout } = await status("db status --json", servers);
+  expect(JSON.parse(stdout).primary).toMatchObject({ host: "::1", port: 6432, name: "[::1]:6432/app" });
+  expect((await status("db status", servers)).stdout).toContain("reads that must see a write use the primary");
+});
