@@ -2,6 +2,7 @@ import { setTimeout as pace } from "node:timers/promises";
 import type pg from "pg";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type CodedError, systemClock } from "../../src/base/index.ts";
+import { Host } from "../../src/db/hosts/host.ts";
 import { asPool, createLoadBalancer, type GivenLoadBalancerOptions, parseLsn } from "../../src/db/index.ts";
 import { MemoryStickingStore } from "../../src/db/sticking/memory-sticking-store.ts";
 import { WriteBatch } from "../../src/db/sticking/write-positions.ts";
@@ -80,6 +81,22 @@ describe("when a replica has the last write", () => {
     client.release();
   });
 
+  test("a pool reads it although the primary had further WAL that it never flushed", async () => {
+    await using lb = await open();
+    const pool = asPool(lb);
+    const written = Host.prototype.written;
+    const unflushed = vi.spyOn(Host.prototype, "written").mockImplementation(async function (this: Host, signal) {
+      // Stands for a concurrent transaction's WAL.
+      const end = await written.call(this, signal);
+      return end && { ...end, lsn: end.lsn + 1_000_000n, committedLsn: end.committedLsn ?? end.lsn };
+    });
+    onTestFinished(() => unflushed.mockRestore());
+    const read = await insertAndWait((text) => pool.query(text));
+    await cluster.caughtUp();
+    await crashPrimary();
+    expect((await pool.query(read)).rows).toEqual([{ n: 1 }]);
+  });
+
   test("a pool reads it after the primary has turned read-only", async () => {
     await using lb = await open();
     const pool = asPool(lb);
@@ -128,15 +145,22 @@ test("while no replica has the last write, reads fail and say so; they work once
 });
 
 test("a read on a half-open connection to a live replica is retried", async () => {
-  let dropsNext = false;
-  const rewrite = (chunk: Buffer) => (dropsNext && chunk.includes("port\0") ? Buffer.alloc(0) : chunk);
+  let dropped = false;
+  const rewrite = (chunk: Buffer) => {
+    dropped ||= chunk.includes("port\0");
+    return dropped ? Buffer.alloc(0) : chunk;
+  };
   await using front = await startTcpFront(replica.port, { rewrite });
   await using clock = new DrivenClock();
-  const options = { ...patientDatabase, primary: cluster.primary.url, replicas: [`127.0.0.1:${front.port}`], statementTimeoutMs: 1000 };
-  await using lb = await createLoadBalancer(options, { clock });
+  const options = { ...patientDatabase, primary: cluster.primary.url, replicas: [`127.0.0.1:${front.port}`] };
+  await using lb = await createLoadBalancer({ ...options, replicaCheckIntervalMs: 3_600_000 }, { clock });
   await allUsable(lb);
-  dropsNext = true;
-  expect(await readPort(lb)).toBe(cluster.primary.port);
+  clock.stepMs = 0;
+  const port = readPort(lb);
+  await until("the response is lost", () => dropped);
+  await clock.advance(31_001);
+  expect(await port).toBe(cluster.primary.port);
+  clock.stepMs = 2;
 });
 
 describe("with a synchronous replica and 200 writes a second", () => {

@@ -21,7 +21,7 @@ describe.skipIf(missing !== undefined)("PgBouncer with its default startup param
   let cluster: PostgresCluster;
   let standby: PostgresServer;
   beforeAll(async () => {
-    cluster = await startPostgresCluster({ replicas: 1 });
+    cluster = await startPostgresCluster({ replicas: 1, others: 1 });
     [standby] = cluster.replicas as [PostgresServer];
     await cluster.sql(cluster.primary, "CREATE TABLE t (id int)");
     await cluster.caughtUp();
@@ -44,6 +44,15 @@ describe.skipIf(missing !== undefined)("PgBouncer with its default startup param
     expect(lb.status.map(({ host, role }) => `${host} ${role}`)).toEqual([`${address}/app primary`, `${address}/reader replica`]);
     expect([await readPort(lb), await lb.usePrimary(() => readPort(lb))]).toEqual([standby.port, cluster.primary.port]);
     expect(primaryOf(lb, { maxCheckAgeMs: 600_000 })).toBe(address);
+  });
+
+  test("a logical replica that would accept writes through the pooler is not used", async () => {
+    const [logical] = cluster.others as [PostgresServer];
+    await cluster.sql(logical, "CREATE SUBSCRIPTION s CONNECTION 'host=127.0.0.1' PUBLICATION p WITH (connect = false)");
+    await using pooler = await startPgbouncer({ serverPort: logical.port });
+    await using lb = await createLoadBalancer({ ...patientDatabase, primary: cluster.primary.url, replicas: [pooler.url] });
+    await until("it is refused", () => lb.status.some(({ usable, reason }) => !usable && reason === "not_read_only"));
+    expect(await readPort(lb)).toBe(cluster.primary.port);
   });
 
   describe.each(["session", "transaction"] as const)("in %s mode", (mode) => {

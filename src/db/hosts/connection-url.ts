@@ -8,6 +8,8 @@ export interface ServerAddress {
   readonly database: string;
   /** Equal for URLs that lead to the same sessions. A pooler or proxy may route by database, user or `options`. */
   readonly identity: string;
+  /** The part of the identity that is not HOST:PORT. */
+  readonly login: string;
 }
 
 /** Which of several servers to use, as in libpq. */
@@ -92,7 +94,8 @@ function addressOf(url: URL, key: string): ServerAddress {
   const name = hostPort(host, port);
   const user = setting("user", url.username) ?? "";
   const database = decodeUrlPart(url.pathname.slice(1)) || process.env["PGDATABASE"] || "";
-  return { url: url.href, name, database, identity: JSON.stringify([name, user, database || user, setting("options", "") ?? ""]) };
+  const login = JSON.stringify([user, database || user, setting("options", "") ?? ""]);
+  return { url: url.href, name, database, login, identity: `${name} ${login}` };
 }
 
 function distinctByName(servers: readonly ServerAddress[]): ServerAddress[] {

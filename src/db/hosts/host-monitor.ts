@@ -180,10 +180,10 @@ export class HostMonitor implements AsyncDisposable {
     }
   }
 
-  /** With the switch on, replaces the connections to all servers. At most once per check interval, since failures come in bursts. */
-  #releaseAll(): void {
+  /** With the switch on, replaces the connections to all servers. Failures come in bursts, so not within `gapMs` of the last time. */
+  #releaseAll(gapMs = this.#options.replicaCheckIntervalMs): void {
     const nowMs = this.#deps.clock.monotonic();
-    if (!this.#options.forceReleaseHosts || nowMs - this.#releasedAtMs < this.#options.replicaCheckIntervalMs) return;
+    if (!this.#options.forceReleaseHosts || nowMs - this.#releasedAtMs < gapMs) return;
     this.#releasedAtMs = nowMs;
     for (const server of this.#servers.values()) server.releaseConnections();
   }
@@ -276,7 +276,7 @@ export class HostMonitor implements AsyncDisposable {
       if (role) server.assume(role);
     }
     this.#deps.log.topology(decided);
-    if (decided.primary !== this.#topology.primary) this.#releaseAll();
+    if (decided.primary !== this.#topology.primary) this.#releaseAll(0);
     this.#topology = decided;
     if (decided.verified) this.#verifiedAtMs = this.#deps.clock.monotonic();
     const facts = decided.primary === undefined ? undefined : this.#servers.get(decided.primary)?.facts;

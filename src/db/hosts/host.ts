@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type pg from "pg";
 import { abortable, type Clock, CodedError, forgetAbort, onAbort, startDeadline } from "../../base/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
-import { type Position, parseLsn } from "../position/position.ts";
+import type { Position } from "../position/position.ts";
 import { requestCancel } from "./cancel-request.ts";
 import { ConnectionPool, type PooledConnection, type Waiter } from "./connection-pool.ts";
 import type { ServerAddress } from "./connection-url.ts";
@@ -15,9 +15,10 @@ import { PreparedTexts } from "./prepared-texts.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
 import { resetSession } from "./reset-session.ts";
 import { type AnnouncedRole, clientConfig, RoleClient } from "./role-client.ts";
-import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, type WrittenRow, writtenSql } from "./server-facts.ts";
+import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts } from "./server-facts.ts";
 import { type SessionDefaults, startupSettings } from "./session-defaults.ts";
 import { Statement, type StatementDeps } from "./statement.ts";
+import { namesCommitSetting, type WalEnd, type WalEndRow, walEndOf, walEndSql } from "./wal-end.ts";
 
 export { defaultHostOptions, type HostOptions } from "./host-options.ts";
 
@@ -77,6 +78,7 @@ export class Host {
   readonly #statements: StatementDeps;
   readonly #cancels = new Set<Promise<void>>();
   #doubted = false;
+  #mayCommitAsynchronously = false;
   /** Consecutive failed connects. */
   #failedConnects = 0;
   /** Connections that were opened until this time are not reused. */
@@ -119,7 +121,8 @@ export class Host {
       ),
       running: this.#running,
       single: role === "replica",
-      onSend: ({ client }) => {
+      onSend: ({ client }, query) => {
+        if (role === "primary") this.#mayCommitAsynchronously ||= namesCommitSetting(query);
         if (limitMs === 0) return;
         if (!client.hasOurTimeout) this.#toCancel.watch();
         this.#toFail.watch();
@@ -198,9 +201,9 @@ export class Host {
   }
 
   /** The end of the primary's log, which covers everything committed so far. Undefined if the server is not a primary. */
-  async written(signal: AbortSignal): Promise<Position | undefined> {
-    const row = await this.#walRow<WrittenRow>(writtenSql, signal);
-    return row && { systemId: row.system_id, timeline: row.timeline, lsn: parseLsn(row.write_lsn) };
+  async written(signal: AbortSignal): Promise<WalEnd | undefined> {
+    const row = await this.#walRow<WalEndRow>(walEndSql, signal);
+    return row && walEndOf(row, this.#mayCommitAsynchronously);
   }
 
   /** Waits for running statements, then closes all connections. */

@@ -89,17 +89,6 @@ export function factsSql(depth: ProbeDepth, options: { origins: boolean; legacy:
   return depth === "role" ? roleSql : fullSql(options.legacy, options.origins);
 }
 
-/** Queries only the end of a primary's log, at a fraction of a check's cost. Returns no row on a standby. */
-export const writtenSql = `SELECT (SELECT system_identifier::text FROM pg_control_system()) AS system_id,
-  ('x' || substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8))::bit(32)::int AS timeline,
-  pg_current_wal_insert_lsn()::text AS write_lsn WHERE NOT pg_is_in_recovery()`;
-
-export interface WrittenRow {
-  readonly system_id: string;
-  readonly timeline: number;
-  readonly write_lsn: string;
-}
-
 /** The only row of the answer. */
 export interface FactsRow {
   readonly in_recovery: boolean;

@@ -55,7 +55,16 @@ export class Server {
 
   get candidate(): Candidate {
     const { hint, verdict, mayWrite } = this.listed;
-    return { name: this.name, hint, verdict, mayWrite, facts: this.facts, missed: this.misses > 0, wasStandby: this.#wasStandby };
+    return {
+      name: this.name,
+      hint,
+      verdict,
+      mayWrite,
+      facts: this.facts,
+      missed: this.misses > 0,
+      wasStandby: this.#wasStandby,
+      login: this.listed.address.login,
+    };
   }
 
   get role(): RoleVerdict {
@@ -138,17 +147,23 @@ export class Server {
   }
 
   /** Updates the health from the latest check. Called once per check. */
-  judge(primary: KnownPrimary, limits: LagOptions & LagSwitches): void {
+  judge(primary: KnownPrimary, limits: LagOptions & LagSwitches & { readonly readOnlyReplicas: boolean }): void {
     if (this.role.role === "none") this.health = takenOut(this.health, this.role.reason);
     else if (this.misses > 0 || !this.facts) this.health = failed(this.health, this.missReason, this.#options);
     else if (this.connectFailure !== "") this.health = takenOut(this.health, this.connectFailure);
     else if (this.role.role === "primary") this.health = passed(this.health, this.#deps.clock.monotonic(), this.#options);
+    else if (limits.readOnlyReplicas && this.#wouldAcceptWrites(this.facts)) this.health = takenOut(this.health, "not_read_only");
     else {
       this.#verdict = judge(this.facts, primary, this.#verdict, limits);
       this.health = this.#verdict.usable
         ? passed(this.health, this.#deps.clock.monotonic(), this.#options)
         : failed(this.health, this.#verdict.reason, this.#options);
     }
+  }
+
+  /** A logical replica accepts writes, and through a pooler we cannot make its connections read-only. */
+  #wouldAcceptWrites({ subscriber, readOnly }: ServerFacts): boolean {
+    return subscriber && !readOnly && this.probe.sessionDefaults?.pooled === true;
   }
 
   /** Takes the server out of use after a failed request. */

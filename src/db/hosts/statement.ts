@@ -23,7 +23,7 @@ export interface StatementDeps {
   /** Uses the extended protocol, which accepts only a single statement. */
   readonly single: boolean;
   /** Called before a statement is sent. */
-  readonly onSend: (connection: PooledConnection) => void;
+  readonly onSend: (connection: PooledConnection, query: SqlQuery) => void;
   /** Converts an error of the pool into the caller's error. */
   readonly refusal: (error: unknown) => unknown;
   /** Handles a failed statement. The caller receives the error afterwards. */
@@ -107,7 +107,7 @@ export class Statement implements Waiter {
     try {
       if (this.#call.query.text.includes("\0")) throw new CodedError("invalid_argument", "an SQL text must not contain a NUL character");
       this.#call.query.observer?.started(this.#runningOn(connection));
-      onSend(connection);
+      onSend(connection, this.#call.query);
       this.#send(connection, this.#options?.prepare === true);
     } catch (error) {
       this.#fail(error);

@@ -15,6 +15,8 @@ export interface Candidate {
   readonly missed?: boolean;
   /** An earlier check found it in recovery. */
   readonly wasStandby?: boolean;
+  /** The user, database and options of its URL. */
+  readonly login?: string;
 }
 
 /** Identifies the database's log. Once it is known, no server with another log becomes primary. */
@@ -114,13 +116,15 @@ function sourceReason(one: Candidate, all: readonly Candidate[], identity: Ident
   return one.verdict === "replica" && identity && (one.facts?.timeline ?? 0) <= identity.timeline ? "not_confirmed" : "";
 }
 
-/** Counts a server with two names once, under the name in use. */
+/** Counts a server with two names once, under the name in use. The primary's URL wins over one with another login, which may lack privileges. */
 function distinct(writers: readonly Candidate[], inUse: string | undefined): Candidate[] {
   const byServer = new Map<string | undefined, Candidate>();
   for (const one of writers) {
     const key = serverKey(one.facts);
     const other = byServer.get(key);
-    if (!other || one.name === inUse || (one.hint === "primary" && other.name !== inUse)) byServer.set(key, one);
+    const byHint = other && one.login !== other.login && (one.hint === "primary") !== (other.hint === "primary");
+    const wins = byHint ? one.hint === "primary" : one.name === inUse || (one.hint === "primary" && other?.name !== inUse);
+    if (!other || wins) byServer.set(key, one);
   }
   return [...byServer.values()];
 }

@@ -71,8 +71,8 @@ function isInTime(facts: ServerFacts, history: WalHistory | undefined, limits: L
   const limitMs = limits.maxReplicationLagTimeMs * (limits.doubleReplicationLagTime ? 2 : 1);
   const lag = replayLsn === undefined ? undefined : history?.lagOf(replayLsn, checkedAtMs);
   if (lag && lag.ms > limitMs) return false;
-  // It has replayed no transaction since its start, and may never have reached the primary.
-  if (replayDelayMs === undefined) return undefined;
+  // A standby that has replayed no transaction since its start and does not stream may never have reached the primary.
+  if (replayDelayMs === undefined) return lag?.exact && facts.streaming ? true : undefined;
   if (lag?.exact) return true;
   // The missing WAL is younger than the newest replayed transaction.
   const silentMs = history?.flushed ? Math.max(0, checkedAtMs - history.respondedAtMs) : 0;

@@ -3,8 +3,10 @@ import { abortable, backgroundClock, type Clock, neverAborted, SingleFlight, sta
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 import type { Host } from "../hosts/host.ts";
 import type { HostList, ReplicaState } from "../hosts/host-list.ts";
+import type { WalEnd } from "../hosts/wal-end.ts";
 import { isReached, type Position, unknownPosition } from "../position/position.ts";
 import type { Session } from "../session.ts";
+import { MemoryStickingStore } from "./memory-sticking-store.ts";
 import { OwnWrites } from "./own-writes.ts";
 import type { StickingStore } from "./sticking-store.ts";
 import { type Found, StoredPositions, type StoredPositionsOptions } from "./stored-positions.ts";
@@ -167,15 +169,16 @@ export class Sticking {
     session.announced = undefined;
     const { keys, token } = session.binding;
     if ((keys.length === 0 && !token) || !this.#matters) return;
-    const isLatest = keys.every((key) => this.#latest.get(key) === announced?.number);
+    // Only a store of this process shows that no other session has written for these keys since.
+    const isLatest = this.#deps.store instanceof MemoryStickingStore && keys.every((key) => this.#latest.get(key) === announced?.number);
     const number = this.#take(keys);
     const current = await this.written();
-    // An earlier position does for a primary that has failed since, unless another session has written for these keys.
-    const position = current.systemId === "" && isLatest ? (lastWrite?.position ?? current) : current;
+    // The position of the session's last write does for a primary that has failed since.
+    const position = current.systemId === "" ? (lastWrite?.position ?? current) : current;
     // No write was confirmed to the caller. Keys without a position would send all their reads to a primary that is unavailable.
     if (position.systemId === "" && !session.acknowledged) return;
     await token?.write([this.#database], position);
-    await this.#stored.write(this.#current(keys, number), position);
+    await this.#stored.write(this.#current(keys, number), isLatest ? position : current);
   }
 
   /** Stores the primary's current position for every key. Never rejects. */
@@ -301,7 +304,7 @@ export class Sticking {
     if (all) this.#stored.release(found);
   }
 
-  async #askPrimary(): Promise<Position> {
+  async #askPrimary(): Promise<WalEnd> {
     using deadline = startDeadline(this.#deps.clock, this.#options.primaryPositionTimeoutMs);
     try {
       const position = await this.#deps.hosts.snapshot.primary?.host.written(deadline.signal);

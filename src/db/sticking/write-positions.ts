@@ -1,4 +1,5 @@
 import type { Clock } from "../../base/index.ts";
+import type { WalEnd } from "../hosts/wal-end.ts";
 import type { Position } from "../position/position.ts";
 import { NextFlight } from "./next-flight.ts";
 
@@ -16,8 +17,7 @@ export class WriteBatch {
   }
 
   locate(position: Position): void {
-    // At the start of a page the insert position is behind the page's header, where no record ends.
-    this.#position = position.lsn % pageBytes === pageHeaderBytes ? { ...position, lsn: position.lsn - pageHeaderBytes } : position;
+    this.#position = position;
   }
 
   deferTo(later: WriteBatch): void {
@@ -25,8 +25,6 @@ export class WriteBatch {
   }
 }
 
-const pageBytes = 8192n;
-const pageHeaderBytes = 24n;
 // Up to 400 writes a second get a query each, in bursts of 4. Beyond that the queries would slow the writes down.
 const promptGapMs = 2.5;
 const promptBurst = 4;
@@ -40,7 +38,7 @@ export class WritePositions {
   /** The batch of this process's latest acknowledged write. */
   latest: WriteBatch | undefined;
   readonly #clock: Clock;
-  readonly #queryPrimary: () => Promise<Position>;
+  readonly #queryPrimary: () => Promise<WalEnd>;
   readonly #flight = new NextFlight(() => this.#query());
   /** The batch that the next query covers. */
   #open: WriteBatch | undefined;
@@ -50,7 +48,7 @@ export class WritePositions {
   #calmAtMs = Number.NEGATIVE_INFINITY;
 
   /** `queryPrimary` never rejects. Its position's system is "" if the primary does not respond. */
-  constructor(queryPrimary: () => Promise<Position>, clock: Clock) {
+  constructor(queryPrimary: () => Promise<WalEnd>, clock: Clock) {
     this.#queryPrimary = queryPrimary;
     this.#clock = clock;
   }
@@ -86,8 +84,9 @@ export class WritePositions {
   async #query(): Promise<Position> {
     const batch = this.#open;
     this.#open = undefined;
-    const position = await this.#queryPrimary();
-    if (batch) this.#settle(batch, position);
+    const { committedLsn, ...position } = await this.#queryPrimary();
+    // Other sessions' unflushed WAL dies with the primary, so no replica would ever reach the end.
+    if (batch) this.#settle(batch, { ...position, lsn: committedLsn ?? position.lsn });
     return position;
   }
 

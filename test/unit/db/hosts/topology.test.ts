@@ -229,3 +229,12 @@ test("whatever servers report over time, the primary always accepts writes and i
     { numRuns: 500, seed: 11 },
   );
 });
+
+test("the primary's URL takes over from another login on the same server", () => {
+  const shared = { verdict: undefined, mayWrite: true, facts: primaryFacts() };
+  const logins = [
+    { ...shared, name: "rw", login: "rw", hint: "primary" },
+    { ...shared, name: "ro", login: "ro", hint: "replica" },
+  ] as const;
+  expect(decideTopology(logins, { identity: { systemId: "7000", timeline: 1 }, primary: "ro" }).primary).toBe("rw");
+});

@@ -150,6 +150,14 @@ describe("with the history of the primary's WAL", () => {
     expect(judge(facts, at(big, { history }), undefined, limits)).toMatchObject({ usable: reason === "", reason });
   });
 
+  test("time also decides for a streaming standby that has replayed no transaction", () => {
+    const history = new WalHistory();
+    for (const lsn of [1000n, big]) history.record({ systemId: "7000", timeline: 1, lsn }, lsn, 0);
+    const usable = (streaming: boolean) =>
+      judge(standbyFacts({ replayDelayMs: undefined, streaming }), at(big, { history }), undefined, limits).usable;
+    expect([usable(true), usable(false)]).toEqual([true, false]);
+  });
+
   test("a long history keeps its oldest and its recent samples", () => {
     const history = new WalHistory();
     for (let i = 0; i <= 20_000; i++) history.record({ systemId: "7000", timeline: 1, lsn: BigInt(i + 1) }, 0n, i);

@@ -57,10 +57,3 @@ test("a failed query is retried, but not forever", async () => {
     expect([primary.queries, batch.position]).toEqual([queries, position]);
   }
 });
-
-test("a position right behind a page header is the page's start, which a replica can reach", async () => {
-  const { clock, write } = scene(at(8192n + 24n));
-  const batch = write();
-  await clock.advance(1);
-  expect(batch.position).toEqual(at(8192n));
-});
