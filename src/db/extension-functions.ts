@@ -28,6 +28,22 @@ export const extensionFunctions: ReadonlySet<string> = new Set(
     .split(/\s+/),
 );
 
+/** The commonly used functions of PostGIS, without their prefix `st_`. */
+const postgis = `
+  area asbinary asewkb asewkt asgeojson asgml askml asmvt asmvtgeom assvg astext azimuth boundary buffer centroid closestpoint clusterdbscan
+  clusterkmeans collect collectionextract concavehull contains containsproperly convexhull coveredby covers crosses dfullywithin difference
+  dimension disjoint distance distancesphere distancespheroid dump dumppoints dwithin endpoint envelope equals expand extent exteriorring
+  flipcoordinates force2d force3d geogfromtext geogfromwkb geographyfromtext geohash geometryn geometrytype geomfromewkb geomfromewkt
+  geomfromgeojson geomfromtext geomfromwkb geometryfromtext intersection intersects isclosed isempty issimple isvalid isvalidreason length
+  lineinterpolatepoint linelocatepoint linemerge linesubstring m makebox2d makeenvelope makeline makepoint makepolygon makevalid multi npoints
+  numgeometries numpoints overlaps perimeter point pointfromtext pointn pointonsurface polygon polygonfromtext project relate reverse segmentize
+  setsrid shortestline simplify simplifypreservetopology snap snaptogrid split srid startpoint subdivide symdifference tileenvelope touches
+  transform translate unaryunion union within x xmax xmin y ymax ymin z
+`
+  .trim()
+  .split(/\s+/);
+
 /** The same for PostGIS, pgcrypto's OpenPGP functions, and the built-in hash functions. */
-export const extensionPrefix =
-  /^(st_|postgis_\w*version$|pgp_(key_id|armor_headers|(sym|pub)_(en|de)crypt(_bytea)?)$|hash(text|int[248]|bpchar|name|oid|float[48])(extended)?$)/;
+export const extensionPatterns = new RegExp(
+  String.raw`^(st_(${postgis.join("|")})$|postgis_\w*version$|pgp_(key_id|armor_headers|(sym|pub)_(en|de)crypt(_bytea)?)$|hash(text|int[248]|bpchar|name|oid|float[48])(extended)?$)`,
+);

@@ -1,4 +1,4 @@
-import { extensionFunctions, extensionPrefix } from "./extension-functions.ts";
+import { extensionFunctions, extensionPatterns } from "./extension-functions.ts";
 import { readFunctions } from "./read-functions.ts";
 
 /** What a call of a function may do. `session`: it changes or reads the state of its connection. */
@@ -66,5 +66,5 @@ export function functionEffect(name: readonly string[], pureFunctions: ReadonlyS
   if (runningSql.test(bare) || notBuiltIn.test(bare)) return "unknown";
   if (functionKind(name, pureFunctions) !== "unknown") return "none";
   const mayBeExtension = name.length === 1 || extensionSchemas.has(name[0] ?? "");
-  return mayBeExtension && (extensionFunctions.has(bare) || extensionPrefix.test(bare)) ? "none" : "unknown";
+  return mayBeExtension && (extensionFunctions.has(bare) || extensionPatterns.test(bare)) ? "none" : "unknown";
 }

@@ -85,14 +85,15 @@ describe("a client", () => {
   });
 
   test("that is pinned leaves the pool's connections to others, up to a limit", async () => {
-    const { pool } = await open({ poolSize: 1, queueTimeoutMs: 3000 });
+    const { pool } = await open({ poolSize: 1, queueTimeoutMs: 6000 });
     const clients = await times(5, () => pool.connect());
     for (const client of clients.slice(1)) await client.query("SELECT set_tenant(1)");
     await pool.query("INSERT INTO t VALUES (1)");
     await expect(clients[0]?.query("SELECT set_tenant(1)")).rejects.toMatchObject({ message: expect.stringContaining("pinned") });
-    for (const text of ["BEGIN", "INSERT INTO t VALUES (2)"]) await clients[0]?.query(text);
-    await expect(clients[0]?.query("SELECT set_tenant(1)")).rejects.toMatchObject({ message: expect.stringContaining("pinned") });
-    expect([(await clients[0]?.query("COMMIT"))?.command, await stored()]).toEqual(["ROLLBACK", 1]);
+    // This one is pinned beyond the limit, and gives way to the write.
+    for (const text of ["BEGIN", "SELECT set_tenant(1)", "COMMIT"]) await clients[0]?.query(text);
+    await pool.query("INSERT INTO t VALUES (2)");
+    await expect(clients[0]?.query("SELECT 1")).rejects.toMatchObject({ code: "database_unavailable" });
     for (const client of clients) client.release();
     await until("the pool has its size again", () => pool.totalCount <= 2);
   });
@@ -206,6 +207,8 @@ describe("a read-only transaction", () => {
     for (const text of ["ROLLBACK", "BEGIN READ ONLY"]) await client.query(text);
     expect(await isOnReplica(client)).toBe(true);
     await expect(client.query(unlogged)).rejects.toMatchObject(needsPrimary);
+    for (const text of ["ROLLBACK", "BEGIN READ ONLY", "SELECT 1"]) await client.query(text);
+    await expect(client.query("SELECT txid_current()")).rejects.toMatchObject(needsPrimary);
     client.release();
   });
 
@@ -261,13 +264,14 @@ describe("a burst", () => {
   });
 
   test("of clients that are pinned until their release is not refused", async () => {
-    const { pool } = await open();
-    await times(200, async (n) => {
+    const { pool } = await open({ poolSize: 2 });
+    await times(60, async (n) => {
       const client = await pool.connect();
       for (const text of n % 2 ? ["SELECT writes()"] : ["BEGIN", "SELECT writes()", "COMMIT"]) await client.query(text);
+      await client.query("SELECT pg_sleep(0.3)");
       client.release();
     });
-    expect(await stored()).toBe(200);
+    expect(await stored()).toBe(60);
   });
 
   test("waits for busy connections longer than for a new one", async () => {

@@ -107,22 +107,39 @@ export class ClientSession {
     }
     if (this.#held?.role === "replica" && !this.#held.inTransaction) await this.#checkReplicaServes(this.#held, analysis);
     // State on a replica would keep the client from writing.
-    if (this.#prologue && (pinnedBy !== undefined || analysis.refusedByStandby)) await this.#restartOnPrimary(this.#prologue);
+    if (this.#prologue && (pinnedBy !== undefined || analysis.refusedByStandby)) {
+      await this.#restartOnPrimary(this.#prologue).catch((error: unknown) => {
+        throw analysis.needsReset && CodedError.is(error, "database_unavailable") ? functionNeedsPrimary(error) : error;
+      });
+    }
     const onlyAsksForId = pinnedBy !== undefined && !analysis.leavesState && !analysis.needsReset;
     if (onlyAsksForId && this.#held?.role === "replica") throw needsPrimary(undefined);
     const wasHeld = this.#held !== undefined;
     let held = this.#held ?? (await this.#hold(analysis, text));
-    if (pinnedBy !== undefined) this.#pin ??= this.#backend.pins.tryAcquire(pinnedBy);
     if (pinnedBy !== undefined && !this.#pin && !this.#isIdentified) {
-      // A client that waited with its connection would keep it from others. Its transaction, if any, is rolled back.
-      this.#letGo(false);
-      if (wasHeld) throw this.#backend.pins.refusal(pinnedBy);
-      this.#pin = await this.#backend.pins.acquire(pinnedBy, this.#backend.signal);
-      held = await this.#hold(analysis, text);
+      const { pins, signal } = this.#backend;
+      this.#pin = pins.tryAcquire(pinnedBy) ?? (wasHeld ? this.#pinOnCredit(held) : undefined);
+      if (!this.#pin) {
+        // A client that waited with its connection would keep it from others.
+        this.#letGo(false);
+        this.#pin = await pins.acquire(pinnedBy, signal);
+        held = await this.#hold(analysis, text);
+      }
     }
     if (!wasHeld) this.#process.throwIfCancelled();
     this.#mayHoldLocks ||= analysis.locks === true;
     return held;
+  }
+
+  /** A transaction cannot give its connection up to wait for a permit. It goes on within the pool's size, for a limited time. */
+  #pinOnCredit(held: HeldConnection): Disposable {
+    // Until the permit arrives, this stands in for the timer.
+    this.#parking = { [Symbol.dispose]: () => {} };
+    return this.#backend.pins.acquireLater((isGranted) => {
+      if (isGranted) return held.park();
+      held.cut();
+      held.release();
+    });
   }
 
   /** Whether the client has advanced a sequence on its connection. A function may have, which the transaction's locks show. */
@@ -148,7 +165,8 @@ export class ClientSession {
       }
       if (held.role !== "replica" || errorClass(error) !== "misroute") throw error;
       if (!wasInTransaction && this.#pin) throw this.#stuckOnReplica(held, error);
-      throw isStandbyLimit(error) ? needsPrimary(error) : error;
+      // `txid_current()` is refused like a write, although a read-only transaction on the primary may call it.
+      throw isStandbyLimit(error) || String(error).endsWith("during recovery") ? needsPrimary(error) : error;
     }
   }
 
@@ -239,4 +257,9 @@ export class ClientSession {
 /** Whether a statement changes or uses the state of a connection. */
 function needsConnection({ kind, bound, controlsTransaction, pinnedBy }: Analysis): boolean {
   return bound || controlsTransaction || kind === "transaction" || pinnedBy !== undefined;
+}
+
+function functionNeedsPrimary(cause: CodedError): CodedError {
+  const message = "the primary is unavailable, and a function that may leave state needs it; list stateless functions in pureFunctions";
+  return new CodedError("database_unavailable", message, cause.fields, { cause });
 }

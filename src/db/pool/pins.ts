@@ -37,13 +37,31 @@ export class Pins {
     using deadline = startDeadline(this.#deps.clock, this.#waitMs, signal);
     return await this.#permits.acquire(deadline.signal).catch(() => {
       signal.throwIfAborted();
-      throw this.refusal(reason);
+      const message = "too many clients are pinned to a connection; release them, declare pureFunctions, or raise poolSize";
+      throw new CodedError("database_unavailable", message, { reason, limit: this.#limit }, { retryAfterMs: 1000 });
     });
   }
 
-  refusal(reason: string): CodedError {
-    const message = "too many clients are pinned to a connection; release them, declare pureFunctions, or raise poolSize";
-    return new CodedError("database_unavailable", message, { reason, limit: this.#limit }, { retryAfterMs: 1000 });
+  /**
+   * Waits in the background, for half the time that callers wait for the connection which the client holds meanwhile. Disposing the result
+   * ends the wait or releases the permit.
+   */
+  acquireLater(onSettled: (isGranted: boolean) => void): Disposable {
+    const disposed = new AbortController();
+    const deadline = startDeadline(this.#deps.clock, this.#waitMs / 2, disposed.signal);
+    const acquiring = this.#permits.acquire(deadline.signal).catch(() => undefined);
+    void acquiring.then((permit) => {
+      deadline[Symbol.dispose]();
+      if (disposed.signal.aborted) return;
+      if (!permit) this.#deps.logger.warn("too many clients are pinned; one of them lost its connection", { limit: this.#limit });
+      onSettled(permit !== undefined);
+    });
+    return {
+      [Symbol.dispose]: () => {
+        disposed.abort();
+        void acquiring.then((permit) => permit?.[Symbol.dispose]());
+      },
+    };
   }
 
   /** Reports a client that was released while it held session-level advisory locks. */
@@ -57,8 +75,11 @@ export class Pins {
   #log(reason: string): void {
     if (this.#logged.has(reason) || this.#logged.size >= maxLoggedReasons) return;
     this.#logged.add(reason);
-    this.#deps.logger.info("a client keeps its connection until it is released; list functions that leave no state in pureFunctions", {
-      reason,
-    });
+    this.#deps.logger.info(
+      "a client keeps its connection until it is released; if the cause is a stateless function, list it in pureFunctions",
+      {
+        reason,
+      },
+    );
   }
 }

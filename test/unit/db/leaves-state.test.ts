@@ -35,6 +35,7 @@ test.each([
   ["UPDATE pg_settings SET setting = 'a' WHERE name = 'search_path'", "UPDATE pg_settings"],
   ["SELECT pgp_login()", "function pgp_login"],
   ["SELECT lo_login()", "function lo_login"],
+  ["SELECT st_tenant(1)", "function st_tenant"],
   ["LOAD 'auto_explain'", "LOAD"],
   ["SELECT 1; RESET ROLE", "SET role"],
   [`INSERT INTO t VALUES ${rows((n) => `(${n}, ${n === 8000 ? "mine()" : "'a'"})`)}`, "a text that was not parsed"],
