@@ -149,8 +149,8 @@ export const databaseKeys = {
   "database.overload.max_queued_reads": key(
     "integer",
     integer(0, 1_000_000),
-    "Maximum reads of one kind queued for the primary; more are rejected immediately.",
-    100_000,
+    "Maximum fallback reads queued for the primary; more are rejected immediately.",
+    200,
   ),
   "database.overload.adaptive": key("boolean", flag, "Lowers the limit while the primary is short of connections or failing.", true),
   "database.overload.retry_share": key("number", numberFrom(0, 1), "Retry budget, as a share of all requests.", 0.1),

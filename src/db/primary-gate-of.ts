@@ -11,7 +11,7 @@ export function primaryGateOf(
 ): PrimaryGate | undefined {
   const { servers, hosts } = deps.monitor;
   if (!deps.discovery && servers.filter(({ listed }) => listed.reads !== "never").length < 2) return undefined;
-  const { poolSize, queueTimeoutMs, overload } = options;
+  const { poolSize, queueTimeoutMs, maxQueuedPerServer, overload } = options;
   const strained = () => (hosts.snapshot.primary?.host.outstanding ?? 0) > poolSize;
-  return new PrimaryGate({ ...overload, poolSize, queueTimeoutMs }, { ...deps, shed, strained });
+  return new PrimaryGate({ ...overload, poolSize, queueTimeoutMs, maxQueuedPerServer }, { ...deps, shed, strained });
 }

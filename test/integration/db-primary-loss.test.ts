@@ -223,3 +223,22 @@ describe("with a synchronous replica and 200 writes a second", () => {
     process.stdout.write(`primary killed: ${JSON.stringify({ acknowledged: ids.length, ...counts, withoutSession })}\n`);
   });
 });
+
+test("reads survive the crash of a promoted primary, although its replica then reports the old timeline", async () => {
+  await using own = await startPostgresCluster({ replicas: 2 });
+  const [promoted, follower] = own.replicas as [PostgresServer, PostgresServer];
+  await own.sql(own.primary, "CREATE TABLE t (id int PRIMARY KEY)");
+  await own.caughtUp();
+  await own.primary.stop();
+  await promoted.promote();
+  await follower.follow(promoted);
+  await using lb = await open({ primary: promoted.url, replicas: [follower.url] });
+  const pool = asPool(lb);
+  const read = await insertAndWait((text) => pool.query(text));
+  const [end] = await own.sql(promoted, "SELECT pg_current_wal_flush_lsn()::text AS lsn");
+  const isReplayed = async () => (await own.sql(follower, `SELECT WHERE pg_last_wal_replay_lsn() >= '${end?.["lsn"]}'`)).length === 1;
+  await until("the follower has the write", isReplayed);
+  await promoted.stop();
+  await until("the follower was checked without the primary", () => lb.status.some(({ reason }) => reason === "stale_verdict"));
+  expect((await pool.query(read)).rows).toEqual([{ n: 1 }]);
+});

@@ -157,7 +157,8 @@ describe("a reserved connection", () => {
       const locks = await cluster.sql(cluster.primary, "SELECT objid::int FROM pg_locks WHERE locktype = 'advisory'");
       expect(locks).toEqual([{ objid: 42 }]);
     });
-    expect(await cluster.sql(cluster.primary, "SELECT FROM pg_locks WHERE locktype = 'advisory'")).toEqual([]);
+    // The server notices the closed connection a moment later.
+    await expect.poll(() => cluster.sql(cluster.primary, "SELECT FROM pg_locks WHERE locktype = 'advisory'")).toEqual([]);
     await lb.connection(async (connection) => {
       expect((await connection.query("SHOW statement_timeout")).rows).toEqual([{ statement_timeout: "30s" }]);
       await expect(connection.query("SELECT n FROM scratch")).rejects.toMatchObject({ code: "42P01" });

@@ -59,7 +59,7 @@ export function scene({
   const moves: Session[] = [];
   const registry = createMetrics();
   const metrics = defineDbMetrics(registry, hosts);
-  const limits = { ...defaultOverloadOptions, ...overload, poolSize: 10, queueTimeoutMs: 2000 };
+  const limits = { ...defaultOverloadOptions, ...overload, poolSize: 10, queueTimeoutMs: 2000, maxQueuedPerServer: 1000 };
   const gate = new PrimaryGate(limits, { clock, random, metrics: registry, shed: metrics.shed, strained: () => strained });
   const executor = new Executor(defaultExecutorOptions, {
     hosts,

@@ -15,7 +15,7 @@ import { PreparedTexts } from "./prepared-texts.ts";
 import type { ConnectionUse, QueryResult, SqlQuery } from "./query.ts";
 import { resetSession } from "./reset-session.ts";
 import { type AnnouncedRole, clientConfig, RoleClient } from "./role-client.ts";
-import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts } from "./server-facts.ts";
+import { type FactsRow, factsOf, factsSql, reachedPosition, type ServerFacts, withKnownTimeline } from "./server-facts.ts";
 import { type SessionDefaults, startupSettings } from "./session-defaults.ts";
 import { Statement, type StatementDeps } from "./statement.ts";
 import { namesCommitSetting, type WalEnd, type WalEndRow, walEndOf, walEndSql } from "./wal-end.ts";
@@ -197,7 +197,7 @@ export class Host {
   /** What readers of this server see, as a position in the primary's log, which `primary` identifies. Undefined if unknown. */
   async reached(primary: Position | undefined, signal: AbortSignal): Promise<Position | undefined> {
     const row = await this.#walRow<FactsRow>(factsSql("full", { origins: this.facts?.originLsn !== undefined, legacy: false }), signal);
-    return row && reachedPosition(factsOf(row, this.#deps.clock.monotonic()), primary);
+    return row && reachedPosition(withKnownTimeline(factsOf(row, this.#deps.clock.monotonic()), this.facts), primary);
   }
 
   /** The end of the primary's log, which covers everything committed so far. Undefined if the server is not a primary. */

@@ -21,6 +21,8 @@ export class MonitorLog {
   /** Logs a server's first missed check. */
   missed(host: string, error: unknown): void {
     if (errorClass(error) === "config") this.#logger.warn("database server rejects the connection settings", { host, error });
+    else if (host === this.#primary && errorClass(error) !== "statement")
+      this.#logger.warn("the primary does not respond", { host, error });
     else this.#logger.debug("database server does not respond to a health check", { host, error });
   }
 

@@ -134,6 +134,12 @@ export function factsOf(row: FactsRow, checkedAtMs: number): ServerFacts {
   };
 }
 
+/** A standby that has lost its WAL receiver reports the timeline of its last restart point, but it never goes back while it runs. */
+export function withKnownTimeline(facts: ServerFacts, earlier: ServerFacts | undefined): ServerFacts {
+  const isSameStandby = facts.inRecovery && earlier?.startedAt === facts.startedAt && earlier.systemId === facts.systemId;
+  return isSameStandby && earlier.timeline > facts.timeline ? { ...facts, timeline: earlier.timeline } : facts;
+}
+
 /** End of a primary's log. Undefined for a server that does not write its own log. */
 export function writtenPosition(facts: ServerFacts): Position | undefined {
   if (facts.inRecovery || facts.writeLsn === undefined || facts.systemId === "") return undefined;

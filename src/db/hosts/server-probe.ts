@@ -3,7 +3,7 @@ import type { ServerAddress } from "./connection-url.ts";
 import { connectErrorClass, isRefusedFunction, NotConnectedError } from "./error-class.ts";
 import { patiently } from "./patience.ts";
 import { type ClientOptions, clientConfig, RoleClient } from "./role-client.ts";
-import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts } from "./server-facts.ts";
+import { type FactsRow, factsOf, factsSql, type ProbeDepth, privilegesSql, type ServerFacts, withKnownTimeline } from "./server-facts.ts";
 import { querySessionDefaults, type SessionDefaults } from "./session-defaults.ts";
 
 /** Options of the checks. */
@@ -40,6 +40,7 @@ export class ServerProbe implements AsyncDisposable {
   readonly #options: ProbeOptions;
   readonly #clock: Clock;
   #connection: Promise<Connected> | undefined;
+  #latest: ServerFacts | undefined;
 
   constructor(address: ServerAddress, options: ProbeOptions, deps: { clock: Clock }) {
     this.#address = address;
@@ -129,6 +130,7 @@ export class ServerProbe implements AsyncDisposable {
     const { rows } = await client.query<FactsRow>(sql);
     const [row] = rows;
     if (!row) throw new CodedError("protocol_error", "a statement that returns one row returned none");
-    return factsOf(row, this.#clock.monotonic());
+    this.#latest = withKnownTimeline(factsOf(row, this.#clock.monotonic()), this.#latest);
+    return this.#latest;
   }
 }

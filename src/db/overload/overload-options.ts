@@ -14,7 +14,7 @@ export interface OverloadOptions {
   readonly fallbackWaitMs: number;
   /** Share of connections reserved for writes. Sticky reads may use the others. Default 0.2. */
   readonly writeSlotShare: number;
-  /** Maximum number of reads of one kind that wait for the primary. Further reads are refused at once. Default 100000. */
+  /** Maximum number of fall-back reads that wait for their budget. Further ones are refused at once. Default 200. */
   readonly maxQueuedReads: number;
   /**
    * Lowers the limit of fall-back reads while the primary fails or has no free connection: by half each second, down to
@@ -41,7 +41,7 @@ export const defaultOverloadOptions: OverloadOptions = {
   fallbackSlotShare: 0.25,
   fallbackWaitMs: 250,
   writeSlotShare: 0.2,
-  maxQueuedReads: 100_000,
+  maxQueuedReads: 200,
   adaptive: true,
   sharedBy: () => 1,
   retryShare: 0.1,

@@ -11,6 +11,12 @@ import { PrimaryShedError, type ShedReason } from "./primary-shed-error.ts";
  */
 export type ReadKind = "sticky" | "fallback" | "waiting";
 
+export interface PrimaryGateOptions extends OverloadOptions {
+  readonly poolSize: number;
+  readonly queueTimeoutMs: number;
+  readonly maxQueuedPerServer: number;
+}
+
 export interface PrimaryGateDeps {
   readonly clock: Clock;
   readonly random: Random;
@@ -31,6 +37,7 @@ interface Share {
 interface Lane {
   readonly share: Share;
   readonly waitMs: number;
+  readonly maxWaiting: number;
   /** Waiting reads, the oldest first. */
   readonly waiting: Set<(permit: Permit) => void>;
 }
@@ -40,24 +47,22 @@ const maxRetryMs = 5000;
 
 /** Admits reads to the primary, as many as it can serve beside its writes. Other reads wait, and are refused at their deadline. */
 export class PrimaryGate {
-  readonly #options: OverloadOptions;
   readonly #deps: PrimaryGateDeps;
   readonly #slots: number;
   readonly #lanes: Readonly<Record<ReadKind, Lane>>;
   readonly #budget: FallbackBudget;
   #timer: Disposable | undefined;
 
-  constructor(options: OverloadOptions & { readonly poolSize: number; readonly queueTimeoutMs: number }, deps: PrimaryGateDeps) {
+  constructor(options: PrimaryGateOptions, deps: PrimaryGateDeps) {
     const slots = readSlots(options.poolSize, options);
-    this.#options = options;
     this.#deps = deps;
     this.#slots = slots.reads;
     const sticky: Share = { kind: "sticky", slots: slots.reads, inUse: 0 };
     const fallback: Share = { kind: "fallback", slots: slots.fallback, inUse: 0 };
     this.#lanes = {
-      sticky: { share: sticky, waitMs: options.queueTimeoutMs, waiting: new Set() },
-      fallback: { share: fallback, waitMs: options.fallbackWaitMs, waiting: new Set() },
-      waiting: { share: fallback, waitMs: options.queueTimeoutMs, waiting: new Set() },
+      sticky: { share: sticky, waitMs: options.queueTimeoutMs, maxWaiting: options.maxQueuedPerServer, waiting: new Set() },
+      fallback: { share: fallback, waitMs: options.fallbackWaitMs, maxWaiting: options.maxQueuedReads, waiting: new Set() },
+      waiting: { share: fallback, waitMs: options.queueTimeoutMs, maxWaiting: options.maxQueuedPerServer, waiting: new Set() },
     };
     this.#budget = new FallbackBudget(options, deps.clock.monotonic());
     deps.metrics.gauge("dblb_primary_queue", "Reads queued for the primary, by kind", ["kind"], (gauge) => {
@@ -89,7 +94,7 @@ export class PrimaryGate {
     if (kind === "fallback") this.#budget.notePrimary(this.#deps.strained(), this.#deps.clock.monotonic());
     const permit = lane.waiting.size === 0 ? this.#admit(lane) : undefined;
     if (permit) return permit;
-    if (lane.waiting.size >= this.#options.maxQueuedReads) throw this.#refuse(lane, "queue");
+    if (lane.waiting.size >= lane.maxWaiting) throw this.#refuse(lane, "queue");
     return await this.#wait(lane, signal);
   }
 

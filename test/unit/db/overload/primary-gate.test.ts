@@ -14,7 +14,7 @@ function scene(given: Partial<OverloadOptions> = {}) {
   const metrics = createMetrics();
   const shed = metrics.counter("dblb_shed_total", "x", ["reason"]);
   const strained = { now: false };
-  const options = { ...defaultOverloadOptions, ...given, poolSize: 10, queueTimeoutMs: 2000 };
+  const options = { ...defaultOverloadOptions, ...given, poolSize: 10, queueTimeoutMs: 2000, maxQueuedPerServer: 1000 };
   const gate = new PrimaryGate(options, { clock, random: simRandom(1), metrics, shed, strained: () => strained.now });
   const outcomes: string[] = [];
   const permits: Permit[] = [];
