@@ -74,6 +74,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
 const dbOptions = {
   rounds: 5,
   pairs: 6,
+  poolPairs: 40,
   sampleMs: 250,
   warmUp: 15_000,
   concurrencies: [1, 8, 32],

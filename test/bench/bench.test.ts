@@ -106,9 +106,11 @@ test("the benchmark db runs and prints figures", async () => {
     ...Array.from({ length: 12 }, () => ["/s", "us"]).flat(),
     "%",
     "ms",
+    "%",
+    "%",
     ...Array.from({ length: 6 }, () => "ms"),
   ]);
-  for (const { ours, peer } of figures.slice(0, -8)) expect(Math.min(ours, peer)).toBeGreaterThan(0);
+  for (const { ours, peer } of figures.slice(0, -10)) expect(Math.min(ours, peer)).toBeGreaterThan(0);
 });
 
 test("the benchmark gossip-stalls runs and prints figures", async () => {

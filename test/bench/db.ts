@@ -18,6 +18,8 @@ export interface DbBenchOptions {
   /** The samples per contender, taken in turn, and the length of one. */
   readonly pairs: number;
   readonly sampleMs: number;
+  /** The samples for `asPool`, whose ratio is lower in the first seconds of a process. Default: `pairs`. */
+  readonly poolPairs?: number;
   /** Statements that each contender runs before the first sample. */
   readonly warmUp: number;
   readonly concurrencies: readonly number[];
@@ -149,7 +151,8 @@ async function* compareAll(
       try {
         await warmUp(ours, options);
         await warmUp(peer, options);
-        pairs.push(...(await takePairs(ours, peer, load, options.pairs)));
+        const count = (comparison.ours === "load balancer, as a pool" && options.poolPairs) || options.pairs;
+        pairs.push(...(await takePairs(ours, peer, load, count)));
       } finally {
         await Promise.all([ours.kill(), peer.kill()]);
       }
