@@ -12,3 +12,8 @@ export function ifDamaged<T>(fallback: T): (error: unknown) => T {
     return fallback;
   };
 }
+
+/** Whether a record cannot be read because it is damaged, or because a newer version wrote it. */
+export function isUnreadable(error: unknown): boolean {
+  return CodedError.is(error, "corrupt") || CodedError.is(error, "failed_precondition");
+}

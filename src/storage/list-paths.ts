@@ -1,5 +1,5 @@
-import { CodedError } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import { isUnreadable } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { repositoriesPrefix } from "./keys.ts";
@@ -35,7 +35,7 @@ async function readNewest(
   try {
     return await reader.newestOfEncoded(encodedPath, signal);
   } catch (error) {
-    if (!CodedError.is(error, "corrupt") && !CodedError.is(error, "failed_precondition")) throw error;
+    if (!isUnreadable(error)) throw error;
     logger.error("a repository is left out of a listing: its newest record cannot be read", { key: encodedPath, error });
     return undefined;
   }

@@ -1,6 +1,6 @@
-import { CodedError } from "../../base/index.ts";
 import type { ArtifactDeps } from "../artifacts.ts";
 import { Coalescer } from "../coalescer.ts";
+import { isUnreadable } from "../damage-error.ts";
 import { markersCheckedKey, poolsPrefix } from "../keys.ts";
 import { missingMarkers, writeMarkers } from "../markers.ts";
 import { RepositoryScan, type ScannedRepository } from "../repository-scan.ts";
@@ -54,6 +54,6 @@ export class MarkerCheck {
 
 /** The collector of that repository's pool fails on the same record. The other pools need not wait for it. */
 function ignoreUnreadable(error: unknown): undefined {
-  if (!CodedError.is(error, "corrupt") && !CodedError.is(error, "failed_precondition")) throw error;
+  if (!isUnreadable(error)) throw error;
   return undefined;
 }

@@ -1,6 +1,6 @@
-import { CodedError } from "../../base/index.ts";
 import type { ArtifactDeps } from "../artifacts.ts";
 import { inBatches } from "../collect/in-batches.ts";
+import { isUnreadable } from "../damage-error.ts";
 import { RepositoryScan } from "../repository-scan.ts";
 
 /**
@@ -16,7 +16,7 @@ export async function* pathsToCheck(deps: ArtifactDeps, signal: AbortSignal): As
         const newest = await scan.newest(repository, signal);
         if (newest?.state === "live") paths.push(newest.path);
       } catch (error) {
-        if (!CodedError.is(error, "corrupt") && !CodedError.is(error, "failed_precondition")) throw error;
+        if (!isUnreadable(error)) throw error;
         paths.push(repository.path ?? repository.encodedPath);
       }
     });
