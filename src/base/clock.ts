@@ -97,7 +97,7 @@ export interface Deadline extends Disposable {
 
 /** Starts a deadline that passes in `ms` milliseconds, or when `parent` aborts. */
 export function startDeadline(clock: Clock, ms: number, parent?: AbortSignal): Deadline {
-  const controller = sharedAbortController();
+  const controller = sharedAbortController(parent);
   const onParent = () => controller.abort(parent?.reason);
   const timer = clock.timer(ms, () => controller.abort(new CodedError("deadline_exceeded", "deadline passed", { afterMs: ms })));
   if (parent?.aborted) onParent();

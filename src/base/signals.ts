@@ -1,11 +1,14 @@
 import { setMaxListeners } from "node:events";
+import { attribute, requesterOf } from "./requester.ts";
 
 /**
  * A controller whose signal any number of waits may share. Each wait removes its listener when it ends, so Node's
- * warning of a leak above ten listeners would be wrong.
+ * warning of a leak above ten listeners would be wrong. The signal has the requester of `parent`, but does not abort with it.
  */
-export function sharedAbortController(): AbortController {
-  return new SharedAbortController();
+export function sharedAbortController(parent?: AbortSignal): AbortController {
+  const controller = new SharedAbortController();
+  attribute(controller.signal, requesterOf(parent));
+  return controller;
 }
 
 /**
@@ -84,7 +87,7 @@ export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<
  * Returns a signal that aborts when any of `signals` does. Dispose it when the work ends; that removes its listeners.
  */
 export function linkSignals(...signals: AbortSignal[]): { signal: AbortSignal } & Disposable {
-  const controller = sharedAbortController();
+  const controller = sharedAbortController(signals.find(requesterOf));
   const abort = () => controller.abort(signals.find(({ aborted }) => aborted)?.reason);
   if (signals.some(({ aborted }) => aborted)) abort();
   else for (const signal of signals) onAbort(signal, abort);

@@ -17,7 +17,7 @@ export class SingleFlight<T> {
     signal.throwIfAborted();
     let flight = this.#flights.get(key);
     if (!flight) {
-      const controller = sharedAbortController();
+      const controller = sharedAbortController(signal);
       const started: Flight<T> = { promise: work(controller.signal), controller, waiters: 0 };
       flight = started;
       this.#flights.set(key, started);

@@ -7,7 +7,7 @@ import { CodedError, sharedAbortController } from "../../base/index.ts";
 export function abortOnReturn<T>(signal: AbortSignal, make: (signal: AbortSignal) => AsyncGenerator<T, void, undefined>): AsyncIterable<T> {
   return {
     [Symbol.asyncIterator]: (): AsyncIterator<T> => {
-      const controller = sharedAbortController();
+      const controller = sharedAbortController(signal);
       const onAbort = () => controller.abort(signal.reason);
       if (signal.aborted) onAbort();
       else signal.addEventListener("abort", onAbort, { once: true });

@@ -1,6 +1,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
-import { type Clock, CodedError } from "../../../base/index.ts";
+import { attribute, type Clock, CodedError, requesterOf } from "../../../base/index.ts";
 import type { RepositoryCache, RepositoryLease } from "../../../cache/index.ts";
 import { type FetchCommand, type Git, readFetchRequest, type UploadPackOptions } from "../../../git/index.ts";
 import type { Counter, Logger, Metrics } from "../../../observability/index.ts";
@@ -113,7 +113,10 @@ export class SharedFetches implements Disposable {
       options.onFailure?.(error);
     };
     const answer = new SharedAnswer({
-      compute: (signal) => this.#compute(lease, command, { ...options, signal, onFailure }),
+      compute: (signal) => {
+        attribute(signal, requesterOf(options.signal));
+        return this.#compute(lease, command, { ...options, signal, onFailure });
+      },
       usage: this.#usage,
       onGrown: () => this.#onGrown(entry),
       onEnd: (outcome) => {
