@@ -100,7 +100,14 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
     const packer = new Packer(gate);
-    const remoteDeps = { gate, clock, dir, maxPackBytes: all.maxPackBytes, pinsAddresses: isAtLeast(version, [2, 37]) };
+    const remoteDeps = {
+      gate,
+      clock,
+      dir,
+      maxPackBytes: all.maxPackBytes,
+      hasPorcelain: isAtLeast(version, [2, 41]),
+      pinsAddresses: isAtLeast(version, [2, 37]),
+    };
     const agent = `git/${version}`;
     return {
       version,

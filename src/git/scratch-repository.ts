@@ -56,14 +56,15 @@ export class ScratchRepository implements AsyncDisposable {
     }
   }
 
-  /** The updates that would give the base the same refs. Errors: `git_failed`. */
-  async changes(signal: AbortSignal): Promise<readonly RefUpdate[]> {
+  /** The updates that would give the base the same refs, and the values in `unwritten`. Errors: `git_failed`. */
+  async changes(signal: AbortSignal, unwritten: ReadonlyMap<ByteString, string> = new Map()): Promise<readonly RefUpdate[]> {
     const listing = { command: "for-each-ref", flags: ["--format=%(objectname)%(refname)"], directories: this.directories } as const;
     const { text, exit } = await readOutput(this.#gate, listing, "", signal);
     if (exit.code !== 0) throw gitFailed("for-each-ref", exit);
     const [zero, length] = [zeroOid(this.#base.objectFormat), oidLength(this.#base.objectFormat)];
     const before = refsOf(this.#base);
     const after = new Map(Array.from(text.matchAll(/[^\n]+/g), ([line]) => [line.slice(length), line.slice(0, length)]));
+    for (const [ref, oid] of unwritten) after.set(ref, oid);
     return [...new Set([...before.keys(), ...after.keys()])]
       .map((ref) => ({ ref, oldOid: before.get(ref) ?? zero, newOid: after.get(ref) ?? zero }))
       .filter(({ oldOid, newOid }) => oldOid !== newOid);

@@ -103,7 +103,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   version: { flags: [] },
   // These three get the remote `origin` and its credentials through the environment.
   "ls-remote": { flags: ["--symref", "origin", "HEAD", "refs/heads/*", "refs/tags/*"] },
-  fetch: { flags: ["--no-recurse-submodules", "--tags", "--no-tags", "--force", "--prune", "origin"] },
+  fetch: { flags: ["--no-recurse-submodules", "--tags", "--no-tags", "--force", "--prune", "--dry-run", "--porcelain", "origin"] },
   push: { flags: ["--force", "origin", /^[0-9a-f]*:refs\/[^\0]+$/] },
   archive: {
     flags: [/^--format=(?:tar|zip)$/, /^--prefix=[^\0]*$/],

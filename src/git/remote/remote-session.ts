@@ -15,6 +15,8 @@ export interface RemoteSessionDeps extends ScratchDeps {
   readonly maxPackBytes: number;
   /** Whether git knows `http.curloptResolve`. */
   readonly pinsAddresses: boolean;
+  /** Whether git knows `fetch --porcelain`. */
+  readonly hasPorcelain: boolean;
 }
 
 export interface RemoteRefs {
@@ -107,12 +109,19 @@ export class RemoteSession implements AsyncDisposable {
     this.#watchSize(linked.signal).catch((error: unknown) => stop.abort(error));
     try {
       const config = { "remote.origin.fetch": refspecs };
-      const { exit } = await this.#contact({ command: "fetch", flags: [...flags, "origin"], config, onStderr }, linked.signal);
+      const run = (...more: string[]) =>
+        this.#contact({ command: "fetch", flags: [...flags, ...more, "origin"], config, onStderr }, linked.signal);
+      const { exit } = await run();
       if (exit.code !== 0 && !(exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure(exit);
+      if (exit.code === 0 || !this.#deps.hasPorcelain) return await this.#scratch.changes(signal);
+      // Git 2.52 writes no ref at all if it rejects one. A dry run lists the updates that are still due.
+      const due = await run("--dry-run", "--porcelain");
+      if (due.exit.code !== 0 && !(due.exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure(due.exit);
+      const lines = due.text.matchAll(/^[ +*t] [0-9a-f]+ ([0-9a-f]+) (refs\/[^\n]+)$/gm);
+      return await this.#scratch.changes(signal, new Map(Array.from(lines, ([, oid = "", ref = ""]) => [ref, oid])));
     } finally {
       stop.abort();
     }
-    return await this.#scratch.changes(signal);
   }
 
   /** A pack with the objects that these updates need beyond the history of the base. Errors: `git_failed`. */

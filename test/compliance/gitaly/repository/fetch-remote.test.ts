@@ -67,6 +67,23 @@ onEachKindOfNode((node) => {
     });
   });
 
+  test("a ref that is no fast-forward does not keep the others from moving", async () => {
+    await using remote = await startRemote();
+    const { work, url } = remote;
+    const first = await work.commit("a", "1");
+    await work.git("branch", "topic");
+    await work.git("branch", "gone");
+    const request = { repository: await node.create(), remoteParams: { url } };
+    await node.call(method, request);
+    await work.git("branch", "-f", "topic", await work.commit("a", "2"));
+    await work.git("branch", "-q", "-D", "gone");
+    await work.git("tag", "-a", "-m", "Tag", "v1");
+    await work.git("reset", "-q", "--hard", first);
+    await work.git("commit", "-q", "--amend", "-m", "Rewritten");
+    expect(await node.call(method, request)).toMatchObject({ repoChanged: true });
+    expect(await refsOn(node, request.repository)).toEqual({ ...(await remote.refs()), "refs/heads/main": first });
+  });
+
   test("gives up on a silent remote after the timeout", async () => {
     await using silent = await listenHttp(() => {});
     const request = { repository: await node.create(), remoteParams: { url: silent.url }, timeout: 1 };
