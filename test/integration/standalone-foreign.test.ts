@@ -2,12 +2,15 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { appendFile, mkdir, rename, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted, unknownCaller } from "../../src/base/index.ts";
 import { encodePkt, flushPkt } from "../../src/git/protocol/pkt-line.ts";
 import { writeRef } from "../../src/repository/index.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { packOf } from "../support/git-fixture-push.ts";
+import { GitalyCaller } from "../support/gitaly-scene.ts";
+import { startPagesNode } from "../support/pages-node.ts";
 import { readAll } from "../support/read-all.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../support/standalone-node.ts";
 import { tempDir } from "../support/temp-dir.ts";
@@ -152,6 +155,14 @@ test("a directory that lacks a part of a repository is refused with the name of 
   expect(await failureOf(open("broken.git"))).toMatchObject({ code: "failed_precondition" });
   await mkdir(at("plain"));
   expect(await failureOf(open("plain"))).toMatchObject({ code: "repository_not_found" });
+});
+
+test("the checksum of a repository with a broken HEAD fails with DATA_LOSS, as Rails expects", async () => {
+  await using started = await startPagesNode("plain disk");
+  const caller = new GitalyCaller(started.addresses);
+  const repository = await caller.create();
+  await writeFile(join(started.storageDir, repository.relativePath, "HEAD"), "");
+  expect((await caller.failure("gitaly.RepositoryService/CalculateChecksum", { repository })).code).toBe(status.DATA_LOSS);
 });
 
 test("no link leads out of the storage", async () => {

@@ -51,7 +51,9 @@ export class RefFiles implements RefStore {
   async #readHead(look: Look): Promise<RefContent> {
     const head = await this.#head.value(look);
     if (!head || head.kind === "broken") {
-      throw new CodedError("failed_precondition", "the repository is broken: HEAD names neither a ref nor an object");
+      throw new CodedError("failed_precondition", "the repository is broken: HEAD names neither a ref nor an object", {
+        brokenFile: "HEAD",
+      });
     }
     return head;
   }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { CodedError } from "../../base/index.ts";
 import type { CalculateChecksumRequest__Output } from "../../proto/gen/gitaly/CalculateChecksumRequest.ts";
 import type { CalculateChecksumResponse } from "../../proto/gen/gitaly/CalculateChecksumResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
@@ -12,7 +13,12 @@ const counted = /HEAD|refs\/(?:heads|tags|keep-around|merge-requests|environment
 export function calculateChecksum(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CalculateChecksumRequest__Output, call: CallContext): Promise<CalculateChecksumResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    await using version = await openForRead(deps, name, call);
+    await using version = await openForRead(deps, name, call).catch((cause: unknown) => {
+      // Rails recognizes an invalid repository by DATA_LOSS.
+      throw CodedError.is(cause) && "brokenFile" in cause.fields
+        ? new CodedError("corrupt", cause.message, cause.fields, { cause })
+        : cause;
+    });
     let sum = 0n;
     const add = (oid: string, ref: string) => {
       if (counted.test(ref)) sum ^= BigInt(`0x${createHash("sha1").update(`${oid} ${ref}`, "latin1").digest("hex")}`);
