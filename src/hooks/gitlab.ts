@@ -80,7 +80,9 @@ export function gitlabListener(client: GitlabClient): Listener {
         gl_repository: glRepository,
         identifier: glId,
         changes: changesOf(push),
-        push_options: push.pushOptions.map(displayText),
+        // Gitaly sends null for both if they are absent.
+        push_options: push.pushOptions.length > 0 ? push.pushOptions.map(displayText) : null,
+        gitaly_client_context_bin: null,
         ...contextOf(push),
       };
       const { messages } = readAnswer(messagesSchema, await client.ask("/post_receive", facts, push.caller, signal));

@@ -1,6 +1,6 @@
 import type { Caller, RepositoryName } from "../base/index.ts";
 import type { CheckedPush, PushInspection, QuarantinedPush, Say, SmallPush } from "../git/index.ts";
-import type { RefResult } from "../refs/index.ts";
+import { followSymbolicRefs, type RefResult, type RefUpdate, type SymbolicRefs } from "../refs/index.ts";
 import type { HookedPush, ShownObjects, ToldRefusal } from "./hooked-push.ts";
 import type { RepositoryHooks } from "./hooks.ts";
 import type { Notice } from "./notices.ts";
@@ -11,6 +11,7 @@ export interface PushOrigin {
   readonly caller: Caller;
   /** The generation that the push builds on; 0 on a plain disk. */
   readonly base: number;
+  readonly symbolicRefs: SymbolicRefs;
   /** Called if the push is refused, or one of its refs. */
   readonly onRefusal?: ((refusal: ToldRefusal) => void) | undefined;
 }
@@ -33,6 +34,13 @@ export interface PushThroughHooksDeps {
 }
 
 type PushFacts = Pick<CheckedPush, "commands" | "pushOptions">;
+
+/** A push as hooks see it. */
+interface ExpandedPush {
+  readonly facts: HookedPush;
+  /** For each command of the push, the positions in `facts.commands` of the refs that it changes. */
+  readonly positions: readonly (readonly number[])[];
+}
 
 /** Takes one push through the hooks of its repository. */
 export class PushThroughHooks implements PushInspection {
@@ -65,10 +73,11 @@ export class PushThroughHooks implements PushInspection {
       said[stream].push(text);
       this.#say(text, stream);
     };
-    const refusals = await hooks.inspect(this.#factsOf(push), { ...directories, shownAs: shown?.path }, say, signal);
+    const { facts, positions } = this.#expand(push);
+    const refusals = await hooks.inspect(facts, { ...directories, shownAs: shown?.path }, say, signal);
     const refusal = refusals.find((one) => one !== undefined);
     if (refusal) this.#from.onRefusal?.({ ...refusal, stdout: Buffer.concat(said.stdout), stderr: Buffer.concat(said.stderr) });
-    return refusals.map((one) => one?.reason);
+    return positions.map((own) => own.map((at) => refusals[at]?.reason).find((reason) => reason !== undefined));
   }
 
   /** Lets `write` commit a push, and begins to tell hooks of the refs that have moved. `write` returns undefined if it has written nothing. */
@@ -78,7 +87,8 @@ export class PushThroughHooks implements PushInspection {
     return async (push, signal) => {
       const { hooks, announcer } = this.#deps;
       if (hooks.listeners.length === 0) return await write(push, signal);
-      const notice = await announcer.announce(this.#factsOf(push), this.#from.base, hooks, signal);
+      const { facts, positions } = this.#expand(push);
+      const notice = await announcer.announce(facts, this.#from.base, hooks, signal);
       let written: { readonly results: R } | undefined;
       try {
         written = { results: await write(push, signal) };
@@ -86,7 +96,8 @@ export class PushThroughHooks implements PushInspection {
       } finally {
         const results = written?.results ?? [];
         const isKnown = written && results.every(({ status }) => status !== "unknown");
-        const commands = notice.commands.filter((_, i) => results[i]?.status === "ok");
+        const moved = new Set(positions.filter((_, at) => results[at]?.status === "ok").flat());
+        const commands = notice.commands.filter((_, at) => moved.has(at));
         if (isKnown) this.#heard = announcer.tell({ ...notice, commands, moved: true }, hooks, this.#say);
         else announcer.leave(notice);
       }
@@ -97,8 +108,18 @@ export class PushThroughHooks implements PushInspection {
     await this.#heard;
   }
 
-  #factsOf({ commands, pushOptions = [] }: PushFacts): HookedPush {
-    const { repository, caller } = this.#from;
-    return { repository, caller, commands: commands.map(({ ref, oldOid, newOid }) => ({ ref, oldOid, newOid })), pushOptions };
+  /** An update of a symbolic ref is shown under that name and under its target's, so that no alias gets around a rule for either. */
+  #expand({ commands, pushOptions = [] }: PushFacts): ExpandedPush {
+    const { repository, caller, symbolicRefs } = this.#from;
+    const shown: HookedPush["commands"][number][] = [];
+    const known = new Map<string, number>();
+    const positionOf = ({ ref, oldOid, newOid }: RefUpdate) => {
+      const key = `${oldOid} ${newOid} ${ref}`;
+      const position = known.get(key) ?? shown.push({ ref, oldOid, newOid }) - 1;
+      known.set(key, position);
+      return position;
+    };
+    const positions = commands.map((command) => [command, ...followSymbolicRefs([command], symbolicRefs).updates].map(positionOf));
+    return { facts: { repository, caller, commands: shown, pushOptions }, positions };
   }
 }

@@ -91,6 +91,37 @@ describe.each(["cluster", "standalone"])("%s", (kind) => {
     return { repository, refs, untouched, call, failure };
   };
 
+  test("hooks and GitLab see the target of a symbolic ref, whose rules therefore apply", async () => {
+    const { repository, refs, call, failure } = await scene({ update: '[ "$1" != refs/heads/main ] || { echo protected; exit 1; }' });
+    const node = callers[kind] as GitalyCaller;
+    const unprotected = await work.git("commit-tree", "-m", "unrelated", "main^{tree}");
+    await work.git("update-ref", "refs/side/free", unprotected);
+    await work.git("bundle", "create", "-q", "side.bundle", "refs/side/free");
+    const fetchBundle = "gitaly.RepositoryService/FetchBundle";
+    await node.messages(fetchBundle, [{ repository, data: await readFile(join(work.dir, "side.bundle")) }]);
+    await call("UserCreateBranch", { branchName: bytes("free") });
+    for (const [alias, target] of Object.entries({ master: "main", open: "free" })) {
+      const symbolicRef = { name: bytes(`refs/heads/${alias}`), target: bytes(`refs/heads/${target}`) };
+      await node.call("gitaly_gossip.v1.ClusterService/SetSymbolicRef", { repository, symbolicRef });
+    }
+    const before = await refs();
+    expect(await call("UserUpdateBranch", { branchName: bytes("master"), newrev: bytes(unprotected) })).toEqual({
+      preReceiveError: "protected\n",
+    });
+    expect(await refs()).toBe(before);
+
+    gitlab.calls.length = 0;
+    await call("UserUpdateBranch", { branchName: bytes("open"), newrev: bytes(unprotected) });
+    const changes = ["open", "free"].map((name) => `${commit} ${unprotected} refs/heads/${name}\n`).join("");
+    expect(gitlab.calls).toMatchObject([
+      { path: "/allowed", body: { changes } },
+      { path: "/pre_receive" },
+      { path: "/post_receive", body: { changes, push_options: null } },
+    ]);
+    await call("UserDeleteBranch", { branchName: bytes("master") });
+    expect((await failure("UserDeleteBranch")).code).toBe(status.PERMISSION_DENIED);
+  });
+
   test("a hook that refuses is quoted in the form of each call, and no ref moves", async () => {
     const { refs, untouched, call, failure } = await scene({ "pre-receive": "echo out; echo not on Sundays >&2; exit 1" });
     const customHook = { stdout: bytes("out\n"), stderr: bytes("not on Sundays\n"), hookType: "HOOK_TYPE_PRERECEIVE" };

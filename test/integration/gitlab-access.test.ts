@@ -107,7 +107,10 @@ test.each(kinds)("GitLab is asked about a push, counts it and hears of it, %s", 
       },
     },
     { path: "/pre_receive", body: { gl_repository: "project-3" } },
-    { path: "/post_receive", body: { gl_repository: "project-3", identifier: "user-7", changes, push_options: ["ci.skip"] } },
+    {
+      path: "/post_receive",
+      body: { gl_repository: "project-3", identifier: "user-7", changes, push_options: ["ci.skip"], gitaly_client_context_bin: null },
+    },
   ]);
   expect(JSON.parse(String(asked?.["env"]))).toEqual({
     GIT_OBJECT_DIRECTORY_RELATIVE: expect.stringMatching(/^objects\/[^/]+$/),

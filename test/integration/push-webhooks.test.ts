@@ -3,6 +3,7 @@ import { rename, rm, symlink, writeFile } from "node:fs/promises";
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { neverAborted } from "../../src/base/index.ts";
 import { pusher } from "../support/hook-scenes.ts";
 import { readAll } from "../support/read-all.ts";
 import { repositoryScenes } from "../support/repository-scenes.ts";
@@ -172,4 +173,21 @@ test("a push whose repository is damaged does not keep a webhook from hearing of
   node = await start();
   await until("the webhook has heard", () => calls.length > 0);
   expect(calls.map(({ body }) => body["repository"])).toEqual([sound.path]);
+});
+
+test("a push that names a symbolic ref and its target shows each once, and the target's rejection stops both", async () => {
+  await using s = await scene();
+  await s.work.commit("a.txt", "one\n");
+  await s.work.git("push", "-q", "origin", "main");
+  await node.repositories.setSymbolicRef(s.name, "refs/heads/master", "refs/heads/main", neverAborted);
+  const before = await refsOf(s.name);
+  await s.work.commit("a.txt", "two\n");
+  answer = ({ moment, refs }, response) =>
+    say(response, moment === "update" && refs[0]?.name === "refs/heads/main" ? { result: "refuse" } : {});
+  for (const refspecs of [["main:master"], ["main:master", "main"]]) {
+    calls = [];
+    expect((await s.work.tryGit("push", "origin", ...refspecs)).stderr).toMatch(/\[remote rejected\] main -> master/);
+    expect(calls[0]?.body.refs.map(({ name }) => name).sort()).toEqual(["refs/heads/main", "refs/heads/master"]);
+    expect(await refsOf(s.name)).toEqual(before);
+  }
 });

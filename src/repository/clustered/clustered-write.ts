@@ -82,7 +82,8 @@ export class ClusteredWrite implements RepositoryWrite {
     const { generation } = this.#lease;
     const publish: ReceivePackOptions["publish"] = (push, signal) => this.commit(push, signal);
     const join = (push: SmallPush, signal: AbortSignal) => joint.join(push, { generation, actor: caller.user }, signal);
-    const from = { repository: { storageName, relativePath: generation.path }, caller, base: generation.n, onRefusal };
+    const { path: relativePath, n: base, symbolicRefs } = generation;
+    const from = { repository: { storageName, relativePath }, caller, base, symbolicRefs, onRefusal };
     const inspection = runsHooks ? await pushHooks.begin(from) : undefined;
     if (!inspection) return { publish, join };
     return { inspection, publish: inspection.through(publish), ...(inspection.mayJoin ? { join: inspection.through(join) } : {}) };

@@ -56,10 +56,10 @@ export class StandaloneWrite implements RepositoryWrite {
     { onRefusal, runsHooks = true, ...options }: PushOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const commit: PublishPush = (push, publishSignal) => this.commit(push, publishSignal);
-    const { storageName, relativePath, caller } = this.#target;
-    const from = { repository: { storageName, relativePath }, caller, base: 0, onRefusal };
+    const { storageName, relativePath, caller, view } = this.#target;
+    const from = { repository: { storageName, relativePath }, caller, base: 0, symbolicRefs: view.symbolicRefs, onRefusal };
     const inspection = runsHooks ? await this.#deps.pushHooks.begin(from) : undefined;
-    yield* this.#deps.git.receivePack(this.#target.view, body, {
+    yield* this.#deps.git.receivePack(view, body, {
       quarantineDir: () => this.quarantineDir(),
       maxPackBytes: this.#target.caller.maxPackBytes,
       ...options,
