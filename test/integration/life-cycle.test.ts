@@ -48,21 +48,21 @@ test("a node joins through the service records of a name, which has no address i
   expect(dns.asked[0]).toMatchObject({ name: service, type: "SRV" });
 });
 
-test("of two running nodes with one name that meet, one is in the ring, both log the conflict, and both go on", async () => {
+test("of two running nodes with one name that meet, one is in the ring, the other logs the conflict, and both go on", async () => {
   const store = { "object-storage": pathToFileURL(join(nodes.root, "store")).href };
-  const port = await freePort();
   const first = await start("a", { ...store, "node-name": "twin" });
-  // Nobody answers at the join address yet, so the second node does not know that its name is taken.
-  const second = await start("b", { ...store, "node-name": "twin", "join-addr": `http://127.0.0.1:${port}` });
-  const bridge = await start("c", {
-    "node-name": "bridge",
-    "listen-addr": `127.0.0.1:${port}`,
-    "join-addr": `http://${first.server.info.grpc}`,
+  // Nothing listens at the join address, so the second node does not know that its name is taken.
+  const second = await start("b", { ...store, "node-name": "twin", "join-addr": `http://127.0.0.1:${await freePort()}` });
+  const twins = [first, second];
+  const bridge = await start("c", { "node-name": "bridge", "join-addr": twins.map(({ server }) => `http://${server.info.grpc}`) });
+  // The winner cannot always tell the other's claim from a stale one of its own predecessor, so only the loser is sure to log.
+  const hasLost = ({ log }: ServerNode) => log.some((line) => /"level":"error".*two live nodes use one name.*"lost":true/.test(line));
+  await until(async () => {
+    const kept = (await membersSeenBy(bridge)).find(({ name }) => name === "twin")?.grpcAddress;
+    return twins.some((twin) => twin.server.info.grpc !== kept && hasLost(twin));
   });
-  const conflict = ({ log }: ServerNode) => log.some((line) => line.includes('"level":"error"') && /one name|this name/.test(line));
-  await until(() => conflict(first) && conflict(second));
   expect((await membersSeenBy(bridge)).map(({ name }) => name)).toEqual(["bridge", "twin"]);
-  for (const { server } of [first, second]) {
+  for (const { server } of twins) {
     await using client = new GitalyClient({ addresses: `grpc://${server.info.grpc}` });
     expect(await client.cluster.status({})).toMatchObject({ node: "twin", state: "ready" });
   }
