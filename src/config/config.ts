@@ -1,6 +1,6 @@
 import type { HttpAuth } from "../access/index.ts";
 import type { DiscoveryOptions, GivenLoadBalancerOptions, RoleEndpointOptions, SwitchSettings } from "../db/index.ts";
-import type { SignerOptions } from "../git/index.ts";
+import type { CgroupsOptions, SignerOptions } from "../git/index.ts";
 import type { CallLimitsOptions } from "../limits/index.ts";
 import type { TlsOptions } from "../network/index.ts";
 import type { TracingOptions } from "../observability/index.ts";
@@ -185,6 +185,13 @@ export interface Config {
     /** The largest object of a push, unpacked. Undefined means any size. */
     readonly maxNewObjectBytes: number | undefined;
     readonly fsck: Pick<GitSettings, "pushedObjects" | "storedObjects">;
+    /** Concurrent git processes for requests. Default: 64. */
+    readonly maxChildren?: number | undefined;
+    /** How long a request may wait for a git process. Default: 1 minute. */
+    readonly maxWaitMs?: number | undefined;
+    /** The memory limit of one git process. Default: half of the machine's memory. */
+    readonly maxProcessBytes?: number | undefined;
+    readonly cgroups?: CgroupsOptions | undefined;
   };
   readonly hooks: {
     readonly customHooksDir: string | undefined;

@@ -1,6 +1,6 @@
 import { gitSettings } from "./git-settings.ts";
-import { key } from "./key-spec.ts";
-import { list, size, text } from "./values.ts";
+import { hourMs, key } from "./key-spec.ts";
+import { duration, integer, list, size, text } from "./values.ts";
 
 /** The keys of `[git]`. */
 export const gitKeys = {
@@ -9,6 +9,15 @@ export const gitKeys = {
   "git.max_object_bytes": key("size", size, "Maximum uncompressed size of a pushed object.", undefined, {
     unset: "no limit",
   }),
+  "git.max_processes": key("integer", integer(4, 65_536), "Maximum number of concurrent git processes for requests.", 64),
+  "git.max_process_wait": key("duration", duration(1, 24 * hourMs), "How long a request may wait for a git process.", "1m"),
+  "git.max_process_bytes": key(
+    "size",
+    size.refine((bytes) => bytes >= 2 ** 28, "must be at least 256MiB"),
+    "Memory limit of one git process, without mapped packs. Commands that read a part of a repository get a quarter of it.",
+    undefined,
+    { unset: "half of the memory, at least 1 GiB" },
+  ),
   "git.config": key(
     "tables",
     gitSettings,

@@ -63,6 +63,8 @@ export const emptyIsUnset: readonly string[] = [
   "gitlab.http-settings.password",
   "gitlab.http-settings.ca_file",
   "gitlab.http-settings.ca_path",
+  "cgroups.mountpoint",
+  "cgroups.hierarchy_root",
   "backup.go_cloud_url",
   "logging.dir",
   "logging.level",

@@ -9,10 +9,32 @@ export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Con
     maxPackBytes: Math.min(value("git.max_push_bytes"), maxPackBytes || Number.POSITIVE_INFINITY),
     maxNewObjectBytes: value("git.max_object_bytes"),
     fsck,
+    maxChildren: value("git.max_processes"),
+    maxWaitMs: value("git.max_process_wait"),
+    maxProcessBytes: value("git.max_process_bytes"),
+    cgroups: cgroupsConfig(value),
     signingKey: value("git.signing_key"),
     rotatedSigningKeys: value("git.rotated_signing_keys"),
     committerName: value("git.committer_name"),
     committerEmail: value("git.committer_email"),
+  };
+}
+
+function cgroupsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["git"]["cgroups"] {
+  const limitsOf = (table: "cgroups" | "cgroups.repositories") => ({
+    memoryBytes: value(`${table}.memory_bytes`),
+    cpuShares: value(`${table}.cpu_shares`),
+    cpuQuotaUs: value(`${table}.cpu_quota_us`),
+  });
+  return {
+    mountpoint: value("cgroups.mountpoint"),
+    hierarchyRoot: value("cgroups.hierarchy_root"),
+    ...limitsOf("cgroups"),
+    repositories: {
+      count: value("cgroups.repositories.count"),
+      maxCgroupsPerRepo: value("cgroups.repositories.max_cgroups_per_repo"),
+      ...limitsOf("cgroups.repositories"),
+    },
   };
 }
 

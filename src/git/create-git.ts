@@ -19,6 +19,7 @@ import { peelTags } from "./objects/peel-tags.ts";
 import { findComplaints, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
 import { Packer } from "./packing/packer.ts";
 import { tidy, unsetConfig } from "./packing/tidy.ts";
+import { Cgroups, type CgroupsOptions } from "./processes/cgroups.ts";
 import { commandOutput } from "./processes/command-output.ts";
 import { DirectSpawner } from "./processes/direct-spawner.ts";
 import { GitProgram } from "./processes/git-program.ts";
@@ -40,6 +41,8 @@ import { openSigner, type SignerOptions } from "./signing/signer.ts";
 export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
   /** The git program: a path, or a name to search for in PATH. Default: `git`. */
   readonly binPath: string;
+  /** Default: git runs in the node's own cgroup. */
+  readonly cgroups?: CgroupsOptions | undefined;
   /** Pooled `cat-file` processes. Default: 32. */
   readonly maxCatfileProcesses: number;
   /** A pooled `cat-file` process ends after it was idle for this long. Default: 30 s. */
@@ -86,9 +89,15 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
   const program = new GitProgram(all.binPath);
   const dir = await privateDir(all.tempDir);
   const spawner = createSpawner(all, dir, logger);
+  const cgroups = all.cgroups && Cgroups.open(all.cgroups, { random: deps.random, logger });
+  const release = async () => {
+    await spawner[Symbol.asyncDispose]();
+    cgroups?.[Symbol.dispose]();
+    await rm(dir, { recursive: true, force: true });
+  };
   try {
     const fsckConfig = Object.fromEntries(Object.entries(all.fsck.storedObjects).map(([name, severity]) => [`fsck.${name}`, severity]));
-    const gate = new ProcessGate({ ...all, fsckConfig }, { clock, metrics, spawner, program, tracer: deps.tracer });
+    const gate = new ProcessGate({ ...all, fsckConfig }, { clock, metrics, spawner, program, cgroups, tracer: deps.tracer });
     const version = await readGitVersion(gate, all.binPath, neverAborted);
     const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);
     const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
@@ -151,13 +160,11 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       startRefTransaction: (directories, mark, signal) => RefTransaction.start(gate, directories, mark, signal),
       [Symbol.asyncDispose]: async () => {
         await pool[Symbol.asyncDispose]();
-        await spawner[Symbol.asyncDispose]();
-        await rm(dir, { recursive: true, force: true });
+        await release();
       },
     };
   } catch (error) {
-    await spawner[Symbol.asyncDispose]();
-    await rm(dir, { recursive: true, force: true });
+    await release();
     throw error;
   }
 }

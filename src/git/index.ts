@@ -35,6 +35,7 @@ export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
 export type { PacksToReplace, Repacked } from "./packing/packer.ts";
 export type { TidyOptions } from "./packing/tidy.ts";
+export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
 export type { ProgramOutput } from "./processes/talk.ts";

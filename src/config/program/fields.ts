@@ -43,6 +43,8 @@ const irregular: Partial<Record<KeyName, string | null>> = {
   "gitlab.http-settings.read_timeout": "gitlab.readTimeoutMs",
   "git.max_push_bytes": "git.maxPackBytes",
   "git.max_object_bytes": "git.maxNewObjectBytes",
+  "git.max_processes": "git.maxChildren",
+  "git.max_process_wait": "git.maxWaitMs",
   "git.config": null,
   "http.auth": "httpAccess.auth.method",
   "http.password_file": "httpAccess.auth.passwordFile",
@@ -54,6 +56,7 @@ const irregular: Partial<Record<KeyName, string | null>> = {
 
 /** Tables whose keys are in an object of another name. The first match counts. */
 const prefixes: readonly (readonly [key: string, field: string])[] = [
+  ["cgroups.", "git.cgroups."],
   ["database.discovery.rds_", "database.discovery."],
   ["database.discovery.", "database.discovery."],
   ["database.role_endpoints.", "database.roleEndpoints."],

@@ -7,5 +7,5 @@ export function answeredFailure({ code, message, fields }: CodedError): CodedErr
 
 /** Whether the answer to a failed fetch ended with an error message of the protocol. Such an answer is complete and needs no other error. */
 export function isAnswered(error: unknown): boolean {
-  return CodedError.is(error, "git_failed") && error.fields["answered"] === true;
+  return CodedError.is(error) && error.fields["answered"] === true;
 }

@@ -1,33 +1,34 @@
-import type { Readable, Writable } from "node:stream";
-import { type ByteString, type Clock, CodedError, type Deadline, displayText, Semaphore, startDeadline } from "../../base/index.ts";
+import { type ByteString, type Clock, CodedError, displayText, requesterOf, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
 import { callWithBytes } from "./byte-arguments.ts";
+import type { Cgroups } from "./cgroups.ts";
 import { commandLine, type GitCommand, type Operands } from "./command-table.ts";
+import { FairPermits } from "./fair-permits.ts";
+import { deadlinePassed, type EndOptions, GatedChild, type GitChild, outOfMemory } from "./gated-child.ts";
 import { type GitDirectories, gitEnvironment } from "./git-environment.ts";
 import type { GitProgram } from "./git-program.ts";
 import { type HookInvocation, hookEnvironment } from "./hook-environment.ts";
-import type { ChildExit, EndStage, SpawnedChild, Spawner, SpawnRequest } from "./spawner.ts";
+import { allowances, confine, defaultMaxProcessBytes } from "./resource-limits.ts";
+import type { ChildExit, Spawner, SpawnRequest } from "./spawner.ts";
 
-export interface ProcessGateOptions {
-  /** Children of single calls that run at once, and hooks that do. Further ones wait. Default: 64. */
-  readonly maxChildren: number;
-  /** Calls that may wait for a child. Further calls fail with `limit_exceeded`. Default: 512. */
+export type { GitChild };
+
+export interface ProcessGateOptions extends EndOptions {
+  /** Concurrent children of single requests. Hooks have as many permits of their own. Default: 64. */
+  readonly maxChildren?: number | undefined;
+  /** Requests that may wait for a permit. More fail with `limit_exceeded`. Default: 512. */
   readonly maxWaiting: number;
-  /** A child of a single call may run for this long. Default: 6 h. */
-  readonly deadlineMs: number;
-  /** Time from the gentle end of a child to SIGTERM for its group. Default: 500 ms. */
-  readonly termAfterMs: number;
-  /** Time from the gentle end of a child to SIGKILL for its group. Default: 3 s. */
-  readonly killAfterMs: number;
+  /** How long a request may wait for a permit. Default: 1 minute. */
+  readonly maxWaitMs?: number | undefined;
+  /** The memory limit of a git process that works on a whole repository. Default: half of the machine's memory. */
+  readonly maxProcessBytes?: number | undefined;
   /** An operator's settings for `git fsck`. Default: none. */
   readonly fsckConfig: Readonly<Record<string, string>>;
 }
 
 /** The default options. */
 export const defaultProcessGateOptions: ProcessGateOptions = {
-  maxChildren: 64,
   maxWaiting: 512,
-  deadlineMs: 21_600_000,
   termAfterMs: 500,
   killAfterMs: 3000,
   fsckConfig: {},
@@ -38,6 +39,7 @@ export interface ProcessGateDeps {
   readonly metrics: Metrics;
   readonly spawner: Spawner;
   readonly program: Pick<GitProgram, "path">;
+  readonly cgroups?: Pick<Cgroups, "procsFiles"> | undefined;
   readonly tracer?: Tracer | undefined;
 }
 
@@ -66,22 +68,16 @@ export interface GitInvocation {
   readonly background?: boolean;
 }
 
-/** A running git child. Disposing ends it and waits until it is reaped. */
-export interface GitChild extends AsyncDisposable {
-  readonly stdin: Writable;
-  readonly stdout: Readable;
-  readonly exited: Promise<ChildExit>;
-}
-
 /** Starts all git children. */
 export class ProcessGate {
   readonly #options: ProcessGateOptions;
   readonly #deps: ProcessGateDeps;
-  readonly #permits: Semaphore;
+  readonly #permits: FairPermits;
   /** Of their own: a slow hook, or one that fetches from this node, must not keep git waiting. */
-  readonly #hookPermits: Semaphore;
+  readonly #hookPermits: FairPermits;
   /** Also separate: a slow remote must not keep git waiting, and the remote may be this node. */
-  readonly #remotePermits: Semaphore;
+  readonly #remotePermits: FairPermits;
+  readonly #maxProcessBytes: number;
   readonly #running: Gauge;
   readonly #started: Counter;
   readonly #waitingSeconds: Histogram;
@@ -90,9 +86,12 @@ export class ProcessGate {
   constructor(options: ProcessGateOptions, deps: ProcessGateDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#permits = new Semaphore(options.maxChildren, options.maxWaiting);
-    this.#hookPermits = new Semaphore(options.maxChildren, options.maxWaiting);
-    this.#remotePermits = new Semaphore(options.maxChildren, options.maxWaiting);
+    const { maxChildren: limit = 64, maxWaiting, maxWaitMs = 60_000 } = options;
+    const newPermits = () => new FairPermits({ limit, maxWaiting, maxWaitMs }, deps.clock);
+    this.#maxProcessBytes = options.maxProcessBytes ?? defaultMaxProcessBytes();
+    this.#permits = newPermits();
+    this.#hookPermits = newPermits();
+    this.#remotePermits = newPermits();
     const buckets = [0.001, 0.002, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 10];
     this.#running = deps.metrics.gauge("gitaly_commands_running", "Running git processes");
     this.#started = deps.metrics.counter("gitaly_cluster_git_commands_total", "Git processes started", ["command"]);
@@ -133,13 +132,18 @@ export class ProcessGate {
       config: mark === undefined ? config : { ...config, "gitaly.mark": mark },
     });
     const file = program ?? this.#deps.program.path;
-    const request = () => ({
+    const request = (): SpawnRequest => {
       // An absolute path is text already.
-      ...(invocation.operands?.path === undefined ? callWithBytes(file, args) : { file, args }),
-      env,
-      cwd: directories?.gitDir ?? "/",
-      ...(background ? { background } : {}),
-    });
+      const call = invocation.operands?.path === undefined ? callWithBytes(file, args) : { file, args };
+      const memoryBytes = this.#maxProcessBytes * allowances[command].memoryShare;
+      return {
+        // Other programs are optional, and a shell would hide that they are missing.
+        ...(program === undefined ? confine(call, memoryBytes, this.#procsFiles(signal, directories)) : call),
+        env,
+        cwd: directories?.gitDir ?? "/",
+        ...(background ? { background } : {}),
+      };
+    };
     // A filter works for another child. If it had to wait for a permit, both could wait for ever.
     const permits = longLived || background || isFilter ? undefined : invocation.isRemote ? this.#remotePermits : this.#permits;
     return await this.#launch(request, { label: command, permits, hasDeadline: !longLived, onStderr }, signal);
@@ -155,6 +159,10 @@ export class ProcessGate {
       mayLeavePrograms: true,
     });
     return await this.#launch(request, { label: "hook", permits: this.#hookPermits, hasDeadline: true, onStderr: hook.onStderr }, signal);
+  }
+
+  #procsFiles(signal: AbortSignal, directories: GitDirectories | undefined): readonly string[] {
+    return this.#deps.cgroups?.procsFiles(requesterOf(signal)?.repository ?? directories?.objectDir ?? "") ?? [];
   }
 
   async #launch(request: () => SpawnRequest, options: LaunchOptions, signal: AbortSignal): Promise<GitChild> {
@@ -179,8 +187,9 @@ export class ProcessGate {
         span?.set({ "process.exit.code": code });
         span?.end();
       });
-      const deadline = options.hasDeadline ? startDeadline(clock, this.#options.deadlineMs, signal) : undefined;
-      return new GatedChild(this.#options, { clock, child, permit, deadline, signal: deadline?.signal ?? signal });
+      const deadline = options.hasDeadline ? startDeadline(clock, allowances[options.label].deadlineMs, signal) : undefined;
+      const memoryLimit = options.label === "hook" ? undefined : this.#deps.cgroups ? "cgroup" : "rlimit";
+      return new GatedChild(this.#options, { clock, child, permit, deadline, memoryLimit, signal: deadline?.signal ?? signal });
     } catch (error) {
       permit?.[Symbol.dispose]();
       span?.end(error);
@@ -191,80 +200,17 @@ export class ProcessGate {
 
 interface LaunchOptions {
   /** The child's name in the metrics. */
-  readonly label: string;
-  readonly permits: Semaphore | undefined;
+  readonly label: GitCommand | "hook";
+  readonly permits: FairPermits | undefined;
   readonly hasDeadline: boolean;
   readonly onStderr: ((chunk: Uint8Array) => void) | undefined;
-}
-
-interface GatedChildDeps {
-  readonly clock: Clock;
-  readonly child: SpawnedChild;
-  readonly permit: Disposable | undefined;
-  readonly deadline: Deadline | undefined;
-  readonly signal: AbortSignal;
-}
-
-class GatedChild implements GitChild {
-  readonly stdin: Writable;
-  readonly stdout: Readable;
-  readonly exited: Promise<ChildExit>;
-  readonly #options: ProcessGateOptions;
-  readonly #deps: GatedChildDeps;
-  readonly #timers: Disposable[] = [];
-  readonly #onAbort = () => this.#end();
-  #ending = false;
-  #gone = false;
-
-  constructor(options: ProcessGateOptions, deps: GatedChildDeps) {
-    const { child, signal } = deps;
-    this.#options = options;
-    this.#deps = deps;
-    this.stdin = child.stdin;
-    this.stdout = child.stdout;
-    this.exited = child.exited.then((exit) =>
-      deps.deadline && isPast(deps.deadline) ? { ...exit, code: undefined, problem: "deadline passed" } : exit,
-    );
-    void child.exited.then(() => {
-      this.#gone = true;
-      signal.removeEventListener("abort", this.#onAbort);
-      deps.deadline?.[Symbol.dispose]();
-      for (const timer of this.#timers) timer[Symbol.dispose]();
-      deps.permit?.[Symbol.dispose]();
-    });
-    if (signal.aborted) this.#end();
-    else signal.addEventListener("abort", this.#onAbort, { once: true });
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    if (!this.#gone) {
-      this.#end();
-      // A child that waits until its stdout is read would not notice that its own children have ended.
-      this.stdout.resume();
-      await this.exited;
-    }
-    this.stdin.destroy();
-    this.stdout.destroy();
-  }
-
-  #end(): void {
-    if (this.#ending || this.#gone) return;
-    this.#ending = true;
-    const { clock, child } = this.#deps;
-    const later = (ms: number, stage: EndStage) => this.#timers.push(clock.timer(ms, () => child.end(stage)));
-    child.end("gentle");
-    later(this.#options.termAfterMs, "terminate");
-    later(this.#options.killAfterMs, "kill");
-  }
-}
-
-/** Whether the deadline ended the work, and not the caller. */
-function isPast({ signal }: Deadline): boolean {
-  return signal.aborted && CodedError.is(signal.reason, "deadline_exceeded");
 }
 
 /** The error for a child that failed. Its fields have the command and the end of its stderr. */
 export function gitFailed(command: GitCommand, exit: ChildExit): CodedError {
   const { code, signal, problem } = exit;
-  return new CodedError("git_failed", "git command failed", { command, exitCode: code, signal, problem, stderr: exit.stderr.trim() });
+  const fields = { command, exitCode: code, signal, problem, stderr: exit.stderr.trim() };
+  if (problem === outOfMemory) return new CodedError("limit_exceeded", "git exceeded its memory limit (git.max_process_bytes)", fields);
+  if (problem === deadlinePassed) return new CodedError("deadline_exceeded", "git exceeded its time limit", fields);
+  return new CodedError("git_failed", "git command failed", fields);
 }

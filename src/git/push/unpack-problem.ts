@@ -1,4 +1,5 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
+import { outOfMemory } from "../processes/gated-child.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { withoutLocalPaths } from "../processes/public-text.ts";
 
@@ -36,8 +37,8 @@ export function unpackProblem(error: unknown, directories: GitDirectories | unde
   if (error instanceof BadPack) return { reason: error.message, complaints: "", cause: "pack" };
   const errno = errnoOf(error);
   if (errno === "ENOSPC" || errno === "EDQUOT") return { reason: "no space left on the server's disk", complaints: "", cause: "node" };
-  // A retry can help, so this is a limit of the node and not one on the push.
-  if (CodedError.is(error, "limit_exceeded") && error.retryAfterMs !== undefined) {
+  // These are limits of the node, not of the push.
+  if (CodedError.is(error, "limit_exceeded") && (error.retryAfterMs !== undefined || error.fields["problem"] === outOfMemory)) {
     return { reason: error.message, complaints: "", cause: "node" };
   }
   // For example, `git gc --prune=now` deletes the files of running pushes. A child whose working directory was removed cannot start.

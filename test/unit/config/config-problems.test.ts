@@ -15,8 +15,8 @@ test("keys of Gitaly's without an effect are accepted and listed", () => {
     value = "b"
     [prometheus]
     grpc_latency_buckets = [1.0]
-    [cgroups.repositories]
-    count = 3
+    [cgroups]
+    metrics_enabled = true
     [logging]
     sentry_dsn = "x"`;
   const { ignored } = load({ toml, env: { GITALY_PID_FILE: "/x", GITALY_NO_SUCH_KEY: "1", HOME: "/h" } });
@@ -25,7 +25,7 @@ test("keys of Gitaly's without an effect are accepted and listed", () => {
       "GITALY_NO_SUCH_KEY",
       "GITALY_PID_FILE",
       "bin_dir",
-      "cgroups",
+      "cgroups.metrics_enabled",
       "git.config",
       "git.use_bundled_binaries",
       "logging.sentry_dsn",

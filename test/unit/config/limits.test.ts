@@ -39,6 +39,9 @@ test("limits of pushes and severities of fsck come from Gitaly's [[git.config]] 
   const git = (toml: string) => load(toml).git;
   expect(git("")).toEqual({
     binPath: "git",
+    cgroups: expect.objectContaining({ repositories: expect.objectContaining({ count: 0 }) }),
+    maxChildren: 64,
+    maxWaitMs: 60_000,
     rotatedSigningKeys: [],
     maxPackBytes: 32 * 2 ** 30,
     maxNewObjectBytes: undefined,
@@ -72,4 +75,32 @@ test.each([
   ['[[rate_limiting]]\nrpc = "/a.B/C"\ninterval = "5s"', "gitaly.toml:1 rate_limiting[0].burst: must be a whole number"],
 ])("%j is refused at its line", (toml, problem) => {
   expect(problemsOf(() => load(toml))).toEqual([expect.stringContaining(problem)]);
+});
+
+test("git's processes are limited by keys of [git] and by Gitaly's [cgroups]", () => {
+  const { git } = load(`
+    [git]
+    max_processes = 8
+    max_process_wait = "5s"
+    max_process_bytes = "2GiB"
+    [cgroups]
+    hierarchy_root = "gitlab.slice/gitaly"
+    memory_bytes = 64424509440
+    cpu_shares = 1024
+    cpu_quota_us = 400000
+    [cgroups.repositories]
+    count = 1000
+    max_cgroups_per_repo = 2
+    memory_bytes = 32212254720
+    cpu_shares = 512
+    cpu_quota_us = 200000`);
+  expect(git).toMatchObject({ maxChildren: 8, maxWaitMs: 5000, maxProcessBytes: 2 ** 31 });
+  expect(git.cgroups).toEqual({
+    mountpoint: "/sys/fs/cgroup",
+    hierarchyRoot: "gitlab.slice/gitaly",
+    memoryBytes: 64_424_509_440,
+    cpuShares: 1024,
+    cpuQuotaUs: 400_000,
+    repositories: { count: 1000, maxCgroupsPerRepo: 2, memoryBytes: 32_212_254_720, cpuShares: 512, cpuQuotaUs: 200_000 },
+  });
 });

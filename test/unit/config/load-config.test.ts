@@ -188,7 +188,7 @@ test.each(settings)("%s = %s is read from the file and from the environment", (k
 
 test("the table above names every key but tables and those of the parts that have tests of their own", () => {
   const others =
-    /^(audit|backup|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^auth\.token_file|^gitlab|^hooks|^git\.(?!bin)/;
+    /^(audit|backup|cgroups|database|gitlab|hooks|http|https_addr|pack_objects_limiting|tls|tls_listen_addr|tracing)(\.(?!url$|replicas$)|$)|^auth\.token_file|^gitlab|^hooks|^git\.(?!bin)/;
   const named = Object.entries(keys).flatMap(([key, { kind }]) => (kind === "tables" || others.test(key) ? [] : [key]));
   expect(new Set(settings.map(([key]) => key))).toEqual(new Set(named));
 });

@@ -4,6 +4,7 @@ import { CodedError, neverAborted } from "../../../../src/base/index.ts";
 import {
   defaultProcessGateOptions,
   type GitInvocation,
+  gitFailed,
   ProcessGate,
   type ProcessGateOptions,
 } from "../../../../src/git/processes/process-gate.ts";
@@ -74,11 +75,16 @@ test("an aborted signal ends the child, and no child starts if the signal was ab
   expect(spawner.stages).toEqual([[0, "gentle"]]);
 });
 
-test("a child that runs for too long is ended, and its exit gives the reason", async () => {
-  const { gate, clock } = gateOf({ deadlineMs: 60_000 });
-  const child = await gate.start(revList, neverAborted);
-  expect(await clock.until(child.exited)).toMatchObject({ code: undefined, problem: "deadline passed" });
-  await child[Symbol.asyncDispose]();
+test.each([
+  ["blame", 10],
+  ["archive", 60],
+  ["rev-list", 360],
+])("git %s is ended after %i minutes, with an error that says so", async (command, minutes) => {
+  const { gate, clock } = gateOf();
+  await using child = await gate.start({ command, flags: [] } as GitInvocation, neverAborted);
+  const exit = await clock.until(child.exited, 24 * 3_600_000);
+  expect(clock.monotonic()).toBe(minutes * 60_000);
+  expect(gitFailed("blame", exit)).toMatchObject({ code: "deadline_exceeded", message: "git exceeded its time limit" });
 });
 
 test("the numbers of children and of waiting calls are limited, and long-lived children do not count", async () => {

@@ -1,0 +1,83 @@
+import { totalmem } from "node:os";
+import type { ProgramCall } from "./byte-arguments.ts";
+import type { GitCommand } from "./command-table.ts";
+
+/** What a command may use, by the kind of its work. */
+interface Allowance {
+  readonly deadlineMs: number;
+  /** Its part of `git.max_process_bytes`. */
+  readonly memoryShare: number;
+}
+
+const minuteMs = 60_000;
+
+/** Works on a whole repository, or lasts as long as a transfer or a push's hooks. */
+const bulk: Allowance = { deadlineMs: 360 * minuteMs, memoryShare: 1 };
+/** Streams a history or a tree, as fast as the client reads. */
+const streaming: Allowance = { deadlineMs: 60 * minuteMs, memoryShare: 0.25 };
+/** Computes one result. */
+const query: Allowance = { deadlineMs: 10 * minuteMs, memoryShare: 0.25 };
+
+export const allowances: Readonly<Record<GitCommand | "hook", Allowance>> = {
+  apply: query,
+  archive: streaming,
+  blame: query,
+  bundle: bulk,
+  bzip2: streaming,
+  "cat-file": bulk,
+  "commit-graph": bulk,
+  config: query,
+  "diff-tree": streaming,
+  fetch: bulk,
+  "filter-repo": bulk,
+  "for-each-ref": streaming,
+  "format-patch": streaming,
+  fsck: bulk,
+  gc: bulk,
+  gpg: query,
+  "gpg-agent": query,
+  grep: query,
+  hook: bulk,
+  "index-pack": bulk,
+  log: streaming,
+  "ls-remote": streaming,
+  "ls-tree": streaming,
+  mailinfo: query,
+  mailsplit: query,
+  "merge-base": query,
+  "merge-tree": query,
+  "pack-objects": bulk,
+  "patch-id": streaming,
+  push: bulk,
+  "read-tree": query,
+  "rev-list": bulk,
+  "ssh-keygen": query,
+  "symbolic-ref": query,
+  "update-ref": bulk,
+  "upload-archive": streaming,
+  "upload-pack": bulk,
+  version: query,
+  "write-tree": query,
+};
+
+/** Half of the memory of the machine or container, and at least 1 GiB. */
+export function defaultMaxProcessBytes(): number {
+  return Math.max(2 ** 30, Math.floor(Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY) / 2));
+}
+
+/**
+ * RLIMIT_DATA covers the heap and private writable mappings, so mapped packs do not count. The score makes the kernel's OOM killer choose
+ * git before the node. Where a system lacks one of these, or has a lower hard limit, git runs without it.
+ */
+const confinement = 'ulimit -d "$1"; echo 500 >/proc/self/oom_score_adj; shift; until [ "$1" = -- ]; do echo $$ >"$1"; shift; done';
+
+/** Wraps a call in a shell that limits its own memory, joins the cgroups of `procsFiles`, and then becomes the program. */
+export function confine({ file, args }: ProgramCall, memoryBytes: number, procsFiles: readonly string[]): ProgramCall {
+  const script = `{ ${confinement}; } 2>/dev/null; shift; exec "$@"`;
+  return { file: "/bin/sh", args: ["-c", script, "sh", `${Math.ceil(memoryBytes / 1024)}`, ...procsFiles, "--", file, ...args] };
+}
+
+/** Whether git, or one of its subprocesses, reports a failed allocation. */
+export function reportsOutOfMemory(stderr: string): boolean {
+  return /^(?:fatal|error): [^'\n]*(?:out of memory|cannot allocate memory|unable to create thread)/im.test(stderr);
+}

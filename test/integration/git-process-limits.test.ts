@@ -1,0 +1,52 @@
+import { randomBytes } from "node:crypto";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { neverAborted } from "../../src/base/index.ts";
+import { GitFixture } from "../support/git-fixture.ts";
+import { startGit } from "../support/git-fixture-start.ts";
+import { ServerFixture } from "../support/server-fixture.ts";
+import { tempDir } from "../support/temp-dir.ts";
+import { TempRepo } from "../support/temp-repo.ts";
+
+/** A command that reads a part of a repository gets 16 MiB of it. */
+const maxProcessBytes = 64 * 2 ** 20;
+
+async function sizeOf(output: AsyncIterable<Uint8Array>): Promise<number> {
+  let bytes = 0;
+  for await (const chunk of output) bytes += chunk.length;
+  return bytes;
+}
+
+test("git that needs more memory than its limit fails with an error that names the limit, and a mapped pack does not count", async () => {
+  await using git = await startGit({ maxProcessBytes });
+  await using fixture = await GitFixture.create();
+  await using source = await TempRepo.create();
+  await source.git("config", "core.compression", "0");
+  for (let index = 0; index < 24; index++) writeFileSync(join(source.dir, `file-${index}`), randomBytes(2 ** 20));
+  await source.git("add", ".");
+  const small = await source.commit("README", "24 files of 1 MiB\n");
+  const large = await source.commit("zeros", Buffer.alloc(24 * 2 ** 20));
+  await source.git("repack", "-adq", "--window=0");
+  await fixture.takeFrom(source);
+  const archive = (oid: string) =>
+    sizeOf(git.output(fixture.view(), { command: "archive", flags: ["--format=tar"], revisions: [oid] }, neverAborted));
+
+  expect(await archive(small)).toBeGreaterThan(24 * 2 ** 20);
+  await expect(archive(large)).rejects.toMatchObject({
+    code: "limit_exceeded",
+    message: "git exceeded its memory limit (git.max_process_bytes)",
+    retryAfterMs: undefined,
+  });
+});
+
+test("with Gitaly's [cgroups] in its configuration, a node starts git in a repository cgroup", async () => {
+  await using mount = await tempDir();
+  await using nodes = await ServerFixture.open();
+  mkdirSync(join(mount.path, "memory"));
+  const toml = `[cgroups]\nmountpoint = "${mount.path}"\n[cgroups.repositories]\ncount = 1\nmemory_bytes = 1073741824\n`;
+  await nodes.start("a", {}, { toml });
+  const cgroup = join(mount.path, "memory", "gitaly", `gitaly-${process.pid}`, "repos-0");
+  expect(readdirSync(cgroup)).toEqual(["cgroup.procs", "memory.limit_in_bytes"]);
+  expect(readFileSync(join(cgroup, "memory.limit_in_bytes"), "utf8")).toBe("1073741824");
+});
