@@ -1,4 +1,5 @@
 export type { AddedLater } from "./added-later.ts";
+export { Backoff, backoffMs, withJitter } from "./backoff.ts";
 export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteString, trimBytes, withoutEnd } from "./bytes.ts";
 export { type Caller, unknownCaller } from "./caller.ts";
 export { backgroundClock, type Clock, type Deadline, endOfTurn, ProcessHold, platformDelay, startDeadline, systemClock } from "./clock.ts";

@@ -1,5 +1,6 @@
 import {
   abortable,
+  backoffMs,
   type Clock,
   CodedError,
   errnoOf,
@@ -8,6 +9,7 @@ import {
   type Random,
   sharedAbortController,
   startDeadline,
+  withJitter,
   zoneText,
 } from "../base/index.ts";
 import type { LoadBalancer, QueryOptions, StickKey } from "../db/index.ts";
@@ -248,8 +250,8 @@ class PostgresCatalog implements Catalog {
         if (failures++ === 0) this.#deps.logger.warn("catalog database unavailable; changes stay queued", { error });
         this.#health = { ok: false, message: error instanceof Error ? error.message : "unknown" };
         this.#progress();
-        const delayMs = Math.min(this.#options.maxRetryDelayMs, this.#options.retryDelayMs * 2 ** Math.min(failures, 16));
-        await this.#deps.clock.sleep(delayMs / 2 + this.#deps.random.float() * (delayMs / 2), signal).catch(() => {});
+        const delayMs = backoffMs(failures, 2 * this.#options.retryDelayMs, this.#options.maxRetryDelayMs);
+        await this.#deps.clock.sleep(withJitter(delayMs, "equal", this.#deps.random), signal).catch(() => {});
       }
     }
   }

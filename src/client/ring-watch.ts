@@ -1,4 +1,4 @@
-import { type Clock, CodedError, linkSignals, type Random, sharedAbortController, shuffle } from "../base/index.ts";
+import { Backoff, type Clock, CodedError, linkSignals, type Random, sharedAbortController, shuffle } from "../base/index.ts";
 import type { WatchRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/WatchRingResponse.ts";
 import type { Address } from "./address.ts";
 import { KnownRing } from "./known-ring.ts";
@@ -56,12 +56,11 @@ export class RingWatch {
     const idle = sharedAbortController();
     using linked = linkSignals(closed, idle.signal);
     using _timer = this.#stopWhenIdle(idle);
-    let maxMs = firstWaitMs;
+    const backoff = new Backoff({ firstMs: firstWaitMs, maxMs: maxWaitMs, jitter: "full" }, { clock, random });
     while (!linked.signal.aborted) {
-      if (await this.#watch(linked.signal)) maxMs = firstWaitMs;
+      if (await this.#watch(linked.signal)) backoff.reset();
       // The clients of a node that stops do not all come to the next one at once.
-      await clock.sleep(random.float() * maxMs, linked.signal).catch(() => {});
-      maxMs = Math.min(maxMs * 2, maxWaitMs);
+      await backoff.wait(linked.signal).catch(() => {});
     }
     this.#isRunning = false;
   }

@@ -1,4 +1,4 @@
-import { type Clock, type Random, startDeadline } from "../base/index.ts";
+import { backoffMs, type Clock, type Random, startDeadline, withJitter } from "../base/index.ts";
 import type { DbMetrics } from "./db-metrics.ts";
 import { finalError, noPrimary, outcomeUnknown } from "./executor-errors.ts";
 import type { Attempt, PrimaryPlan, PrimaryRead, ReadPlan, WritePlan } from "./executor-plans.ts";
@@ -285,8 +285,8 @@ export class Executor {
     const { primaryAttempts, primaryBackoffMs } = this.#options;
     if (tries >= (hurried ? Math.min(maxReadAttempts, primaryAttempts) : primaryAttempts)) return undefined;
     const quickMs = Math.min(firstBackoffMs, primaryBackoffMs);
-    if (tries === 1 || hurried) return this.#deps.random.float() * quickMs * 2 ** (tries - 1);
-    return this.#deps.random.float() * primaryBackoffMs * 2 ** (tries - 2);
+    const delayMs = tries === 1 || hurried ? backoffMs(tries, quickMs) : backoffMs(tries - 1, primaryBackoffMs);
+    return withJitter(delayMs, "full", this.#deps.random);
   }
 
   /** The same choice as {@link Executor.#choose}, for the common case that nothing has failed and no server must be asked. */

@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type Random } from "../base/index.ts";
+import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../base/index.ts";
 import { bytesToIp, formatAddress, type GossipAddress } from "./address.ts";
 import type { PushNodeState } from "./codec/message.ts";
 import type { NodeRecord } from "./node-record.ts";
@@ -38,7 +38,7 @@ export class Rejoiner {
   readonly #deps: RejoinDeps;
   readonly #seeds = new Map<string, GossipAddress>();
   readonly #peers = new Map<string, { address: GossipAddress; untilMs: number }>();
-  #aloneDelayMs = firstDelayMs;
+  #roundsAlone = 0;
 
   constructor(options: RejoinOptions, deps: RejoinDeps) {
     this.#options = options;
@@ -48,7 +48,7 @@ export class Rejoiner {
   /** Adds a join address, which is kept forever. */
   addSeed(address: GossipAddress): void {
     this.#seeds.set(formatAddress(address), address);
-    this.#aloneDelayMs = firstDelayMs;
+    this.#roundsAlone = 0;
   }
 
   /** Remembers a dead member that the view forgets. */
@@ -76,15 +76,12 @@ export class Rejoiner {
    */
   #nextDelayMs(): number {
     const { rejoinIntervalMs } = this.#options;
-    const jitter = 0.5 + this.#deps.random.float();
     const others = this.#deps.nodes().filter((node) => node.state === "alive" && !isAt(node, this.#deps.self())).length;
     if (others > 0) {
-      this.#aloneDelayMs = firstDelayMs;
-      return rejoinIntervalMs * jitter * Math.max(1, others / undividedMembers);
+      this.#roundsAlone = 0;
+      return withJitter(rejoinIntervalMs * Math.max(1, others / undividedMembers), "centered", this.#deps.random);
     }
-    const delayMs = Math.min(this.#aloneDelayMs, rejoinIntervalMs);
-    this.#aloneDelayMs = Math.min(this.#aloneDelayMs * 2, rejoinIntervalMs);
-    return delayMs * jitter;
+    return withJitter(backoffMs(++this.#roundsAlone, firstDelayMs, rejoinIntervalMs), "centered", this.#deps.random);
   }
 
   /** Tries one address of each kind, so that many members that never return do not delay the one that does. */

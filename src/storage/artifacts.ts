@@ -1,7 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { open, readFile, stat, unlink } from "node:fs/promises";
-import { type Clock, CodedError, errnoOf, type Random } from "../base/index.ts";
+import { backoffMs, type Clock, CodedError, errnoOf, type Random, withJitter } from "../base/index.ts";
 import { type LocalPack, maxRefTableBytes } from "../refs/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
@@ -160,7 +160,7 @@ async function download(deps: ArtifactDeps, poolId: string, artifact: Artifact, 
     if (!failure) return;
     if (received.bytes - before >= minProgressBytes) attempt = 1;
     if (attempt === maxAttempts) throw failure;
-    await deps.clock.sleep(retryDelayMs * 2 ** (attempt - 1) * (0.5 + deps.random.float()), signal);
+    await deps.clock.sleep(withJitter(backoffMs(attempt, retryDelayMs), "centered", deps.random), signal);
     if (!CodedError.is(failure, "corrupt") || failure.fields["problem"] === endedEarly) continue;
     await sink.reset();
     received = { bytes: 0, hash: createHash("sha256") };

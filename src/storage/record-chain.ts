@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
+import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -83,13 +83,14 @@ export class RecordChain {
     const bytes = encode(record);
     let sent = false;
     try {
-      for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
+      const backoff = new Backoff({ firstMs: firstPauseMs, maxMs: longestPauseMs, jitter: "centered" }, { clock, random });
+      for (;;) {
         const { outcome } = await store.createIfAbsent(this.#key(record.n), bytes, signal);
         if (outcome === "created") return true;
         sent = true;
         const found = await this.read(record.n, signal).catch(ignoreOutage);
         if (found) return found.writeId === record.writeId;
-        await clock.sleep(pauseMs * (0.5 + random.float()), signal);
+        await backoff.wait(signal);
       }
     } catch (cause) {
       if (!sent) throw cause;

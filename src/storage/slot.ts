@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type Random } from "../base/index.ts";
+import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../base/index.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationDraft } from "./generation-codec.ts";
 import { brokenChain, type GenerationReader } from "./generation-reader.ts";
@@ -43,7 +43,7 @@ export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: Abort
   const { path, n } = record.generation;
   const key = slotKey(encodeRepositoryPath(path), n);
   let sent = false;
-  for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
+  for (let attempt = 1; ; attempt++) {
     let askedMs = 0;
     try {
       const result = await deps.store.createIfAbsent(key, record.bytes, signal);
@@ -62,7 +62,7 @@ export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: Abort
       if (!CodedError.is(error, "store_unavailable")) return { outcome: "unresolved", error };
     }
     try {
-      await deps.clock.sleep(askedMs + pauseMs * (0.5 + deps.random.float()), signal);
+      await deps.clock.sleep(askedMs + withJitter(backoffMs(attempt, firstPauseMs, longestPauseMs), "centered", deps.random), signal);
     } catch (error) {
       return { outcome: "unresolved", error };
     }

@@ -1,5 +1,6 @@
 import {
   abortable,
+  backoffMs,
   type Clock,
   CodedError,
   errnoOf,
@@ -121,7 +122,7 @@ export class Reconciler implements AsyncDisposable {
         if (!CodedError.is(error, "conflict")) this.#askedAtMs = clock.monotonic();
         failures++;
       }
-      waitMs = failures === 0 ? lookIntervalMs : Math.min(lookIntervalMs, firstRetryMs * 2 ** Math.min(failures, 16));
+      waitMs = failures === 0 ? lookIntervalMs : backoffMs(failures, 2 * firstRetryMs, lookIntervalMs);
     }
   }
 

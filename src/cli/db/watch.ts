@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { backoffMs, CodedError } from "../../base/index.ts";
 import { configInput } from "../config-options.ts";
 import type { CliContext, CliPrimary } from "../context.ts";
 import { plain } from "../output.ts";
@@ -60,7 +60,7 @@ class Runs {
     this.failures = ok ? 0 : primary.name === this.#tried ? this.failures + 1 : 1;
     this.#tried = primary.name;
     if (ok) this.done = primary;
-    this.#retryAtMs = ok ? Number.POSITIVE_INFINITY : nowMs + Math.min(maxRetryMs, firstRetryMs * 2 ** (this.failures - 1));
+    this.#retryAtMs = ok ? Number.POSITIVE_INFINITY : nowMs + backoffMs(this.failures, firstRetryMs, maxRetryMs);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Random } from "../../base/index.ts";
+import { backoffMs, type Random, withJitter } from "../../base/index.ts";
 
 /** How often a source is asked. */
 export interface PaceOptions {
@@ -34,5 +34,5 @@ export function waitAfterFailureMs(
   { retryMs, maxRetryMs }: Pick<PaceOptions, "retryMs" | "maxRetryMs">,
   random: Random,
 ): number {
-  return random.float() * Math.min(maxRetryMs, retryMs * 2 ** Math.min(failures - 1, 30));
+  return withJitter(backoffMs(failures, retryMs, maxRetryMs), "full", random);
 }

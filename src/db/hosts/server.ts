@@ -1,4 +1,4 @@
-import type { Clock } from "../../base/index.ts";
+import { backoffMs, type Clock } from "../../base/index.ts";
 import { errorClass } from "./error-class.ts";
 import type { Host } from "./host.ts";
 import { failed, type HealthOptions, type HostHealth, passed, takenOut, untried, weightOf } from "./host-health.ts";
@@ -176,7 +176,7 @@ export class Server {
     const nowMs = this.#deps.clock.monotonic();
     const calm = this.#ejectedUntilMs === undefined || nowMs > this.#ejectedUntilMs + maxEjectionFactor * ms;
     this.#ejections = calm ? 1 : this.#ejections + 1;
-    this.#ejectedUntilMs = nowMs + ms * Math.min(maxEjectionFactor, 2 ** (this.#ejections - 1));
+    this.#ejectedUntilMs = nowMs + backoffMs(this.#ejections, ms, maxEjectionFactor * ms);
     this.health = { ...this.health, backSinceMs: this.#ejectedUntilMs };
     this.host("replica").latency.clear();
   }

@@ -1,5 +1,5 @@
 import { isIP } from "node:net";
-import { CodedError } from "../../base/index.ts";
+import { backoffMs, CodedError } from "../../base/index.ts";
 import { type Logger, silentLogger } from "../../observability/index.ts";
 import type { SwitchValues } from "../switches.ts";
 import { type RedisStickingOptions, RedisStickingStore } from "./redis-sticking-store.ts";
@@ -34,7 +34,7 @@ export async function connectRedis(
     // The client would accumulate commands for an unavailable server, and they would be outdated when it returns.
     enableOfflineQueue: false,
     maxRetriesPerRequest: 0,
-    retryStrategy: (tries) => Math.min(50 * 2 ** Math.min(tries, 10), maxReconnectDelayMs),
+    retryStrategy: (tries) => backoffMs(tries, 100, maxReconnectDelayMs),
     // After a failover the connection leads to a replica, and the name to the new primary.
     reconnectOnError: (error) => error.message.includes("READONLY"),
     ...serverName(url),

@@ -1,4 +1,4 @@
-import type { Random } from "../../base/index.ts";
+import { backoffMs, type Random, withJitter } from "../../base/index.ts";
 import type { StoredVersion } from "../../repository/index.ts";
 
 const minuteMs = 60_000;
@@ -20,5 +20,5 @@ export function delayMs(rank: number | undefined, { packs }: StoredVersion, repa
 
 /** How long to wait after a number of failures in a row: from 10 s up to an hour. */
 export function retryDelayMs(failures: number, random: Random): number {
-  return Math.min(60 * minuteMs, 10_000 * 2 ** (failures - 1)) * (0.5 + random.float() / 2);
+  return withJitter(backoffMs(failures, 10_000, 60 * minuteMs), "equal", random);
 }

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { type Clock, CodedError, decodeUrlPart, type Late, type Random, standardPostgresUrl } from "../../base/index.ts";
+import { Backoff, type Clock, CodedError, decodeUrlPart, type Late, type Random, standardPostgresUrl } from "../../base/index.ts";
 import { startEmbeddedPostgres } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import {
@@ -11,7 +11,6 @@ import {
   Switches,
 } from "../../db/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
-import { BackOff } from "../back-off.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
 
 /** Where the catalog's database is. */
@@ -92,7 +91,7 @@ export async function openDatabase(place: DatabasePlace, deps: OpenDatabaseDeps,
     return;
   }
   deps.database.explain("the database is starting");
-  const backOff = new BackOff({ firstMs: 1000, maxMs: 60_000 }, deps);
+  const backoff = new Backoff({ firstMs: 1000, maxMs: 60_000 }, deps);
   while (!signal.aborted) {
     try {
       await open(place, deps, signal);
@@ -106,7 +105,7 @@ export async function openDatabase(place: DatabasePlace, deps: OpenDatabaseDeps,
       });
       if (CodedError.is(error, "bad_config")) return;
     }
-    await backOff.wait(signal).catch(() => {});
+    await backoff.wait(signal).catch(() => {});
   }
 }
 

@@ -1,6 +1,5 @@
-import { CodedError } from "../../base/index.ts";
+import { Backoff, CodedError } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
-import { BackOff } from "../back-off.ts";
 import { isRefusal } from "../peer-client.ts";
 import { type AskPeersDeps, askPeer, explainJoinFailure, type PeerAnswer } from "./ask-peers.ts";
 
@@ -17,7 +16,7 @@ export async function findCluster(
   onWaiting: (reason: string) => void,
   signal: AbortSignal,
 ): Promise<PeerAnswer> {
-  const backOff = new BackOff({ firstMs: 100, maxMs: 3000 }, deps);
+  const backoff = new Backoff({ firstMs: 100, maxMs: 3000 }, deps);
   let remindedAtMs = Number.NEGATIVE_INFINITY;
   for (;;) {
     const failures: string[] = [];
@@ -42,6 +41,6 @@ export async function findCluster(
       const remedy = hasResponse ? ": one node must be started without --join-addr or with object_storage.url" : "";
       deps.logger.warn(`waiting for a member that knows the cluster's store${remedy}`, { failures });
     }
-    await backOff.wait(signal);
+    await backoff.wait(signal);
   }
 }

@@ -1,7 +1,6 @@
-import { CodedError, startDeadline } from "../../base/index.ts";
+import { Backoff, CodedError, startDeadline } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import type { Counter } from "../../observability/index.ts";
-import { BackOff } from "../back-off.ts";
 import { isRefusal } from "../peer-client.ts";
 import {
   type AskPeersDeps,
@@ -91,11 +90,11 @@ export class JoinLoop {
 
   /** Runs until `signal` aborts, and rejects with its reason. The first round is the caller's. */
   async run(signal: AbortSignal): Promise<void> {
-    const backOff = new BackOff({ firstMs: 500, maxMs: intervalMs }, this.#deps);
+    const backoff = new Backoff({ firstMs: 500, maxMs: intervalMs }, this.#deps);
     for (;;) {
       const hasFailures = [...this.#failures.values()].some((failures) => failures.length > 0);
-      if (!hasFailures) backOff.reset();
-      await (hasFailures ? backOff.wait(signal) : this.#pause(signal));
+      if (!hasFailures) backoff.reset();
+      await (hasFailures ? backoff.wait(signal) : this.#pause(signal));
       await this.round(false, signal);
     }
   }

@@ -1,7 +1,6 @@
-import { type Clock, CodedError, type Random } from "../../base/index.ts";
+import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import { type ObjectStore, openObjectStore } from "../../storage/index.ts";
-import { BackOff } from "../back-off.ts";
 
 export interface OpenClusterStoreDeps {
   readonly clock: Clock;
@@ -22,7 +21,7 @@ export async function openClusterStore(
   deps: OpenClusterStoreDeps,
   signal: AbortSignal,
 ): Promise<ObjectStore> {
-  const backOff = new BackOff({ firstMs: 200, maxMs: 5000 }, deps);
+  const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
     try {
       return await openObjectStore(url, deps, { create: !servedBefore, publicEndpoint });
@@ -33,6 +32,6 @@ export async function openClusterStore(
         error,
       });
     }
-    await backOff.wait(signal);
+    await backoff.wait(signal);
   }
 }

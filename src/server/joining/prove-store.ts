@@ -1,7 +1,6 @@
-import { type Clock, CodedError, type Random } from "../../base/index.ts";
+import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type ObjectStore, type ProbedRepositoryStorage, readClusterId, readOrCreateClusterId } from "../../storage/index.ts";
-import { BackOff } from "../back-off.ts";
 
 interface ProveStoreDeps {
   readonly store: ObjectStore;
@@ -20,7 +19,7 @@ interface ProveStoreDeps {
  * `store_refuses_writes` if it holds no cluster and takes no writes.
  */
 export async function proveStore(deps: ProveStoreDeps, signal: AbortSignal): Promise<string> {
-  const backOff = new BackOff({ firstMs: 200, maxMs: 5000 }, deps);
+  const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
     const health = await deps.storage.probe(signal);
     if (health.state === "broken")
@@ -35,7 +34,7 @@ export async function proveStore(deps: ProveStoreDeps, signal: AbortSignal): Pro
     const reason = health.message || "the object store does not respond";
     deps.onWaiting(`the object store: ${reason}`);
     deps.logger.warn("the object store does not respond yet", { reason });
-    await backOff.wait(signal);
+    await backoff.wait(signal);
   }
 }
 

@@ -1,6 +1,5 @@
-import { type Clock, errnoOf, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { Backoff, type Clock, errnoOf, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { BackOff } from "../back-off.ts";
 import type { NodeAddresses } from "../gitaly-server.ts";
 import type { NodeProcess } from "./node-process.ts";
 
@@ -73,7 +72,7 @@ export class KeptProcess {
 
   async #keep(signal: AbortSignal): Promise<void> {
     const { clock, logger, start } = this.#deps;
-    const backOff = new BackOff({ firstMs: firstPauseMs, maxMs: maxPauseMs }, this.#deps);
+    const backoff = new Backoff({ firstMs: firstPauseMs, maxMs: maxPauseMs }, this.#deps);
     while (!signal.aborted) {
       const startedMs = clock.monotonic();
       this.#lastEnd = await this.#run(start);
@@ -81,8 +80,8 @@ export class KeptProcess {
       this.#addresses = undefined;
       if (signal.aborted) return;
       logger.error("a process exited and is being restarted", { process: this.#options.number, reason: this.#lastEnd });
-      if (clock.monotonic() - startedMs >= soundAfterMs) backOff.reset();
-      await backOff.wait(signal).catch(() => {});
+      if (clock.monotonic() - startedMs >= soundAfterMs) backoff.reset();
+      await backoff.wait(signal).catch(() => {});
     }
   }
 

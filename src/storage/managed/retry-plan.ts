@@ -1,4 +1,4 @@
-import { CodedError, type Random } from "../../base/index.ts";
+import { backoffMs, CodedError, type Random, withJitter } from "../../base/index.ts";
 
 /** When requests that failed are sent again. */
 export interface RetryOptions {
@@ -40,15 +40,15 @@ export class RetryPlan {
     const { maxAttempts, retryDelayMs, slowDownTimeoutMs, slowDownDelayMs } = this.#options;
     if (error.fields["overloaded"] !== true) {
       this.#failures++;
-      return this.#failures < maxAttempts ? this.#jitter(retryDelayMs * 2 ** (this.#failures - 1)) : undefined;
+      return this.#failures < maxAttempts ? this.#jitter(backoffMs(this.#failures, retryDelayMs)) : undefined;
     }
     this.#slowedSinceMs ??= nowMs;
     const askedMs = Number(error.fields["pauseMs"] ?? 0);
-    const pauseMs = askedMs + this.#jitter(slowDownDelayMs * Math.min(2 ** this.#slowDowns++, 10));
+    const pauseMs = askedMs + this.#jitter(backoffMs(++this.#slowDowns, slowDownDelayMs, 10 * slowDownDelayMs));
     return nowMs + pauseMs - this.#slowedSinceMs <= slowDownTimeoutMs ? pauseMs : undefined;
   }
 
   #jitter(ms: number): number {
-    return ms * (0.5 + this.#random.float());
+    return withJitter(ms, "centered", this.#random);
   }
 }

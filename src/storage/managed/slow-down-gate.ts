@@ -1,4 +1,4 @@
-import { type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
+import { backoffMs, type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
 
 export interface SlowDownGateOptions {
   readonly maxConcurrency: number;
@@ -84,10 +84,10 @@ export class SlowDownGate {
   }
 
   #close(askedMs: number): void {
-    const growth = Math.min(2 ** this.#pausesInRow++, maxGrowth);
+    const firstMs = this.#options.slowDownDelayMs / 2;
     this.#pauses++;
     this.#turns = firstTurns;
-    this.#closedUntilMs = this.#clock.monotonic() + askedMs + (this.#options.slowDownDelayMs / 2) * growth;
+    this.#closedUntilMs = this.#clock.monotonic() + askedMs + backoffMs(++this.#pausesInRow, firstMs, maxGrowth * firstMs);
   }
 
   async #wait(signal: AbortSignal, untilMs: number): Promise<void> {
