@@ -95,9 +95,9 @@ export class Classifier {
   #analyseLong(text: string): Analysis {
     const skeleton = skeletonOf(text);
     if (skeleton === undefined || skeleton.length > this.#options.maxParsedChars) return tooLong;
-    const { pinnedBy, changesMode, controlsTransaction } = analyse(skeleton, this.#pureFunctions);
+    const { pinnedBy, changesMode, controlsTransaction, recalls } = analyse(skeleton, this.#pureFunctions);
     const isPlain = pinnedBy === undefined && !changesMode && !controlsTransaction;
-    return isPlain ? longAndPlain : tooLong;
+    return { ...(isPlain ? longAndPlain : tooLong), recalls };
   }
 }
 

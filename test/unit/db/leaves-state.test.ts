@@ -55,3 +55,11 @@ test.each([
 ])("%s needs a sequence value of an earlier text: %s", (text, recalls) => {
   expect(new Classifier().analyse(text).recalls).toBe(recalls);
 });
+
+test.each([
+  ["INSERT INTO child VALUES (currval('t_id_seq'))", true],
+  ["SELECT lastval()", true],
+  ["INSERT INTO t DEFAULT VALUES; SELECT lastval()", false],
+])("so does a text that is too long to parse: %s: %s", (text, recalls) => {
+  expect(new Classifier().analyse(`${text} /* ${"padding ".repeat(9000)} */`).recalls).toBe(recalls);
+});
