@@ -5,73 +5,21 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { packageRoot, packageVersion } from "../../src/base/index.ts";
+import { createProjectWithHistory, expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
 import { releases } from "../release/releases.ts";
-import { compile, UserProject } from "../release/user-project.ts";
-import type { ReadyFacts } from "../support/gitaly-process.ts";
+import { compile, type UserProject } from "../release/user-project.ts";
 import { startPostgresCluster } from "../support/postgres-cluster.ts";
-import { git } from "../support/stock-git.ts";
 
-const installTimeoutMs = 900_000;
 const { engines } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { engines: { node: string } };
 const oldestNode = engines.node.replace(">=", "");
 
 let project: UserProject;
 
-// Both installations share one project, so that the second finds its dependencies in place.
 beforeAll(async () => {
-  project = await UserProject.create();
-  await git("init", "--bare", "--initial-branch=main", join(project.dir, "source.git"));
-  await git("-C", packageRoot, "push", "--quiet", join(project.dir, "source.git"), "HEAD:refs/heads/main");
-  await project.adoptFiles();
+  project = await createProjectWithHistory();
 });
 afterEach(() => project.stopNodes());
 afterAll(() => project[Symbol.asyncDispose]());
-
-async function expectExportsToLoad(node: string): Promise<void> {
-  const names = { "": "createServer", "/client": "GitalyClient", "/db": "classify", "/gossip": "createMember", "/ring": "Ring" };
-  const program = Object.entries(names).map(([path, name]) => `console.log(typeof (await import("gitaly-gossip${path}")).${name});`);
-  expect(await project.run(node, "--input-type=module", "-e", program.join(""))).toEqual({ stdout: "function\n".repeat(5), stderr: "" });
-}
-
-/** Pushes this project's history through one node, and clones it through another. */
-async function expectRoundTrip(pushTo: ReadyFacts, cloneFrom: ReadyFacts): Promise<void> {
-  const userGit = async (...args: string[]) => (await project.run("git", ...args)).stdout;
-  const clone = `clone-${pushTo.pid}`;
-  await project.run(project.command, "repo", "create", "project.git", "--addr", `http://${pushTo.grpc}`);
-  await userGit("-C", "source.git", "push", `http://${pushTo.http}/project.git`, "main");
-  await userGit("clone", `http://${cloneFrom.http}/project.git`, clone);
-  await userGit("-C", clone, "fsck");
-  expect(await userGit("-C", clone, "rev-list", "HEAD")).toBe(await userGit("-C", "source.git", "rev-list", "main"));
-  // The list comes from the embedded PostgreSQL, which starts in the background.
-  await expect
-    .poll(async () => (await project.run(project.command, "repo", "list", "--addr", `http://${cloneFrom.grpc}`)).stdout)
-    .toContain("project.git");
-}
-
-describe("installed from a git URL, which sees only committed work,", () => {
-  let warnings: string;
-  beforeAll(async () => {
-    warnings = await project.install(`git+file://${project.dir}/source.git`);
-  }, installTimeoutMs);
-
-  test("npm does not warn about the version of Node", () => {
-    expect(warnings).not.toContain("EBADENGINE");
-  });
-
-  test("all five exports load", () => expectExportsToLoad("node"));
-
-  test("three nodes join; stock git pushes this project's history through one and clones it through another", async () => {
-    const first = await project.serve("a");
-    const joining = ["--join-addr", `http://${first.grpc}`];
-    const [second, third] = await Promise.all([project.serve("b", joining), project.serve("c", joining)]);
-    const members = async () => {
-      const { stdout } = await project.run(project.command, "members", "--json", "--addr", `http://${third.grpc}`);
-      return (JSON.parse(stdout) as { status: string; version: string }[]).map(({ status, version }) => `${status} ${version}`);
-    };
-    await expect.poll(members).toEqual(Array(3).fill(`ready ${packageVersion}`));
-    await expectRoundTrip(second, third);
-  });
-});
 
 describe("installed from npm pack,", () => {
   const oldest = () => join(project.dir, "oldest", "node_modules", "node", "bin", "node");
@@ -87,9 +35,9 @@ describe("installed from npm pack,", () => {
 
   test("it loads, and serves a push and a clone, on the oldest Node that engines allows", async () => {
     expect((await project.run(oldest(), "--version")).stdout).toBe(`v${oldestNode}\n`);
-    await expectExportsToLoad(oldest());
+    await expectExportsToLoad(project, oldest());
     const node = await project.serve("alone", [], oldest());
-    await expectRoundTrip(node, node);
+    await expectRoundTrip(project, node, node);
   });
 
   test("an older Node gets one line", async () => {

@@ -54,7 +54,8 @@ const stores: Readonly<Record<string, (root: string) => Promise<Store>>> = {
   },
 };
 
-describe.each(Object.keys(stores))("on %s", (name) => {
+// Only the way to an S3 server can be cut, so CI takes that one.
+describe.each(sized({ ci: ["Ceph's S3 server"], soak: Object.keys(stores) }))("on %s", (name) => {
   test.skipIf(name !== "a directory" && radosgwMissing() !== undefined)(
     "no storm loses an acknowledged push or leaves anything that a person must remove",
     async () => {

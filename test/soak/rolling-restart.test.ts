@@ -2,12 +2,11 @@ import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { sized } from "../support/soak.ts";
 
-const { nodes, clients, maxPauseMs, minRestarts } = sized({
-  ci: { nodes: 3, clients: 15, maxPauseMs: 1500, minRestarts: 3 },
-  soak: { nodes: 5, clients: 50, maxPauseMs: 4000, minRestarts: 15 },
-});
+const nodes = 5;
+const clients = 50;
+const maxPauseMs = 4000;
+const minRestarts = 15;
 const repositories = 10;
 
 test(`while ${nodes} nodes restart one after the other, no call of ${clients} clients fails and no push is lost`, async () => {

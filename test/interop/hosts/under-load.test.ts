@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, test } from "vitest";
 import type { HostCluster } from "../../support/host-cluster.ts";
 import type { Host, HostProcess } from "../../support/hosts.ts";
+import { sized } from "../../support/soak.ts";
 import { until } from "../../support/until.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
@@ -101,14 +102,15 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
   test("a fault that comes and goes every 5 seconds changes the ring at most twice a minute", async ({ expect }) => {
     await using cluster = await startCluster();
     await using client = cluster.client(cluster.host(1));
+    const rounds = sized({ ci: 3, soak: 6 });
     const sizes: number[] = [];
     const watching = (async () => {
-      for await (const { sites } of client.cluster.watchRing({}, { signal: AbortSignal.timeout(60_000) })) {
+      for await (const { sites } of client.cluster.watchRing({}, { signal: AbortSignal.timeout(rounds * 10_000) })) {
         if (sizes.at(-1) !== sites.length) sizes.push(sites.length);
       }
     })().catch(() => {});
     await using _reads = startReads(cluster.host(1), [...(await cluster.repositoryPerOwner()).values()]);
-    for (let round = 0; round < 6; round++) {
+    for (let round = 0; round < rounds; round++) {
       await cutFromStore(cluster, cluster.host(3), "reject with tcp reset");
       await delay(5000);
       await cluster.host(3).setFirewall();

@@ -1,0 +1,38 @@
+import { join } from "node:path";
+import { expect } from "vitest";
+import { packageRoot } from "../../src/base/index.ts";
+import type { ReadyFacts } from "../support/gitaly-process.ts";
+import { git } from "../support/stock-git.ts";
+import { UserProject } from "./user-project.ts";
+
+export const installTimeoutMs = 900_000;
+
+/** A user's project whose `source.git` has this project's committed history. */
+export async function createProjectWithHistory(): Promise<UserProject> {
+  const project = await UserProject.create();
+  await git("init", "--bare", "--initial-branch=main", join(project.dir, "source.git"));
+  await git("-C", packageRoot, "push", "--quiet", join(project.dir, "source.git"), "HEAD:refs/heads/main");
+  await project.adoptFiles();
+  return project;
+}
+
+export async function expectExportsToLoad(project: UserProject, node: string): Promise<void> {
+  const names = { "": "createServer", "/client": "GitalyClient", "/db": "classify", "/gossip": "createMember", "/ring": "Ring" };
+  const program = Object.entries(names).map(([path, name]) => `console.log(typeof (await import("gitaly-gossip${path}")).${name});`);
+  expect(await project.run(node, "--input-type=module", "-e", program.join(""))).toEqual({ stdout: "function\n".repeat(5), stderr: "" });
+}
+
+/** Pushes this project's history through one node, and clones it through another. */
+export async function expectRoundTrip(project: UserProject, pushTo: ReadyFacts, cloneFrom: ReadyFacts): Promise<void> {
+  const userGit = async (...args: string[]) => (await project.run("git", ...args)).stdout;
+  const clone = `clone-${pushTo.pid}`;
+  await project.run(project.command, "repo", "create", "project.git", "--addr", `http://${pushTo.grpc}`);
+  await userGit("-C", "source.git", "push", `http://${pushTo.http}/project.git`, "main");
+  await userGit("clone", `http://${cloneFrom.http}/project.git`, clone);
+  await userGit("-C", clone, "fsck");
+  expect(await userGit("-C", clone, "rev-list", "HEAD")).toBe(await userGit("-C", "source.git", "rev-list", "main"));
+  // The list comes from the embedded PostgreSQL, which starts in the background.
+  await expect
+    .poll(async () => (await project.run(project.command, "repo", "list", "--addr", `http://${cloneFrom.grpc}`)).stdout)
+    .toContain("project.git");
+}
