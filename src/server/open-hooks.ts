@@ -40,10 +40,10 @@ async function isDirectory(path: string): Promise<boolean> {
 /** Reads the files that GitLab's settings name. Errors: `bad_config`. */
 export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<GitlabOptions> {
   const { secret, secretFile, caFile, caPath } = config;
-  const inPath =
-    caPath === undefined ? [] : (await tryTo("gitlab.http-settings.ca_path", caPath, readNames)).map((name) => join(caPath, name));
-  const files = caFile === undefined ? inPath : [caFile, ...inPath];
-  const own = await Promise.all(files.map((file) => tryTo("gitlab.http-settings.ca_file", file, readText)));
+  const own = [
+    ...(caFile === undefined ? [] : [await tryTo("gitlab.http-settings.ca_file", caFile, readText)]),
+    ...(caPath === undefined ? [] : await tryTo("gitlab.http-settings.ca_path", caPath, readFilesIn)),
+  ];
   return {
     ...config,
     secret: secret ?? (await tryTo("gitlab.secret_file", secretFile ?? "", readText)),
@@ -56,8 +56,11 @@ async function readText(file: string): Promise<string> {
   return await readFile(file, "utf8");
 }
 
-async function readNames(dir: string): Promise<readonly string[]> {
-  return await readdir(dir);
+/** Skips subdirectories, as Gitaly does. */
+async function readFilesIn(dir: string): Promise<readonly string[]> {
+  const texts: string[] = [];
+  for (const name of await readdir(dir)) if (!(await isDirectory(join(dir, name)))) texts.push(await readText(join(dir, name)));
+  return texts;
 }
 
 async function tryTo<T>(name: string, path: string, read: (path: string) => Promise<T>): Promise<T> {

@@ -119,7 +119,7 @@ async function reportOfFailure(
   signal: AbortSignal,
 ): Promise<Report | undefined> {
   if (signal.aborted || !CodedError.is(error)) throw error;
-  if (error.code === "repository_not_found" && (await hasHistory(repository, client, signal))) return undefined;
+  if (error.code === "not_found" && (await hasHistory(repository, client, signal))) return undefined;
   const problems = [`could not be checked: ${error.message}`];
   return { relative_path: repository.relativePath, problems, repairs: [], repaired_files: 0, generations: 0, artifacts: 0 };
 }

@@ -34,7 +34,8 @@ export async function runRepoLog(repo: string, revision: string, options: LogOpt
     };
     for await (const page of client.commit.findCommits(request, { signal })) {
       for (const { id, author, subject } of page.commits) {
-        const time = new Date(Number(author?.date?.seconds ?? 0) * 1000).toISOString();
+        // The server sends a date beyond JavaScript's range for a malformed one. Git shows those as 1970 too.
+        const time = new Date(new Date(Number(author?.date?.seconds ?? 0) * 1000).getTime() || 0).toISOString();
         found.push({ id, time, author: author?.name.toString("utf8") ?? "", subject: subject.toString("utf8") });
       }
     }

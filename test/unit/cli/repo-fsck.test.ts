@@ -4,7 +4,7 @@ import type { CliClient } from "../../../src/cli/client.ts";
 import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
 import { fakeConnect, fakeRepository } from "../../support/fake-cluster.ts";
 
-const notFound = new CodedError("repository_not_found", "repository not found");
+const notFound = new CodedError("not_found", "repository not found");
 
 /** Runs a command on repositories whose paths say what their check finds. Each check takes 6 s. */
 function run(line: string, paths: readonly string[] = []) {

@@ -1,8 +1,9 @@
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { systemClock } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { openHooks } from "../../../src/server/open-hooks.ts";
+import { gitlabOptions, openHooks } from "../../../src/server/open-hooks.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
 test("a directory of hooks that is not there is in the log, because pushes would slip past its hooks", async () => {
@@ -18,4 +19,15 @@ test("a directory of hooks that is not there is in the log, because pushes would
   await open(dir.path);
   await open(join(dir.path, "hoks"));
   expect(warnings).toEqual([{ customHooksDir: join(dir.path, "hoks") }]);
+});
+
+test("GitLab's ca_path may have subdirectories, and an error names the key", async () => {
+  await using dir = await tempDir();
+  mkdirSync(join(dir.path, "java"));
+  writeFileSync(join(dir.path, "own.pem"), "own certificate");
+  const options = (caPath: string) => gitlabOptions({ secret: "s", caPath } as Parameters<typeof gitlabOptions>[0]);
+  expect((await options(dir.path)).ca).toMatch(/\nown certificate$/);
+  await expect(options(join(dir.path, "missing"))).rejects.toMatchObject({
+    fields: { problems: [{ name: "gitlab.http-settings.ca_path" }] },
+  });
 });
