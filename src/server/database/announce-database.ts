@@ -1,8 +1,8 @@
 import type { Clock } from "../../base/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
+import type { DatabasePlace } from "../joining/database-place.ts";
 import type { Membership } from "../membership/membership.ts";
 import { noDatabase } from "../membership/setting-conflicts.ts";
-import type { DatabasePlace } from "./open-database.ts";
 
 interface AnnounceDatabaseDeps {
   readonly clock: Clock;

@@ -2,29 +2,10 @@ import { createHash } from "node:crypto";
 import { Backoff, type Clock, CodedError, decodeUrlPart, type Late, type Random, standardPostgresUrl } from "../../base/index.ts";
 import { startEmbeddedPostgres } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
-import {
-  connectRedis,
-  createLoadBalancer,
-  type DiscoveryOptions,
-  type GivenLoadBalancerOptions,
-  type LoadBalancer,
-  Switches,
-} from "../../db/index.ts";
+import { connectRedis, createLoadBalancer, type GivenLoadBalancerOptions, type LoadBalancer, Switches } from "../../db/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
-
-/** Where the catalog's database is. */
-export type DatabasePlace =
-  /** In the data directory of this node, or of another one on the same host. */
-  | { readonly kind: "embedded"; readonly directory: string }
-  | {
-      readonly kind: "urls";
-      readonly primary: string;
-      readonly replicas: readonly string[];
-      /** How this node finds further servers. Other nodes may do it differently. */
-      readonly discovery?: DiscoveryOptions;
-    }
-  | { readonly kind: "none" };
+import type { DatabasePlace } from "../joining/database-place.ts";
 
 interface OpenDatabaseDeps {
   readonly clock: Clock;

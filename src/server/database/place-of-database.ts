@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
 import type { PeerAnswer } from "../joining/ask-peers.ts";
+import type { DatabasePlace } from "../joining/database-place.ts";
 import { type ClusterPlace, databaseOf } from "../joining/locate-cluster.ts";
-import type { DatabasePlace } from "./open-database.ts";
 
 /** The configured database, the one that the members use, or an embedded one of this node's own. */
 export function placeOfDatabase(config: Config, dataDir: string, place: ClusterPlace, answer: PeerAnswer | undefined): DatabasePlace {

@@ -12,7 +12,7 @@ import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
 import { isOfCluster } from "../data-dir/cluster-id-file.ts";
 import { type ClusterPlace, knownPlace } from "../joining/locate-cluster.ts";
-import { type DatabasePlace, serversOf } from "./open-database.ts";
+import { serversOf } from "./open-database.ts";
 
 /** Options of `rebuildCatalog`. */
 export interface RebuildCatalogOptions {

@@ -1,7 +1,11 @@
-import { abortable, startDeadline } from "../../base/index.ts";
-import type { NodeParts } from "../node-parts.ts";
+import { abortable, type Clock, startDeadline } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { NodeStatus } from "../node-status.ts";
 
-export interface CacheWatchDeps extends Pick<NodeParts, "clock" | "logger" | "status"> {
+export interface CacheWatchDeps {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly status: NodeStatus;
   /** Why the cache can take no repositories now; "" when it can. Never rejects. */
   readonly trouble: () => Promise<string>;
 }

@@ -3,11 +3,11 @@ import type { Catalog } from "../../catalog/index.ts";
 import { type HeatOptions, HeatWatch, type HeatWatchDeps, type ReadMeter } from "../../maintenance/index.ts";
 import type { ClusteredRepositoriesDeps } from "../../repository/index.ts";
 import { callPlacement, type MemberView, ownersOf } from "../../routing/index.ts";
-import type { NodeParts } from "../node-parts.ts";
+import type { MemberViews } from "../membership/member-view.ts";
 import { type WarmCalls, warmOnMember } from "../takeover/warm-on-member.ts";
 
 export interface HeatParts {
-  readonly node: NodeParts;
+  readonly node: Pick<HeatWatchDeps, "clock" | "random" | "logger" | "metrics"> & { readonly name: string; readonly views: MemberViews };
   readonly catalog: Pick<Catalog, "placementOf" | "noteHeat">;
   readonly meter: ReadMeter;
   readonly calls: WarmCalls;

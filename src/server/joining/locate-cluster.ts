@@ -5,8 +5,8 @@ import { CodedError } from "../../base/index.ts";
 import type { Config, JoinAddress } from "../../config/index.ts";
 import { type ClusterFacts, clusterFactsOf, readClusterFile, writeClusterFile } from "../data-dir/cluster-file.ts";
 import { isOfCluster } from "../data-dir/cluster-id-file.ts";
-import type { DatabasePlace } from "../database/open-database.ts";
 import type { AskPeersDeps } from "./ask-peers.ts";
+import type { DatabasePlace } from "./database-place.ts";
 import { findCluster } from "./find-cluster.ts";
 
 /** Where a node's cluster keeps its data. */
@@ -28,7 +28,7 @@ export interface ClusterPlace {
  * Errors: `cluster_mismatch`, `bad_config`, `failed_precondition` if the store is a directory of another host.
  */
 export async function locateCluster(
-  config: Config,
+  config: Pick<Config, "objectStorage">,
   dataDir: string,
   targets: readonly JoinAddress[],
   deps: AskPeersDeps & { readonly onWaiting: (reason: string) => void },
@@ -43,7 +43,7 @@ export async function locateCluster(
 }
 
 /** The store according to configuration and data directory alone. Undefined if a node that `joins` has to ask the members. */
-export function knownPlace(config: Config, dataDir: string, joins: boolean): ClusterPlace | undefined {
+export function knownPlace(config: Pick<Config, "objectStorage">, dataDir: string, joins: boolean): ClusterPlace | undefined {
   const ownDirectory = join(dataDir, "objects");
   const configured = config.objectStorage.url;
   const kept = readClusterFile(dataDir);

@@ -1,13 +1,16 @@
-import { abortable, type Placement } from "../../base/index.ts";
+import { abortable, type Clock, type Late, type Placement, type Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import { UseLog, Warmer, WarmUp } from "../../maintenance/index.ts";
+import type { NodeTls } from "../../network/index.ts";
+import type { Logger, Metrics } from "../../observability/index.ts";
 import { findRecentlyUsed, type RepositoryCheck } from "../../repository/index.ts";
 import { type MemberInfo, ownersOf, ringWith } from "../../routing/index.ts";
 import { type ObjectStore, RepositoryScan } from "../../storage/index.ts";
+import type { MemberViews } from "../membership/member-view.ts";
 import type { Membership } from "../membership/membership.ts";
-import type { NodeParts } from "../node-parts.ts";
+import type { NodeStatus } from "../node-status.ts";
 import { handOver } from "./hand-over.ts";
 import { warmOnMember } from "./warm-on-member.ts";
 import { othersServe, whenWarm } from "./when-warm.ts";
@@ -18,7 +21,18 @@ export interface TakeoverOptions extends Pick<Config, "cluster" | "cache" | "aut
 }
 
 export interface TakeoverDeps {
-  readonly node: NodeParts;
+  readonly node: {
+    readonly clock: Clock;
+    readonly random: Random;
+    readonly logger: Logger;
+    readonly metrics: Metrics;
+    readonly views: MemberViews;
+    readonly status: NodeStatus;
+    readonly tls: Pick<NodeTls, "forCalls">;
+    /** Set once the catalog's database is open. */
+    readonly database: Pick<Late<unknown>, "wait">;
+    readonly warmer: Pick<Late<Warmer>, "set">;
+  };
   readonly cache: Pick<RepositoryCache, "fill">;
   readonly catalog: Pick<Catalog, "recentlyUsed" | "noteUses" | "placementOf">;
   readonly store: ObjectStore;
