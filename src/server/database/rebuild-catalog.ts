@@ -11,6 +11,7 @@ import { openObjectStore, RepositoryScan, readClusterId } from "../../storage/in
 import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
 import { isOfCluster } from "../data-dir/cluster-id-file.ts";
+import type { DatabasePlace } from "../joining/database-place.ts";
 import { type ClusterPlace, knownPlace } from "../joining/locate-cluster.ts";
 import { serversOf } from "./open-database.ts";
 
