@@ -1,5 +1,5 @@
 import type { AuditLog } from "../audit/index.ts";
-import type { Clock, Late } from "../base/index.ts";
+import type { Clock, Late, MemoryBudget } from "../base/index.ts";
 import type { Repositories } from "../repository/index.ts";
 
 /** What the API is made from. */
@@ -8,5 +8,7 @@ export interface ApiDeps {
   /** The first one needs no name in URLs. */
   readonly storageNames: readonly string[];
   readonly clock: Clock;
+  /** What request bodies draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
   readonly audit?: AuditLog | undefined;
 }

@@ -1,9 +1,8 @@
 import { z } from "zod";
-import { startDeadline } from "../base/index.ts";
+import { MemoryBudget, startDeadline } from "../base/index.ts";
 import type { WebAnswer, WebRequest, WebRoute, WebSite } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 import { ApiFailure } from "./api-failure.ts";
-import { BodyRoom } from "./body-room.ts";
 import { describeApi } from "./describe-api.ts";
 import { jsonAnswer } from "./json-answer.ts";
 import type { Operation } from "./operation.ts";
@@ -18,12 +17,12 @@ const addresses = operations.map(({ method, address }) => `${method} ${address}`
 const maxReadMs = 60_000;
 
 interface OwnDeps extends ApiDeps {
-  readonly room: BodyRoom;
+  readonly memory: MemoryBudget;
 }
 
 /** The JSON API: everything below `/REPOSITORY/-/api`, and its description at `/-/api/openapi.json`. */
 export function createApi(deps: ApiDeps): WebSite {
-  const own = { ...deps, room: new BodyRoom() };
+  const own = { ...deps, memory: deps.memory ?? new MemoryBudget() };
   return {
     find(method, path, ofRepository) {
       const [, address = ""] = /^api(?:\/(.*))?$/s.exec(path) ?? [];
@@ -75,14 +74,14 @@ function whatExists(there: readonly Operation[]): ApiFailure {
 }
 
 async function run(operation: Operation, request: WebRequest, rest: string, deps: OwnDeps): Promise<WebAnswer> {
-  using share = deps.room.begin();
+  using memory = deps.memory.reserve();
   // A write has to end, and a file or a patch takes as long as its reader.
   const mayTakeLong = operation.method !== "GET" || !operation.answers[200]?.schema;
   using deadline = mayTakeLong ? undefined : startDeadline(deps.clock, maxReadMs, request.signal);
   try {
     const query = checked(operation.query ?? noQuery, Object.fromEntries(request.query));
-    const body = operation.body && checked(operation.body, await readBody(request, share));
-    const asked = { ...request, signal: deadline?.signal ?? request.signal, repository: repositoryOf(request), rest, query, body };
+    const body = operation.body && (await readBody(request, operation.body, memory));
+    const asked = { ...request, signal: deadline?.signal ?? request.signal, repository: repositoryOf(request), rest, query, body, memory };
     const answer = await operation.serve(asked, deps);
     return operation.method === "GET" ? withTag(request, answer) : answer;
   } catch (error) {

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { MemoryReservation } from "../base/index.ts";
 import type { WebAnswer, WebRequest } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 
@@ -9,6 +10,8 @@ export interface ApiRequest<Query = unknown, Body = unknown> extends Omit<WebReq
   readonly rest: string;
   readonly query: Query;
   readonly body: Body;
+  /** Holds the body until the request ends. */
+  readonly memory: MemoryReservation;
 }
 
 /** Something that clients can do. The description of the API is made from these. */

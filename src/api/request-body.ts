@@ -1,39 +1,88 @@
 import type { z } from "zod";
+import { endOfTurn, type LongArray, type MemoryReservation, outlineJson, parseJson } from "../base/index.ts";
 import type { WebRequest } from "../web/index.ts";
 import { ApiFailure } from "./api-failure.ts";
-import type { BodyShare } from "./body-room.ts";
 
 /** A node reads a whole body before it works with it. */
 const maxBodyBytes = 16 * 1024 * 1024;
+/** The most items of an array. */
+export const maxItems = 100_000;
+/** So many file changes fit in, with all their fields. */
+const maxValues = 6 * maxItems;
+/** Only an array that is a field of the body can be parsed in parts. */
+const maxValuesAtOnce = 20_000;
+/** A body is in memory as chunks, joined, as text and as parsed strings. */
+const copies = 4;
+const valueOverheadBytes = 100;
 
-/** Reads the JSON of a request, which `share` makes room for. Errors: `ApiFailure`. */
-export async function readBody(request: Pick<WebRequest, "headers" | "body">, share: BodyShare): Promise<unknown> {
+/** Reads the JSON of a request and validates it. `memory` gets what it takes. Errors: `ApiFailure`, `limit_exceeded`. */
+export async function readBody<T>(
+  request: Pick<WebRequest, "headers" | "body">,
+  schema: z.ZodType<T>,
+  memory: MemoryReservation,
+): Promise<T> {
   // A page of another site can send forms, but not this type.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers["content-type"] ?? "")) {
     throw new ApiFailure(415, "send JSON with the header Content-Type: application/json");
   }
+  const text = await readBytes(request, memory);
+  const { values, largestPart, longArray } = await outlineJson(text, maxValues);
+  if (largestPart > maxValuesAtOnce) {
+    throw new ApiFailure(413, `the JSON may have at most ${maxValuesAtOnce} values in an item of its longest array, or outside that array`);
+  }
+  memory.grow(values * valueOverheadBytes);
+  return longArray ? await readInParts(text, longArray, schema) : checked(schema, parsed(text.toString("utf8")));
+}
+
+async function readBytes(request: Pick<WebRequest, "body">, memory: MemoryReservation): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   let left = maxBodyBytes;
   for await (const chunk of request.body()) {
     left -= chunk.length;
     if (left < 0)
       throw new ApiFailure(413, "the request body exceeds 16 MiB; split the files across several commits, or push them with git");
-    share.grow(chunk.length);
+    memory.grow(copies * chunk.length + valueOverheadBytes);
     chunks.push(chunk);
   }
-  try {
-    return JSON.parse(Buffer.concat(chunks).toString("utf8")) as unknown;
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    throw new ApiFailure(400, "the body is not valid JSON");
-  }
+  return Buffer.concat(chunks);
 }
 
-/** Checks a part of a request. Errors: `ApiFailure` with the first thing that is wrong. */
-export function checked<T>(schema: z.ZodType<T>, value: unknown): T {
+/** Validates the body once with each part of its long array, and lets the event loop run in between. */
+async function readInParts<T>(text: Buffer, { name, borders }: LongArray, schema: z.ZodType<T>): Promise<T> {
+  const rest = parsed(`${text.toString("utf8", 0, borders[0])}[${text.toString("utf8", borders.at(-1))}`) as object;
+  const field = parsed(text.toString("utf8", ...name)) as string;
+  const items: unknown[] = [];
+  let body: Record<string, unknown> = {};
+  for (const [index, end] of borders.slice(1).entries()) {
+    await endOfTurn();
+    const part = parsed(`[${text.toString("utf8", (borders[index] as number) + 1, end)}]`) as unknown[];
+    // Two commas, or one before the closing bracket.
+    if (part.length === 0) throw notJson();
+    if (items.length + part.length > maxItems)
+      throw new ApiFailure(400, `${field.slice(0, 200)}: an array may have at most ${maxItems} items`);
+    body = checked(schema, { ...rest, [field]: part }, { field, firstIndex: items.length }) as Record<string, unknown>;
+    items.push(...(body[field] as unknown[]));
+  }
+  return { ...body, [field]: items } as T;
+}
+
+function parsed(text: string): unknown {
+  const value = parseJson(text);
+  if (value === undefined) throw notJson();
+  return value;
+}
+
+function notJson(): ApiFailure {
+  return new ApiFailure(400, "the body is not valid JSON");
+}
+
+/** Checks a part of a request. `part` says where the items of an array begin that is incomplete. Errors: `ApiFailure` with the first problem. */
+export function checked<T>(schema: z.ZodType<T>, value: unknown, part?: { readonly field: string; readonly firstIndex: number }): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
-  const field = issue?.path.join(".") ?? "";
+  const path = [...(issue?.path ?? [])];
+  if (part && path[0] === part.field && typeof path[1] === "number") path[1] += part.firstIndex;
+  const field = path.join(".");
   throw new ApiFailure(400, `${field === "" ? "" : `${field}: `}${issue?.message}; /-/api/openapi.json describes every request`);
 }

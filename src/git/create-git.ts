@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type Clock, neverAborted, packageRoot, type Random } from "../base/index.ts";
+import { type Clock, MemoryBudget, neverAborted, packageRoot, type Random } from "../base/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { withoutHidden } from "../refs/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
@@ -17,6 +17,7 @@ import { ObjectDraft } from "./objects/object-draft.ts";
 import { ObjectReader } from "./objects/object-reader.ts";
 import { peelTags } from "./objects/peel-tags.ts";
 import { findComplaints, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
+import { TreeDepths } from "./objects/tree-depths.ts";
 import { Packer } from "./packing/packer.ts";
 import { tidy, unsetConfig } from "./packing/tidy.ts";
 import { Cgroups, type CgroupsOptions } from "./processes/cgroups.ts";
@@ -77,6 +78,8 @@ export interface GitDeps {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** What buffered requests draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
   /** Follows calls. Undefined while nobody wants traces. */
   readonly tracer?: Tracer | undefined;
 }
@@ -85,7 +88,7 @@ export interface GitDeps {
 export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Promise<Git> {
   const all: GitOptions = { ...defaultGitOptions, ...options };
   const logger = deps.logger.child({ part: "git" });
-  const { clock, metrics } = deps;
+  const { clock, metrics, memory = new MemoryBudget() } = deps;
   const program = new GitProgram(all.binPath);
   const dir = await privateDir(all.tempDir);
   const spawner = createSpawner(all, dir, logger);
@@ -101,11 +104,20 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     const version = await readGitVersion(gate, all.binPath, neverAborted);
     const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);
     const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
-    const uploadPack = new UploadPack(all, { gate, logger });
+    const uploadPack = new UploadPack(all, { gate, logger, memory });
     await checkSeverities(gate, [all.fsck.pushedObjects, all.fsck.storedObjects], neverAborted);
     const flagsFor = (severities: typeof toleratedInImports) =>
       fsckFlags({ ...severities, ...all.fsck.pushedObjects }, isAtLeast(version, [2, 44]));
-    const pushDeps = { clock, logger, gate, pool, fsckFlags: flagsFor({}), importFsckFlags: flagsFor(toleratedInImports) };
+    const pushDeps = {
+      clock,
+      logger,
+      gate,
+      pool,
+      memory,
+      treeDepths: new TreeDepths(),
+      fsckFlags: flagsFor({}),
+      importFsckFlags: flagsFor(toleratedInImports),
+    };
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
     const packer = new Packer(gate);
@@ -121,6 +133,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     return {
       version,
       signer,
+      memory,
       get running() {
         return gate.running;
       },

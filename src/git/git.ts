@@ -1,4 +1,4 @@
-import type { ByteString, CodedError } from "../base/index.ts";
+import type { ByteString, CodedError, MemoryBudget } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, RefResult, RefUpdate } from "../refs/index.ts";
 import type { HistoryFilter } from "./filter-history.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
@@ -213,6 +213,8 @@ export interface Git extends AsyncDisposable {
   /** The children that work for calls now. */
   readonly running: number;
   readonly signer: Signer;
+  /** What buffered requests draw on. */
+  readonly memory: MemoryBudget;
 
   /** What a server says first: its refs and what it can do. Made from the view's refs without a child. */
   advertise(view: RepositoryView, service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array>;

@@ -1,2 +1,2 @@
-export { type MessageCodec, messageCodec, protoDir, readDescriptorSet, serviceDefinitions } from "./loader.ts";
+export { type MessageCodec, messageCodec, protoDir, readDescriptorSet, requestFieldCounter, serviceDefinitions } from "./loader.ts";
 export { type MethodRoute, methodRoute, valueAt } from "./method-route.ts";

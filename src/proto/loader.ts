@@ -4,6 +4,7 @@ import { isAbsolute, join } from "node:path";
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import protobuf from "protobufjs";
 import { packageRoot } from "../base/index.ts";
+import { countFields } from "./count-fields.ts";
 
 /** Must equal the options of the type generator (`.ci/gen.mjs`); otherwise the generated types are wrong. */
 const conversion: protobuf.IConversionOptions = { longs: String, enums: String, defaults: true, oneofs: true };
@@ -33,6 +34,13 @@ export interface MessageCodec<In extends object, Out extends object> {
 export function messageCodec<In extends object, Out extends object>(name: string): MessageCodec<In, Out> {
   const type = protoRoot.lookupType(name);
   return { encode: encoder(type), decode: (bytes) => decoder(type)(bytes) as Out };
+}
+
+/** `countFields` for the requests of a method. */
+export function requestFieldCounter(service: string, method: string): (bytes: Uint8Array, max: number) => number {
+  const type = protoRoot.lookupService(service).methods[method]?.resolvedRequestType;
+  if (!type) throw new TypeError(`no method ${service}/${method} in the .proto files`);
+  return (bytes, max) => countFields(type, bytes, max);
 }
 
 /** The serialized FileDescriptorSet of proto/, for reflection. */

@@ -4,7 +4,7 @@ export type { LocalPack } from "./local-pack.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
 export { emptyRefTable, maxRefTableBytes, type PackedRefTable, parseRefTable } from "./packed-refs.ts";
-export { isRefName, maxRefNameBytes } from "./ref-name.ts";
+export { isRefName, maxRefNameBytes, refNameExcess } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
 export { type RefProblem, refProblemOf } from "./ref-problem.ts";
 export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";

@@ -1,7 +1,7 @@
 import { logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import type { GrpcAccess } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
-import { abortable, type Clock, CodedError, neverAborted, type Placement, type Random } from "../base/index.ts";
+import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random } from "../base/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../network/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
@@ -41,6 +41,8 @@ export interface RpcDeps {
   readonly limits: CallLimits;
   /** Gets the calls that `access` refuses. Default: nobody wants to know. */
   readonly audit?: AuditLog | undefined;
+  /** What request messages draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
   readonly services: ServiceMap;
   readonly logger: Logger;
   readonly metrics: Metrics;
@@ -115,6 +117,7 @@ class GrpcServer implements RpcServer {
       firstMessageMs: options.firstMessageMs,
       clock: deps.clock,
       logger: deps.logger,
+      memory: deps.memory ?? new MemoryBudget(),
       running: this.#running,
       onIdle: () => this.#idle(),
     };

@@ -1,27 +1,32 @@
 import type { ServerHttp2Stream } from "node:http2";
-import { abortable, type Clock, CodedError, readMessages, startDeadline } from "../base/index.ts";
-import { decompress } from "./wire/decompress.ts";
+import {
+  abortable,
+  type Clock,
+  CodedError,
+  endOfTurn,
+  type MemoryBudget,
+  type MemoryReservation,
+  readMessages,
+  Slices,
+  startDeadline,
+} from "../base/index.ts";
+import { decodeRequest, decompressRequest, type RequestFormat } from "./wire/decode-request.ts";
 import { type EncodedMessage, MessageReader } from "./wire/message-reader.ts";
 
-/** How the messages of a method's requests are read. */
-export interface RequestFormat {
-  readonly decode: (bytes: Uint8Array) => object;
-  /** The header `grpc-encoding`. */
-  readonly encoding: string | undefined;
-  readonly maxBytes: number;
-}
-
-/** The request of a method that takes only one. */
-export class OneRequest {
+/** The request of a method that takes only one. Dispose it when the call ends. */
+export class OneRequest implements Disposable {
   readonly #format: RequestFormat;
-  readonly #reader: MessageReader;
+  readonly #memory: MemoryReservation;
+  /** Undefined once the rest of the stream is thrown away. */
+  #reader: MessageReader | undefined;
   readonly #onReady: () => void;
   #message: EncodedMessage | undefined;
   #request: object | undefined;
   #failure: unknown;
 
   /** Calls `onReady` when `first` has an answer. That never happens if the client goes away before. */
-  constructor(stream: ServerHttp2Stream, format: RequestFormat, onReady: () => void) {
+  constructor(stream: ServerHttp2Stream, format: RequestFormat, budget: MemoryBudget, onReady: () => void) {
+    this.#memory = budget.reserve();
     this.#format = format;
     this.#reader = new MessageReader(format.maxBytes);
     this.#onReady = onReady;
@@ -35,10 +40,17 @@ export class OneRequest {
     return this.#request;
   }
 
+  /** The client may keep the stream open after the call, so nothing that it has sent stays referenced. */
+  [Symbol.dispose](): void {
+    this.#reader = undefined;
+    this.#message = undefined;
+    this.#memory[Symbol.dispose]();
+  }
+
   #read(chunk: Buffer): void {
-    // Whatever a client sends after a failure is thrown away.
-    if (this.#failure !== undefined) return;
+    if (!this.#reader) return;
     try {
+      this.#memory.grow(chunk.length);
       this.#reader.push(chunk);
       this.#message ??= this.#reader.next();
       if (this.#message && this.#reader.hasRest) throw new CodedError("protocol_error", "the method takes one request message only");
@@ -48,12 +60,11 @@ export class OneRequest {
   }
 
   #decode(): void {
-    if (this.#failure !== undefined) return;
-    const { encoding, maxBytes } = this.#format;
+    if (!this.#reader) return;
     if (!this.#message) this.#fail(new CodedError("protocol_error", "the call has no whole request message"));
     else if (!this.#message.isCompressed) this.#take(this.#message.bytes);
     else {
-      decompress(this.#message.bytes, encoding, maxBytes).then(
+      decompressRequest(this.#message.bytes, this.#format, this.#memory).then(
         (plain) => this.#take(plain),
         (error: unknown) => this.#fail(error),
       );
@@ -62,7 +73,7 @@ export class OneRequest {
 
   #take(bytes: Buffer): void {
     try {
-      this.#request = decoded(bytes, this.#format);
+      this.#request = decodeRequest(bytes, this.#format, this.#memory);
     } catch (error) {
       this.#failure = error;
     }
@@ -71,19 +82,35 @@ export class OneRequest {
 
   #fail(error: unknown): void {
     this.#failure = error;
+    this[Symbol.dispose]();
     this.#onReady();
   }
 }
 
-/** The requests of a method that takes any number. */
-export class RequestStream {
+interface StreamDeps {
+  /** The client may take this long to send the first message. */
+  readonly firstMessageMs: number;
+  readonly clock: Clock;
+  readonly memory: MemoryBudget;
+}
+
+/** The requests of a method that takes any number. Dispose it when the call ends. */
+export class RequestStream implements Disposable {
+  readonly #budget: MemoryBudget;
+  /** Handlers keep the first message. Those that gather later ones reserve memory for them by themselves. */
+  readonly #firstMemory: MemoryReservation;
+  /** That of the message that is being read or handled. */
+  #memory: MemoryReservation;
+  #isDisposed = false;
   readonly #messages: AsyncGenerator<object>;
   readonly #readFirst: () => Promise<object | undefined>;
   #first: Promise<object | undefined> | undefined;
 
-  /** The client may take `firstMessageMs` to send the first message. */
-  constructor(stream: ServerHttp2Stream, format: RequestFormat, firstMessageMs: number, clock: Clock, signal: AbortSignal) {
-    const messages = decodedMessages(stream, format, signal);
+  constructor(stream: ServerHttp2Stream, format: RequestFormat, { firstMessageMs, clock, memory }: StreamDeps, signal: AbortSignal) {
+    this.#budget = memory;
+    this.#firstMemory = memory.reserve();
+    this.#memory = this.#firstMemory;
+    const messages = this.#decoded(stream, format, signal);
     this.#messages = messages;
     this.#readFirst = async () => {
       using deadline = startDeadline(clock, firstMessageMs, signal);
@@ -109,24 +136,37 @@ export class RequestStream {
     yield message;
     yield* this.#messages;
   }
-}
 
-async function* decodedMessages(stream: ServerHttp2Stream, format: RequestFormat, signal: AbortSignal): AsyncGenerator<object> {
-  const reader = new MessageReader(format.maxBytes);
-  for await (const chunk of readMessages(stream, signal)) {
-    reader.push(chunk as Buffer);
-    for (let message = reader.next(); message; message = reader.next()) {
-      const { isCompressed, bytes } = message;
-      yield decoded(isCompressed ? await decompress(bytes, format.encoding, format.maxBytes) : bytes, format);
-    }
+  [Symbol.dispose](): void {
+    this.#isDisposed = true;
+    this.#firstMemory[Symbol.dispose]();
+    this.#memory[Symbol.dispose]();
   }
-  if (reader.hasRest) throw new CodedError("protocol_error", "the call ends within a request message");
-}
 
-function decoded(bytes: Buffer, { decode }: RequestFormat): object {
-  try {
-    return decode(bytes);
-  } catch (cause) {
-    throw new CodedError("protocol_error", "the request message cannot be decoded", {}, { cause });
+  /** A reader that outlives its call must neither reserve memory nor take the request for complete. */
+  #checkOpen(): void {
+    if (this.#isDisposed) throw new CodedError("cancelled", "the call has ended");
+  }
+
+  async *#decoded(stream: ServerHttp2Stream, format: RequestFormat, signal: AbortSignal): AsyncGenerator<object> {
+    const reader = new MessageReader(format.maxBytes);
+    const slices = new Slices();
+    for await (const chunk of readMessages(stream, signal) as AsyncIterable<Buffer>) {
+      this.#checkOpen();
+      this.#memory.grow(chunk.length);
+      reader.push(chunk);
+      for (let message = reader.next(); message; message = reader.next()) {
+        const bytes = message.isCompressed ? await decompressRequest(message.bytes, format, this.#memory) : message.bytes;
+        yield decodeRequest(bytes, format, this.#memory);
+        if (this.#memory === this.#firstMemory) this.#memory.shrink(reader.restBytes);
+        else this.#memory[Symbol.dispose]();
+        // A chunk can hold a million messages.
+        if (slices.isOver(4 + (bytes.length >> 8))) await endOfTurn();
+        this.#checkOpen();
+        this.#memory = this.#budget.reserve();
+        this.#memory.grow(reader.restBytes);
+      }
+    }
+    if (reader.hasRest) throw new CodedError("protocol_error", "the call ends within a request message");
   }
 }

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import { type Clock, CodedError, type RepositoryName, sharedAbortController } from "../base/index.ts";
+import { type Clock, CodedError, type MemoryBudget, type RepositoryName, sharedAbortController } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { callStatusOf, decisiveError, statusTrailers } from "./errors.ts";
 import type { CallContext, Handler } from "./handler.ts";
@@ -17,6 +17,7 @@ export interface CallRuntime {
   readonly firstMessageMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly memory: MemoryBudget;
   /** The calls that have not ended yet. */
   readonly running: Set<RunningCall>;
   /** Called when the last running call has ended. */
@@ -28,6 +29,7 @@ export interface ServedMethod {
   readonly method: RpcMethod;
   readonly steps: CallStep;
   readonly decode: (bytes: Uint8Array) => object;
+  readonly countFields: (bytes: Uint8Array, max: number) => number;
   readonly encode: (message: object) => Uint8Array;
   readonly encodeRequest: (message: object) => Uint8Array;
   /** The largest request message, in bytes. */
@@ -92,11 +94,12 @@ export class RunningCall implements ServerCall {
     stream.once("close", () => this.#clientGone());
     // Most calls end before this timer, and timers of one length cost little.
     this.#timer = clock.timer(Math.min(slowMs, timeoutMs), () => this.#becomeSlow());
-    const format = { decode: served.decode, encoding: headers["grpc-encoding"] as string | undefined, maxBytes: served.maxReceiveBytes };
+    const { decode, countFields } = served;
+    const format = { decode, countFields, encoding: headers["grpc-encoding"] as string | undefined, maxBytes: served.maxReceiveBytes };
     const takesStream = this.method.type === "client_stream" || this.method.type === "bidi_stream";
-    if (!refusal && !takesStream) this.#requests = new OneRequest(stream, format, () => void this.#run());
+    if (!refusal && !takesStream) this.#requests = new OneRequest(stream, format, runtime.memory, () => void this.#run());
     else {
-      if (!refusal) this.#requests = new RequestStream(stream, format, runtime.firstMessageMs, clock, this.signal);
+      if (!refusal) this.#requests = new RequestStream(stream, format, runtime, this.signal);
       void this.#run();
     }
   }
@@ -179,6 +182,7 @@ export class RunningCall implements ServerCall {
       this.#response.fail({ ...this.trailer, ...this.header, ...statusTrailers(callStatusOf(error, this.correlationId)) });
     } finally {
       this.#timer[Symbol.dispose]();
+      this.#requests?.[Symbol.dispose]();
       const { running } = this.#runtime;
       running.delete(this);
       if (running.size === 0) this.#runtime.onIdle();

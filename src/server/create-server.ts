@@ -42,6 +42,7 @@ import { MemberViews } from "./membership/member-view.ts";
 import { NodeStatus } from "./node-status.ts";
 import { openBackupSink } from "./open-backup-sink.ts";
 import { largeFileFinder } from "./open-large-files.ts";
+import { openMemoryBudget } from "./open-memory-budget.ts";
 import { forkNode } from "./processes/node-process.ts";
 import { firstProcessConfig, furtherProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
@@ -144,7 +145,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const { name, made } = chooseNodeName({ given: config.nodeName, dataDir: lock.dir, hostname: hostname(), grpcPort });
   const logger = base.logger.child({ node: name });
   const tracer = config.tracing && closing.use("traces", await openTracer(name, config.tracing, { clock, random, logger }), disposeAsync);
-  const parts = { clock, random, metrics, logger, tracer };
+  const parts = { clock, random, metrics, logger, tracer, memory: openMemoryBudget(metrics) };
   const gitOptions = { ...config.git, tempDir: join(lock.dir, "git") };
   const git = closing.use("git", await createGit(gitOptions, parts), disposeAsync);
 

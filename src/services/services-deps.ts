@@ -1,7 +1,7 @@
 import type { Operation, RepositoryTokens, Visitor } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import type { Sink } from "../backup/index.ts";
-import type { Clock, CodedError, Late, Placement, RepositoryName } from "../base/index.ts";
+import type { Clock, CodedError, Late, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFile } from "../content/index.ts";
 import type { Git, Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
@@ -103,6 +103,8 @@ export interface PeerProbes {
 
 /** Everything that the services may use. Each handler names the parts that it needs. */
 export interface ServicesDeps {
+  /** What handlers draw on that gather the messages of a stream. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
   /** Set once the node has found its store. */
   readonly repositories: Late<Repositories>;
   /** Opens a file that a repository keeps with git-lfs, by the SHA-256 of its content. Undefined if there is none. */

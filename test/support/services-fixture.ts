@@ -1,5 +1,5 @@
 import { postJson, RepositoryTokens } from "../../src/access/index.ts";
-import { type Clock, CodedError, defaultPlacement, Late, systemClock, systemRandom } from "../../src/base/index.ts";
+import { type Clock, CodedError, defaultPlacement, Late, MemoryBudget, systemClock, systemRandom } from "../../src/base/index.ts";
 import type { RepositoryCache, RepositoryLease } from "../../src/cache/index.ts";
 import type { Catalog, CatalogEntry } from "../../src/catalog/index.ts";
 import type { Git, GitObject } from "../../src/git/index.ts";
@@ -324,6 +324,7 @@ export class ServicesFixture {
     };
     return {
       signer: { committer: undefined, sign: async () => undefined, hasSigned: async () => false, openKeyring: none },
+      memory: new MemoryBudget(),
       version: "2.45.0",
       running: 0,
       advertise: none,

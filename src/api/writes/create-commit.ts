@@ -7,6 +7,7 @@ import { ApiFailure } from "../api-failure.ts";
 import { operation } from "../operation.ts";
 import { commitNamed } from "../reads/open.ts";
 import { beginWrite, explained } from "../refs/change-ref.ts";
+import { maxItems } from "../request-body.ts";
 import { authorShape, signatureBy } from "../shapes/author.ts";
 import { maxMessageBytes } from "../shapes/commit.ts";
 import { givenBytes, givenText, oneForm } from "../shapes/text.ts";
@@ -22,7 +23,7 @@ const request = z.strictObject({
   ...givenText("message", "The commit message.", maxMessageBytes),
   author: authorShape,
   committer: authorShape.optional().describe("Default: the author, now."),
-  changes: z.array(fileChangeShape).max(100_000).describe("The changes, applied as one commit."),
+  changes: z.array(fileChangeShape).max(maxItems).describe("The changes, applied as one commit."),
 });
 
 /** Commits changes of files. */
@@ -45,6 +46,7 @@ export const createCommit = operation({
     const commit = {
       ref,
       ...start,
+      memory: request.memory,
       changes: await fileChanges(body.changes, contents),
       author: signatureBy(author, deps.clock),
       committer: signatureBy(committer, deps.clock),

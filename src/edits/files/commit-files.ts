@@ -1,4 +1,4 @@
-import type { ByteString } from "../../base/index.ts";
+import { type ByteString, CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../repository/index.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
@@ -26,18 +26,23 @@ export interface FilesCommit extends Pick<SignableParts, "signer"> {
   readonly author: Signature;
   readonly committer: Signature;
   readonly message: Uint8Array;
+  /** Gets the memory of the trees. */
+  readonly memory?: MemoryReservation | undefined;
 }
+
+/** Of all paths together. Each costs a few lookups. */
+const maxPathParts = 2_000_000;
 
 /**
  * Makes a commit of changed files and moves a branch to it, as a push would. Only the trees of changed files are read and made anew. Returns the id
- * of the commit. Errors: `FileRefused`, those of `checkSignature`, `signedCommit` and `pushRef`.
+ * of the commit. Errors: `FileRefused`, `limit_exceeded`, those of `checkSignature`, `signedCommit` and `pushRef`.
  */
 export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, signal: AbortSignal): Promise<string> {
   const { parent, source, author, committer, message, signer } = commit;
   const { objectFormat } = write.base;
-  const changes = commit.changes.map(cleanChange);
+  const changes = await cleanChanges(commit.changes);
   const start = source ?? write.base;
-  const draft = new TreeDraft(start, parent);
+  const draft = new TreeDraft(start, parent, commit.memory);
   const paths = changes.map(({ path }) => path);
   if ("readMany" in start) await draft.prepare(start, paths, signal);
   for (const change of changes) await applyChange(draft, change, signal);
@@ -57,4 +62,19 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const known = parent === undefined || parent === write.base.refs.get(commit.ref)?.oid ? "history" : undefined;
   await pushRef(write, { ref: commit.ref, oldOid: commit.oldOid, newOid }, [...objects.values()], signal, { others, known });
   return newOid;
+}
+
+async function cleanChanges(given: readonly FileChange[]): Promise<readonly FileChange[]> {
+  const changes: FileChange[] = [];
+  const slices = new Slices();
+  let allParts = 0;
+  for (const change of given) {
+    changes.push(cleanChange(change));
+    const parts = change.path.split("/").length + (change.kind === "move" ? change.from.split("/").length : 0);
+    allParts += parts;
+    if (allParts > maxPathParts)
+      throw new CodedError("limit_exceeded", `the paths of a commit may have at most ${maxPathParts} components together`);
+    if (slices.isOver(1 + (parts >> 2))) await endOfTurn();
+  }
+  return changes;
 }

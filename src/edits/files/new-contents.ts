@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError } from "../../base/index.ts";
+import { CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import type { RepositoryWrite } from "../../repository/index.ts";
 
@@ -30,6 +30,8 @@ export class NewContents implements AsyncDisposable {
   readonly #write: Pick<RepositoryWrite, "base" | "quarantineDir">;
   readonly #maxHeldBytes: number;
   readonly #maxBytes: number;
+  readonly #memory: MemoryReservation | undefined;
+  readonly #slices = new Slices();
   #bytes = 0;
   #heldBytes = 0;
   #pieces: Uint8Array[] = [];
@@ -41,9 +43,10 @@ export class NewContents implements AsyncDisposable {
 
   constructor(
     write: Pick<RepositoryWrite, "base" | "quarantineDir">,
-    options: { readonly maxHeldBytes?: number; readonly maxBytes?: number } = {},
+    options: { readonly maxHeldBytes?: number; readonly maxBytes?: number; readonly memory?: MemoryReservation | undefined } = {},
   ) {
     this.#write = write;
+    this.#memory = options.memory;
     this.#maxHeldBytes = options.maxHeldBytes ?? maxHeldBytes;
     this.#maxBytes = options.maxBytes ?? maxBytes;
   }
@@ -57,7 +60,8 @@ export class NewContents implements AsyncDisposable {
     }
     this.#pieces.push(piece);
     this.#pieceBytes += piece.length + pieceCostBytes;
-    if (this.#start === undefined && this.#heldBytes + this.#pieceBytes <= this.#maxHeldBytes) return;
+    if (this.#start === undefined && this.#heldBytes + this.#pieceBytes <= this.#maxHeldBytes)
+      return this.#memory?.grow(piece.length + pieceCostBytes);
     const file = await this.#openFile();
     this.#start ??= file.sizeBytes;
     for (const bytes of this.#pieces) {
@@ -70,6 +74,7 @@ export class NewContents implements AsyncDisposable {
 
   /** Ends the content, which is empty if nothing was added. */
   async finish(): Promise<NewContent> {
+    if (this.#slices.isOver(4 + (this.#pieceBytes >> 10))) await endOfTurn();
     const { objectFormat } = this.#write.base;
     const start = this.#start;
     if (start !== undefined && this.#file) {

@@ -1,9 +1,14 @@
-import type { ByteString } from "../../base/index.ts";
+import { type ByteString, endOfTurn, forEachInSlices, Slices, sortInSlices } from "../../base/index.ts";
 import { type NewObject, objectIdOf, type TreeEntry, treeContent } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import { StoredTree, sortKey } from "./stored-tree.ts";
 
 const treeMode = 0o040000;
+
+interface KeyedEntry {
+  readonly entry: TreeEntry;
+  readonly key: ByteString;
+}
 
 /** A tree that takes changes. Entries that nobody looks at stay as bytes. */
 export class OpenTree {
@@ -49,20 +54,24 @@ export class OpenTree {
   }
 
   /** Returns the id of the tree. Adds the new tree objects in it to `trees`. */
-  write(format: ObjectFormat, trees: Map<string, NewObject>): string {
+  async write(format: ObjectFormat, trees: Map<string, NewObject>, slices = new Slices()): Promise<string> {
     if (this.oid !== undefined) return this.oid;
-    const entries: TreeEntry[] = [];
-    for (const [name, entry] of this.#own) {
-      if (entry) entries.push(entry instanceof OpenTree ? { name, mode: treeMode, oid: entry.write(format, trees) } : entry);
+    // This also unwinds the stack, which a deep tree would overflow.
+    await (slices.isOver(8) ? endOfTurn() : undefined);
+    const entries: KeyedEntry[] = [];
+    for (const [name, own] of this.#own) {
+      if (slices.isOver()) await endOfTurn();
+      const entry = own instanceof OpenTree ? { name, mode: treeMode, oid: await own.write(format, trees, slices) } : own;
+      if (entry) entries.push({ entry, key: sortKey(entry) });
     }
-    const written: NewObject = { type: "tree", content: this.#contentWith(entries) };
+    const written: NewObject = { type: "tree", content: await this.#contentWith(entries) };
     this.oid = objectIdOf(written, format);
     trees.set(this.oid, written);
     return this.oid;
   }
 
   /** Puts `entries` between the stored ones that stay. */
-  #contentWith(entries: readonly TreeEntry[]): Uint8Array {
+  async #contentWith(entries: KeyedEntry[]): Promise<Uint8Array> {
     const stored = this.#stored;
     const gaps = this.#taken.toSorted((a, b) => b - a);
     const parts: Uint8Array[] = [];
@@ -73,13 +82,13 @@ export class OpenTree {
         from = gap + 1;
         gaps.pop();
       }
-      parts.push(stored.slice(from, end));
+      if (from < end) parts.push(stored.slice(from, end));
       from = end;
     };
-    for (const { entry, key } of entries.map((one) => ({ entry: one, key: sortKey(one) })).sort((a, b) => (a.key < b.key ? -1 : 1))) {
+    await forEachInSlices(await sortInSlices(entries, (a, b) => (a.key < b.key ? -1 : 1)), ({ entry, key }) => {
       copyUpTo(stored.countBefore(key));
       parts.push(treeContent([entry]));
-    }
+    });
     copyUpTo(stored.size);
     return Buffer.concat(parts);
   }

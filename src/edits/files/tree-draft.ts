@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
 import { type NewObject, type TreeEntry, typeOfMode } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
@@ -11,16 +11,37 @@ export type Found = Pick<TreeEntry, "mode" | "oid">;
 const treeMode = 0o040000;
 /** So many trees are asked for at once. */
 const maxTogether = 256;
+/** The directories that one draft may read or create. All of them are in memory. */
+const maxTrees = 50_000;
+const maxTreeBytes = 64 * 1024 ** 2;
+/** What an open tree takes in memory beside three copies of its content. */
+const treeOverheadBytes = 1500;
 
-/** Takes changes of a tree. Only the trees on the changed paths are read, and only those are made anew. Paths are clean. */
+/** A path whose first parts are open. */
+interface PathPosition {
+  readonly path: ByteString;
+  tree: OpenTree;
+  /** Where the next part begins. */
+  at: number;
+}
+
+/**
+ * Takes changes of a tree. Only the trees on the changed paths are read, and only those are made anew. Paths are clean.
+ * Errors of all methods: `limit_exceeded`.
+ */
 export class TreeDraft {
   readonly objectFormat: ObjectFormat;
   readonly #source: Pick<RepositoryVersion, "readObject">;
   readonly #start: string | undefined;
+  readonly #memory: MemoryReservation | undefined;
+  readonly #slices = new Slices();
   #root: OpenTree | undefined;
+  #trees = 0;
+  #treeBytes = 0;
 
   /** Begins with `start`, a tree or the tree of a commit. Undefined: with an empty one. */
-  constructor(source: Pick<RepositoryVersion, "readObject" | "objectFormat">, start: string | undefined) {
+  constructor(source: Pick<RepositoryVersion, "readObject" | "objectFormat">, start: string | undefined, memory?: MemoryReservation) {
+    this.#memory = memory;
     this.#source = source;
     this.objectFormat = source.objectFormat;
     this.#start = start;
@@ -29,18 +50,23 @@ export class TreeDraft {
   /** Reads the trees above many paths, those of one depth together, so that changes there need not wait. `version` has the start. */
   async prepare(version: Pick<RepositoryVersion, "readMany">, paths: readonly ByteString[], signal: AbortSignal): Promise<void> {
     const root = await this.#openRoot(signal);
-    let places = paths.map((path) => ({ tree: root, names: path.split("/") }));
-    while (places.length > 0) {
-      const below = places.flatMap(({ tree, names: [name = "", ...names] }) => {
-        const entry = names.length > 0 ? tree.get(name) : undefined;
-        return entry && !(entry instanceof OpenTree) && typeOfMode(entry.mode) === "tree" ? [{ tree, entry, names }] : [];
-      });
-      const opened = await openMany(version, [...new Set(below.map(({ entry }) => entry))], signal);
-      places = below.flatMap(({ tree: parent, entry, names }) => {
-        const tree = opened.get(entry);
-        if (tree) parent.set(entry.name, tree);
-        return tree ? [{ tree, names }] : [];
-      });
+    let positions = paths.map((path): PathPosition => ({ path, tree: root, at: 0 }));
+    while (positions.length > 0) {
+      const below = new Map<TreeEntry, PathPosition[]>();
+      for (const position of positions) {
+        if (this.#slices.isOver()) await endOfTurn();
+        const entry = storedTreeAt(position);
+        if (entry) (below.get(entry) ?? below.set(entry, []).get(entry))?.push(position);
+      }
+      positions = [];
+      for await (const [entry, tree] of this.#openMany(version, [...below.keys()], signal)) {
+        for (const position of below.get(entry) ?? []) {
+          position.tree.set(entry.name, tree);
+          position.tree = tree;
+          position.at += entry.name.length + 1;
+          positions.push(position);
+        }
+      }
     }
   }
 
@@ -61,7 +87,8 @@ export class TreeDraft {
       throw new FileRefused("file exists", path.split("/").slice(0, parents.length).join("/"));
     }
     for (const part of rest) {
-      const made = new OpenTree();
+      if (this.#slices.isOver()) await endOfTurn();
+      const made = this.#newTree();
       parents.at(-1)?.set(part, made);
       parents.push(made);
     }
@@ -83,7 +110,7 @@ export class TreeDraft {
   /** The id of the whole tree, and the new tree objects by their ids. */
   async finish(signal: AbortSignal): Promise<{ readonly oid: string; readonly trees: ReadonlyMap<string, NewObject> }> {
     const trees = new Map<string, NewObject>();
-    return { oid: (await this.#openRoot(signal)).write(this.objectFormat, trees), trees };
+    return { oid: await (await this.#openRoot(signal)).write(this.objectFormat, trees), trees };
   }
 
   /** Opens the trees above `path`. `rest` begins where there is no further one, and has at least the last part. */
@@ -91,8 +118,12 @@ export class TreeDraft {
     const rest = path.split("/");
     let last = await this.#openRoot(signal);
     const parents = [last];
-    while (rest.length > 1) {
-      const part = rest[0] as ByteString;
+    if (this.#slices.isOver(1 + (rest.length >> 2))) {
+      await endOfTurn();
+      signal.throwIfAborted();
+    }
+    while (parents.length < rest.length) {
+      const part = rest[parents.length - 1] as ByteString;
       const entry = last.get(part);
       if (!entry) break;
       if (entry instanceof OpenTree) last = entry;
@@ -103,9 +134,8 @@ export class TreeDraft {
         last = opened;
       }
       parents.push(last);
-      rest.shift();
     }
-    return { parents, rest };
+    return { parents, rest: rest.slice(parents.length - 1) };
   }
 
   async #openRoot(signal: AbortSignal): Promise<OpenTree> {
@@ -116,24 +146,44 @@ export class TreeDraft {
   async #open(revision: string, signal: AbortSignal): Promise<OpenTree> {
     const tree = await this.#source.readObject(revision, { as: "tree" }, signal);
     if (!tree) throw new CodedError("corrupt", "git does not find a tree", { revision });
-    return new OpenTree(tree);
+    return this.#newTree(tree);
+  }
+
+  /** Leaves out the very large ones, which are read when somebody needs them. */
+  async *#openMany(
+    version: Pick<RepositoryVersion, "readMany">,
+    entries: readonly TreeEntry[],
+    signal: AbortSignal,
+  ): AsyncGenerator<readonly [TreeEntry, OpenTree]> {
+    for (let at = 0; at < entries.length; at += maxTogether) {
+      const part = entries.slice(at, at + maxTogether);
+      const trees = await version.readMany(
+        part.map(({ oid }) => oid),
+        "tree",
+        signal,
+      );
+      for (const [index, entry] of part.entries()) {
+        const tree = trees[index];
+        if (tree) yield [entry, this.#newTree(tree)];
+        if (this.#slices.isOver(4 + ((tree?.content.length ?? 0) >> 8))) await endOfTurn();
+      }
+    }
+  }
+
+  #newTree(object?: { readonly oid: string; readonly content: Uint8Array }): OpenTree {
+    const bytes = object?.content.length ?? 0;
+    this.#treeBytes += bytes;
+    if (++this.#trees > maxTrees || this.#treeBytes > maxTreeBytes) {
+      throw new CodedError("limit_exceeded", `a commit may change at most ${maxTrees} directories, with ${maxTreeBytes} bytes of trees`);
+    }
+    this.#memory?.grow(3 * bytes + treeOverheadBytes);
+    return new OpenTree(object);
   }
 }
 
-/** Leaves out the very large ones, which are read when somebody needs them. */
-async function openMany(version: Pick<RepositoryVersion, "readMany">, entries: readonly TreeEntry[], signal: AbortSignal) {
-  const opened = new Map<TreeEntry, OpenTree>();
-  for (let at = 0; at < entries.length; at += maxTogether) {
-    const part = entries.slice(at, at + maxTogether);
-    const trees = await version.readMany(
-      part.map(({ oid }) => oid),
-      "tree",
-      signal,
-    );
-    for (const [index, entry] of part.entries()) {
-      const tree = trees[index];
-      if (tree) opened.set(entry, new OpenTree(tree));
-    }
-  }
-  return opened;
+/** The next directory of a path, if it is stored and not open yet. */
+function storedTreeAt({ path, tree, at }: PathPosition): TreeEntry | undefined {
+  const end = path.indexOf("/", at);
+  const entry = end < 0 ? undefined : tree.get(path.slice(at, end));
+  return entry && !(entry instanceof OpenTree) && typeOfMode(entry.mode) === "tree" ? entry : undefined;
 }

@@ -6,8 +6,10 @@ import { encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
-/** Git takes 64 arguments. */
-const maxRequestBytes = 64 * 65_520;
+/** Git takes no more. */
+const maxArguments = 64;
+/** Each argument may be as long as a path. */
+const maxRequestBytes = 320 * 1024;
 /** Git knows its options also by the beginnings of their names. */
 const formatOption = /^--f(?:o(?:r(?:m(?:at?)?)?)?)?(?:=(.*))?$/s;
 /** A repository's configuration can have a program make any other format. */
@@ -24,6 +26,8 @@ export async function readArchiveRequest(stdin: AsyncIterable<Uint8Array>, signa
   for (;;) {
     const pkt = await reader.next();
     if (pkt?.type !== "data") return Buffer.concat(pkt ? [...lines, flushPkt] : lines);
+    if (lines.length === maxArguments)
+      throw new CodedError("limit_exceeded", `an archive request may have at most ${maxArguments} arguments`);
     lines.push(encodePkt(pkt.payload));
     const argument = pkt.payload
       .toString("latin1")

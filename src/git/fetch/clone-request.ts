@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, MemoryBudget, type MemoryReservation } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import { delimPkt, encodePkt, flushPkt, type Pkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
@@ -20,23 +20,42 @@ export interface OpenedRequest extends Disposable {
 
 /** Git answers longer requests. A clone of 300,000 refs fits in. */
 const maxStartBytes = 16 * 1024 * 1024;
+/** A shorter packet counts as one of this size. */
+const minPacketBytes = 48;
+/** What a packet takes in memory beside three copies of its bytes. */
+const packetOverheadBytes = 150;
+const maxProtocols = 16;
 const protocolsArgument = "packfile-uris ";
 const harmlessLine = /^(command=fetch|agent=.*|session-id=.*|thin-pack|no-progress|include-tag|ofs-delta)$/;
 
-/** Finds out whether a request is a clone that can use packs from elsewhere. Errors: `protocol_error`, and those of `source`. */
-export async function openRequest(source: AsyncIterable<Uint8Array>, format: ObjectFormat, signal: AbortSignal): Promise<OpenedRequest> {
+/** Finds out whether a request is a clone that can use packs from elsewhere. Errors: `protocol_error`, and those of `source` and of the budget. */
+export async function openRequest(
+  source: AsyncIterable<Uint8Array>,
+  format: ObjectFormat,
+  signal: AbortSignal,
+  budget = new MemoryBudget(),
+): Promise<OpenedRequest> {
   // Git's side limits the size.
   const reader = new PktReader({ maxBytes: Number.MAX_SAFE_INTEGER }, untilAborted(source, signal));
-  try {
-    const { held, clone } = await readStart(reader, format);
-    return { clone, body: joined(held, reader), [Symbol.dispose]: () => reader.close() };
-  } catch (error) {
+  const memory = budget.reserve();
+  const close = () => {
+    memory[Symbol.dispose]();
     reader.close();
+  };
+  try {
+    const { held, clone } = await readStart(reader, format, memory);
+    return { clone, body: joined(held, reader), [Symbol.dispose]: close };
+  } catch (error) {
+    close();
     throw error;
   }
 }
 
-async function readStart(reader: PktReader, format: ObjectFormat): Promise<{ held: Uint8Array[]; clone: CloneRequest | undefined }> {
+async function readStart(
+  reader: PktReader,
+  format: ObjectFormat,
+  memory: MemoryReservation,
+): Promise<{ held: Uint8Array[]; clone: CloneRequest | undefined }> {
   const held: Uint8Array[] = [];
   const wants = new Set<string>();
   const protocols = new Set<string>();
@@ -47,9 +66,10 @@ async function readStart(reader: PktReader, format: ObjectFormat): Promise<{ hel
     if (pkt.type === "response-end") throw new CodedError("protocol_error", "a request has no such packet");
     const line = pkt.type === "data" ? pkt.payload.toString("latin1").replace(/\n$/, "") : "";
     const bytes = encoded(pkt);
-    readBytes += bytes.length;
+    readBytes += Math.max(bytes.length, minPacketBytes);
+    memory.grow(3 * bytes.length + packetOverheadBytes);
     const namesProtocols = line.startsWith(protocolsArgument);
-    if (namesProtocols) for (const protocol of line.slice(protocolsArgument.length).split(",")) protocols.add(protocol);
+    if (namesProtocols) for (const protocol of line.slice(protocolsArgument.length).split(",", maxProtocols)) protocols.add(protocol);
     else held.push(bytes);
     // Git's client names the protocols before the objects, so none are left in the rest of a long request.
     if (readBytes > maxStartBytes) return { held, clone: undefined };

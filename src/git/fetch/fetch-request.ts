@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { MemoryBudget } from "../../base/index.ts";
 import { PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 
@@ -27,6 +28,9 @@ export interface FetchRequest {
 /** A clone of 20,000 refs fits in. */
 const maxCommandBytes = 1024 * 1024;
 
+/** What a chunk takes in memory beside two copies of its bytes. */
+const chunkOverheadBytes = 200;
+
 const sender = /^(agent|session-id)=/;
 const anyRef = /^(deepen-not |filter .*sparse:oid=)/;
 const otherLines = [
@@ -36,8 +40,13 @@ const otherLines = [
   /^filter /,
 ];
 
-/** Reads a request of protocol version 2 as far as is needed to know its `fetch` command. Errors: those of `source`. */
-export async function readFetchRequest(source: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<FetchRequest> {
+/** Reads a request of protocol version 2 as far as is needed to know its `fetch` command. Errors: those of `source` and of the budget. */
+export async function readFetchRequest(
+  source: AsyncIterable<Uint8Array>,
+  signal: AbortSignal,
+  budget = new MemoryBudget(),
+): Promise<FetchRequest> {
+  const memory = budget.reserve();
   const iterator = untilAborted(source, signal)[Symbol.asyncIterator]();
   const seen: Uint8Array[] = [];
   let failure: unknown;
@@ -45,7 +54,9 @@ export async function readFetchRequest(source: AsyncIterable<Uint8Array>, signal
     next: async () => {
       try {
         const result = await iterator.next();
-        if (!result.done) seen.push(result.value);
+        if (result.done) return result;
+        memory.grow(2 * result.value.length + chunkOverheadBytes);
+        seen.push(result.value);
         return result;
       } catch (error) {
         failure = error;
@@ -54,8 +65,14 @@ export async function readFetchRequest(source: AsyncIterable<Uint8Array>, signal
     },
   };
   const command = await readCommand({ [Symbol.asyncIterator]: () => watched }, seen).catch(() => undefined);
-  if (failure !== undefined) throw failure;
-  const close = () => void iterator.return?.();
+  const close = () => {
+    memory[Symbol.dispose]();
+    void iterator.return?.();
+  };
+  if (failure !== undefined) {
+    close();
+    throw failure;
+  }
   const next = async (): Promise<IteratorResult<Uint8Array>> => {
     const value = seen.shift();
     return value ? { done: false, value } : await iterator.next();

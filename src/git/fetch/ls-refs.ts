@@ -1,10 +1,15 @@
-import type { ByteString } from "../../base/index.ts";
-import { CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, type MemoryReservation } from "../../base/index.ts";
 import type { RefEntry, RefSnapshot, RefView } from "../../refs/index.ts";
+import { joinPackets } from "../protocol/join-packets.ts";
 import { encodePktString, type PktReader } from "../protocol/pkt-line.ts";
 
-/** A client that sends more prefixes gets all refs, as from git itself. */
+/** A client that sends more prefixes, or more bytes of them, gets all refs, as from git itself. The protocol has clients filter the response. */
 const maxPrefixes = 65_536;
+const maxPrefixBytes = 4 * 1024 ** 2;
+/** Git sends six prefixes for each refspec. */
+const maxLines = 1_000_000;
+/** What a prefix takes in memory beside its bytes. */
+const prefixOverheadBytes = 64;
 const maxCachedAnswers = 8;
 
 interface LsRefsRequest {
@@ -17,15 +22,15 @@ interface LsRefsRequest {
 
 const cache = new WeakMap<RefView, Map<string, Buffer>>();
 
-/** Answers `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`. */
-export async function lsRefs(view: RefSnapshot, reader: PktReader): Promise<Uint8Array> {
-  const request = await readRequest(view, reader);
+/** Answers `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`, `limit_exceeded`. */
+export async function lsRefs(view: RefSnapshot, reader: PktReader, memory?: MemoryReservation): Promise<Uint8Array> {
+  const request = await readRequest(view, reader, memory);
   const known = cache.get(view.refs) ?? new Map<string, Buffer>();
   cache.set(view.refs, known);
   const key = JSON.stringify([view.head, request]);
   let answer = known.get(key);
   if (!answer) {
-    answer = Buffer.from(listing(view, request), "latin1");
+    answer = await joinPackets(listing(view, request));
     const oldest = known.size >= maxCachedAnswers ? known.keys().next().value : undefined;
     if (oldest !== undefined) known.delete(oldest);
     if (key.length < 4096) known.set(key, answer);
@@ -33,11 +38,13 @@ export async function lsRefs(view: RefSnapshot, reader: PktReader): Promise<Uint
   return answer;
 }
 
-async function readRequest(view: RefSnapshot, reader: PktReader): Promise<LsRefsRequest> {
+async function readRequest(view: RefSnapshot, reader: PktReader, memory: MemoryReservation | undefined): Promise<LsRefsRequest> {
   const request = { peel: false, symrefs: false, unborn: false, prefixes: [] as ByteString[] };
   let inArguments = false;
   let tooMany = false;
-  for (;;) {
+  let prefixBytes = 0;
+  for (let lines = 0; ; lines++) {
+    if (lines > maxLines) throw new CodedError("limit_exceeded", `an ls-refs request may have at most ${maxLines} lines`);
     const pkt = await reader.next();
     if (!pkt || pkt.type === "response-end") throw new CodedError("protocol_error", "expected flush after ls-refs arguments");
     if (pkt.type === "flush") return tooMany ? { ...request, prefixes: [] } : { ...request, prefixes: disjoint(request.prefixes) };
@@ -49,8 +56,11 @@ async function readRequest(view: RefSnapshot, reader: PktReader): Promise<LsRefs
     if (!inArguments) checkCapability(view, line);
     else if (line === "peel" || line === "symrefs" || line === "unborn") request[line] = true;
     else if (line.startsWith("ref-prefix ")) {
-      if (request.prefixes.length < maxPrefixes) request.prefixes.push(line.slice("ref-prefix ".length));
-      else tooMany = true;
+      prefixBytes += line.length;
+      tooMany ||= request.prefixes.length === maxPrefixes || prefixBytes > maxPrefixBytes;
+      if (tooMany) continue;
+      memory?.grow(line.length + prefixOverheadBytes);
+      request.prefixes.push(line.slice("ref-prefix ".length));
     } else throw new CodedError("protocol_error", "unexpected line in ls-refs", { clientText: `unexpected line: '${line}'` });
   }
 }
@@ -72,24 +82,25 @@ function disjoint(prefixes: readonly ByteString[]): ByteString[] {
   return kept;
 }
 
-function listing(view: RefSnapshot, request: LsRefsRequest): string {
+function* listing(view: RefSnapshot, request: LsRefsRequest): Generator<string> {
   const prefixes = request.prefixes.length === 0 ? [""] : request.prefixes;
-  const lines: string[] = [];
   if (prefixes.some((prefix) => "HEAD".startsWith(prefix))) {
     const head = view.refs.get(view.head);
     // A detached HEAD names an object and no ref.
     const target = request.symrefs && view.head !== "HEAD" ? ` symref-target:${view.head}` : "";
-    if (head) lines.push(encodePktString(`${head.oid} HEAD${target}${peeledText(head, request)}\n`));
-    else if (request.unborn && request.symrefs) lines.push(encodePktString(`unborn HEAD${target}\n`));
+    if (head) yield encodePktString(`${head.oid} HEAD${target}${peeledText(head, request)}\n`);
+    else if (request.unborn && request.symrefs) yield encodePktString(`unborn HEAD${target}\n`);
   }
   for (const prefix of prefixes) {
+    // A lookup counts as work even if it finds nothing.
+    yield "";
     for (const ref of view.refs.withPrefix(prefix)) {
       const symbolic = request.symrefs ? view.symbolicRefs.get(ref.name) : undefined;
       const target = symbolic === undefined ? "" : ` symref-target:${symbolic}`;
-      lines.push(encodePktString(`${ref.oid} ${ref.name}${target}${peeledText(ref, request)}\n`));
+      yield encodePktString(`${ref.oid} ${ref.name}${target}${peeledText(ref, request)}\n`);
     }
   }
-  return `${lines.join("")}0000`;
+  yield "0000";
 }
 
 function peeledText(ref: RefEntry, request: LsRefsRequest): string {

@@ -11,6 +11,8 @@ export interface NegotiatedFetchLimits {
   readonly maxRequestBytes: number;
 }
 
+/** A client that wants more is passed to git before it has finished, so that its request is not buffered. */
+const maxHeldBytes = 64 * 1024;
 const unlimited = { maxBytes: Number.MAX_SAFE_INTEGER };
 
 /**
@@ -46,7 +48,8 @@ export async function* negotiatedFetch(
 /** Undefined if the client wants nothing. A client that leaves in the middle is left to git, which says so. */
 async function readWants(reader: PktReader): Promise<Uint8Array | undefined> {
   const lines: Uint8Array[] = [];
-  for (;;) {
+  for (let heldBytes = 0; ; heldBytes += lines.at(-1)?.length ?? 0) {
+    if (heldBytes > maxHeldBytes) return Buffer.concat(lines);
     const pkt = await reader.next();
     if (pkt?.type === "data") lines.push(encodePkt(pkt.payload));
     else if (lines.length === 0) return undefined;
@@ -59,7 +62,7 @@ async function* joined(wants: Uint8Array, reader: PktReader, maxBytes: number): 
   let bytes = wants.length;
   for await (const chunk of reader.rest()) {
     bytes += chunk.length;
-    if (bytes > maxBytes) throw new CodedError("limit_exceeded", "fetch request is too long", { maxBytes });
+    if (bytes > maxBytes) throw new CodedError("limit_exceeded", `a fetch request may have at most ${maxBytes} bytes`, { maxBytes });
     yield chunk;
   }
 }

@@ -1,3 +1,4 @@
+import { boundedChunks } from "../protocol/bounded-chunks.ts";
 import { PktScanner } from "../protocol/pkt-scanner.ts";
 
 /** What a client has said in a fetch, before its "done". */
@@ -36,7 +37,7 @@ export class Negotiation {
 
   /** The same bytes, which are counted as they are read. */
   async *listen(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-    for await (const chunk of stream) {
+    for await (const chunk of boundedChunks(stream)) {
       if (!this.#isDone) this.#scanner.push(chunk);
       yield chunk;
     }

@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, type MemoryBudget } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type RefSnapshot, withoutHidden } from "../../refs/index.ts";
 import type { UploadPackOptions } from "../git.ts";
@@ -8,6 +8,7 @@ import { type GitChild, gitFailed, type ProcessGate } from "../processes/process
 import { withoutLocalPaths } from "../processes/public-text.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
+import { boundedChunks } from "../protocol/bounded-chunks.ts";
 import { encodePkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
@@ -24,6 +25,7 @@ export interface UploadPackLimits {
 export interface UploadPackDeps {
   readonly gate: ProcessGate;
   readonly logger: Logger;
+  readonly memory: MemoryBudget;
 }
 
 /** Serves stateless requests of `git-upload-pack`. */
@@ -51,7 +53,7 @@ export class UploadPack {
       // A client ends a conversation with an empty request.
       if (first === undefined || first.type !== "data") return;
       if (protocolVersion(options.gitProtocol) === 2 && /^command=ls-refs\n?$/.test(first.payload.toString("latin1"))) {
-        yield await answerLsRefs(withoutHidden(view, options.hideRefs), reader);
+        yield await answerLsRefs(withoutHidden(view, options.hideRefs), reader, this.#deps.memory);
         await reader.drain(this.#limits.maxRequestBytes);
       } else {
         yield* this.#runChild(view, this.#withFirst(first.payload, reader), options);
@@ -64,10 +66,12 @@ export class UploadPack {
   async *#withFirst(first: Buffer, reader: PktReader): AsyncGenerator<Uint8Array, void, undefined> {
     yield encodePkt(first);
     let seenBytes = 0;
-    for await (const chunk of reader.rest()) {
+    for await (const chunk of boundedChunks(reader.rest())) {
       seenBytes += chunk.length;
       if (seenBytes > this.#limits.maxRequestBytes) {
-        throw new CodedError("limit_exceeded", "fetch request is too long", { maxBytes: this.#limits.maxRequestBytes });
+        throw new CodedError("limit_exceeded", `a fetch request may have at most ${this.#limits.maxRequestBytes} bytes`, {
+          maxBytes: this.#limits.maxRequestBytes,
+        });
       }
       yield chunk;
     }
@@ -122,9 +126,10 @@ export class UploadPack {
   }
 }
 
-async function answerLsRefs(view: RefSnapshot, reader: PktReader): Promise<Uint8Array> {
+async function answerLsRefs(view: RefSnapshot, reader: PktReader, budget: MemoryBudget): Promise<Uint8Array> {
+  using memory = budget.reserve();
   try {
-    return await lsRefs(view, reader);
+    return await lsRefs(view, reader, memory);
   } catch (error) {
     const text = CodedError.is(error, "protocol_error") ? error.fields["clientText"] : undefined;
     if (typeof text !== "string") throw error;

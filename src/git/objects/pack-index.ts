@@ -5,6 +5,12 @@ import { RandomAccessFile } from "./random-access-file.ts";
 
 const headerBytes = 8;
 const fanoutBytes = 1024;
+/** Where the object ids of an index begin. */
+export const namesOffset: number = headerBytes + fanoutBytes;
+/** The object types by the kind of a pack entry. The other kinds are deltas. */
+export const entryTypes = [undefined, "commit", "tree", "blob", "tag"] as const;
+export const offsetDelta = 6;
+export const refDelta = 7;
 /** Git makes shorter chains of deltas. */
 const maxChain = 10_000;
 
@@ -43,12 +49,12 @@ export class PackIndex implements AsyncDisposable {
       // The size takes at most 10 bytes. An offset of at most 10 bytes or an object id follows.
       const entry = await this.#pack.read(offset, 10 + this.#hashBytes);
       const kind = ((entry[0] ?? 0) >> 4) & 7;
-      const type = ([undefined, "commit", "tree", "blob", "tag"] as const)[kind];
+      const type = entryTypes[kind];
       if (type) return type;
       let at = 0;
       while (((entry[at++] ?? 0) & 0x80) !== 0);
-      if (kind === 6) offset -= backwardOffset(entry, at);
-      else if (kind === 7) offset = await this.#find(entry.subarray(at, at + this.#hashBytes));
+      if (kind === offsetDelta) offset -= backwardOffset(entry, at);
+      else if (kind === refDelta) offset = await this.#find(entry.subarray(at, at + this.#hashBytes));
       else throw new CodedError("corrupt", "unknown kind of pack entry", { kind });
     }
     return undefined;
@@ -92,7 +98,8 @@ export class PackIndex implements AsyncDisposable {
   }
 }
 
-function backwardOffset(entry: Buffer, start: number): number {
+/** How far before an offset delta its base is. */
+export function backwardOffset(entry: Buffer, start: number): number {
   let at = start;
   let byte = entry[at++] ?? 0;
   let value = byte & 0x7f;

@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, endOfTurn, Slices } from "../../base/index.ts";
 
 /** One packet of git's pkt-line format. */
 export type Pkt =
@@ -61,6 +61,7 @@ export interface PktReaderOptions {
 export class PktReader {
   readonly #iterator: AsyncIterator<Uint8Array>;
   readonly #maxBytes: number;
+  readonly #slices = new Slices();
   #buffered: Buffer = none;
   #consumedBytes = 0;
   #ended = false;
@@ -72,6 +73,8 @@ export class PktReader {
 
   /** The next packet. Undefined at the end of the stream. */
   async next(): Promise<Pkt | undefined> {
+    // A source that has its bytes at hand never lets the event loop run.
+    if (this.#slices.isOver()) await endOfTurn();
     if (!(await this.#fill(4))) {
       if (this.#buffered.length === 0) return undefined;
       throw new CodedError("protocol_error", "stream ends inside a packet");
@@ -81,7 +84,9 @@ export class PktReader {
     const total = Math.max(length, 4);
     this.#consumedBytes += total;
     if (this.#consumedBytes > this.#maxBytes) {
-      throw new CodedError("limit_exceeded", "too many bytes in packets", { maxBytes: this.#maxBytes });
+      throw new CodedError("limit_exceeded", `the request is too long: its packets may have at most ${this.#maxBytes} bytes`, {
+        maxBytes: this.#maxBytes,
+      });
     }
     if (!(await this.#fill(total))) throw new CodedError("protocol_error", "stream ends inside a packet");
     const payload = this.#buffered.subarray(4, total);

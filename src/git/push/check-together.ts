@@ -8,11 +8,11 @@ import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import { joinPacks } from "./join-packs.ts";
-import { findLargeObject } from "./large-objects.ts";
+import { checkObjectLimits, checkTreeTips, type ObjectLimitsDeps } from "./object-limits.ts";
 import { Quarantine, type QuarantineDeps } from "./quarantine.ts";
-import type { TipsDeps } from "./tips.ts";
+import { BadPack } from "./unpack-problem.ts";
 
-export interface CheckTogetherDeps extends QuarantineDeps, TipsDeps {
+export interface CheckTogetherDeps extends QuarantineDeps, ObjectLimitsDeps {
   readonly packer: Packer;
   readonly maxNewObjectBytes: number | undefined;
 }
@@ -37,18 +37,24 @@ export async function checkTogether(
     complete,
     signal,
   );
-  const { maxNewObjectBytes } = deps;
-  if (indexed.pack && maxNewObjectBytes !== undefined) {
-    const large = await findLargeObject(deps.gate, directories, { maxBytes: maxNewObjectBytes, counts: async () => true }, signal);
-    // Whoever pushes it gets the reason when the push is served alone.
-    if (large) throw new CodedError("git_failed", "pushes with a large object cannot be checked together", { ...large });
+  if (indexed.pack) {
+    const origin = pushes.every(({ isPush }) => isPush === false) ? "server" : "client";
+    const objects = {
+      directories,
+      pack: indexed.pack,
+      origin,
+      holdsPermit: !indexed.linksExist,
+      maxNewObjectBytes: deps.maxNewObjectBytes,
+    } as const;
+    await checkObjectLimits(view, objects, deps, signal).catch(failGroup);
   }
   const staysComplete = complete && indexed.linksExist;
   let { pack } = indexed;
   const owners = new Map<RefUpdate, SmallPush>();
   for (const push of pushes) for (const command of push.commands) if (!isZeroOid(command.newOid)) owners.set(command, push);
   const pushed = { directories, pack, connectivity: staysComplete ? undefined : connectivity };
-  const { unfit, lacking, peeled } = await examineObjects(view, pushed, [...owners.keys()], deps, signal);
+  const { unfit, lacking, peeled, trees } = await examineObjects(view, pushed, [...owners.keys()], deps, signal);
+  await checkTreeTips(view, directories, trees, deps, signal).catch(failGroup);
   const refused = new Set([...unfit.keys(), ...lacking].map((command) => owners.get(command) as SmallPush));
   const commands = pushes.flatMap((push) => push.commands).map((command) => withPeeled(command, peeled.get(command.newOid)));
   const repeated = pack && !indexed.linksExist && refused.size === 0 ? await countRepeated(pack, objectFormat) : 0;
@@ -58,6 +64,12 @@ export async function checkTogether(
     pack = await deps.packer.merge(source, join(quarantineDir, "merged"), signal, "normal");
   }
   return { pack, commands, refused, complete: staysComplete };
+}
+
+/** The client at fault gets the reason when its push is served alone. */
+function failGroup(cause: unknown): never {
+  if (!(cause instanceof BadPack)) throw cause;
+  throw new CodedError("git_failed", "pushes that exceed a limit cannot be checked together", {}, { cause });
 }
 
 interface Indexed {

@@ -57,7 +57,7 @@ export class Connectivity implements AsyncDisposable {
           continue;
         }
       }
-      bad.push(...group.map((command) => command.ref));
+      for (const { ref } of group) bad.push(ref);
     }
     return bad;
   }
@@ -88,7 +88,7 @@ function knownTips(view: RepositoryView, commands: readonly Pick<RefUpdate, "ref
     if (oid !== undefined && known.size < maxKnownTips) known.add(oid);
   };
   add(view.refs.get(view.head)?.oid);
-  for (const command of commands) add(view.refs.get(command.ref)?.oid);
+  for (const command of commands.slice(0, maxKnownRefs)) add(view.refs.get(command.ref)?.oid);
   let looked = 0;
   for (const prefix of ["refs/heads/", ""]) {
     for (const ref of view.refs.withPrefix(prefix)) {

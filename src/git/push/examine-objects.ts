@@ -1,3 +1,4 @@
+import { forEachInSlices } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { Connectivity } from "./connectivity.ts";
@@ -11,6 +12,8 @@ export interface Examined<T> {
   readonly lacking: readonly T[];
   /** The peeled object of each annotated tag. */
   readonly peeled: ReadonlyMap<string, string>;
+  /** The trees that refs are to point at directly. */
+  readonly trees: readonly string[];
 }
 
 /** Examines the objects of updates that delete nothing. Without `connectivity`, whatever exists is known to be connected. */
@@ -24,16 +27,23 @@ export async function examineObjects<T extends RefUpdate>(
   const unfit = new Map<T, string>();
   const peeled = new Map<string, string>();
   const lacking: T[] = [];
-  const tips = await inspectTips(view, pushed, new Set(updates.map(({ newOid }) => newOid)), deps, signal);
-  for (const update of updates) {
+  const left: T[] = [];
+  const trees = new Set<string>();
+  const oids = new Set<string>();
+  await forEachInSlices(updates, ({ newOid }) => void oids.add(newOid));
+  const tips = await inspectTips(view, pushed, oids, deps, signal);
+  await forEachInSlices(updates, (update) => {
     const tip = tips.get(update.newOid);
     if (!tip) lacking.push(update);
     else if ((view.symbolicRefs.get(update.ref) ?? update.ref).startsWith("refs/heads/") && tip.type !== "commit")
       unfit.set(update, "a branch must point at a commit");
-    else if (tip.peeledOid !== undefined) peeled.set(update.newOid, tip.peeledOid);
-  }
-  const left = updates.filter((update) => tips.has(update.newOid) && !unfit.has(update));
+    else {
+      left.push(update);
+      if (tip.peeledOid !== undefined) peeled.set(update.newOid, tip.peeledOid);
+      if (tip.type === "tree") trees.add(update.newOid);
+    }
+  });
   const disconnected = new Set(await pushed.connectivity?.disconnected(view, left, signal));
-  lacking.push(...left.filter(({ ref }) => disconnected.has(ref)));
-  return { unfit, lacking, peeled };
+  if (disconnected.size > 0) for (const update of left) if (disconnected.has(update.ref)) lacking.push(update);
+  return { unfit, lacking, peeled, trees: [...trees] };
 }

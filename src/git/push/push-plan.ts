@@ -1,5 +1,6 @@
-import type { ByteString } from "../../base/index.ts";
-import { type IsHidden, isRefName, isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import { type ByteString, forEachInSlices, mapInSlices } from "../../base/index.ts";
+import { hidingRule, isRefName, isZeroOid, type RefUpdate, refNameExcess } from "../../refs/index.ts";
+import type { ReceivePackOptions } from "../git.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { PushRequest } from "./push-request.ts";
 
@@ -11,20 +12,28 @@ export interface PlannedChange extends RefUpdate {
   refusal: string | undefined;
 }
 
-/** Checks the commands of a push as far as that is possible without its objects. With `losesHead`, HEAD's branch may be deleted. */
-export function planPush(view: RepositoryView, request: PushRequest, isHidden?: IsHidden, losesHead = false): PlannedChange[] {
+/** Checks the commands of a push as far as that is possible without its objects. */
+export async function planPush(
+  view: RepositoryView,
+  request: PushRequest,
+  { hideRefs = [], isPush = true, isImport = false }: Pick<ReceivePackOptions, "hideRefs" | "isPush" | "isImport">,
+): Promise<PlannedChange[]> {
+  const isHidden = hidingRule(hideRefs);
   const seen = new Map<ByteString, number>();
-  for (const { ref } of request.changes) seen.set(ref, (seen.get(ref) ?? 0) + 1);
-  return request.changes.map((change) => {
+  await forEachInSlices(request.changes, ({ ref }) => void seen.set(ref, (seen.get(ref) ?? 0) + 1));
+  return await mapInSlices(request.changes, (change) => {
     const isDelete = isZeroOid(change.newOid);
+    // Refs that exist, here or in imported history, keep their names.
+    const excess = isImport || isDelete ? undefined : refNameExcess(change.ref);
     let refusal: string | undefined;
-    if (!isRefName(change.ref, isDelete)) refusal = "funny refname";
+    if (excess !== undefined && !view.refs.get(change.ref)) refusal = `funny refname: ${excess}`;
+    else if (!isRefName(change.ref, isDelete)) refusal = "funny refname";
     else if ((seen.get(change.ref) ?? 0) > 1) refusal = "multiple updates for ref not allowed";
     else if (isHidden?.(change.ref)) refusal = isDelete ? "deny deleting a hidden ref" : "deny updating a hidden ref";
-    else if (isDelete && !losesHead && change.ref === view.head && view.refs.get(change.ref))
+    else if (isDelete && isPush && change.ref === view.head && view.refs.get(change.ref))
       refusal = "deletion of the current branch prohibited";
     const isNoop = refusal === undefined && isDelete && isZeroOid(change.oldOid) && view.refs.get(change.ref) === undefined;
-    return { ...change, isDelete, isNoop, refusal };
+    return { ref: change.ref, oldOid: change.oldOid, newOid: change.newOid, isDelete, isNoop, refusal };
   });
 }
 

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, endOfTurn } from "../../base/index.ts";
 import { encodePktString } from "../protocol/pkt-line.ts";
 import { sideBand } from "../protocol/side-band.ts";
 import type { PushRequest } from "./push-request.ts";
@@ -19,17 +19,23 @@ export function mayHaveMoved(): CodedError {
   return new CodedError("outcome_unknown", "some refs may have moved");
 }
 
+const reportChunkBytes = 256 * 1024;
+
 /** The report on a push, in the form that the client's capabilities ask for. */
-export function* pushReport(request: PushRequest, outcome: PushOutcome): Generator<Uint8Array, void, undefined> {
+export async function* pushReport(request: PushRequest, outcome: PushOutcome): AsyncGenerator<Uint8Array, void, undefined> {
   const { capabilities } = request;
   const sideBanded = capabilities.has("side-band-64k");
-  if (capabilities.has("report-status") || capabilities.has("report-status-v2")) {
-    const lines = [`unpack ${oneLine(outcome.unpackError ?? "ok")}\n`];
-    for (const { ref, reason } of outcome.refs) lines.push(reason === undefined ? `ok ${ref}\n` : `ng ${ref} ${oneLine(reason)}\n`);
-    const report = Buffer.from(`${lines.map(encodePktString).join("")}0000`, "latin1");
-    if (sideBanded) yield* sideBand(1, report);
-    else yield report;
+  if (!capabilities.has("report-status") && !capabilities.has("report-status-v2")) return;
+  const framed = (text: string) => (sideBanded ? sideBand(1, Buffer.from(text, "latin1")) : [Buffer.from(text, "latin1")]);
+  let text = encodePktString(`unpack ${oneLine(outcome.unpackError ?? "ok")}\n`);
+  for (const { ref, reason } of outcome.refs) {
+    text += encodePktString(reason === undefined ? `ok ${ref}\n` : `ng ${ref} ${oneLine(reason)}\n`);
+    if (text.length < reportChunkBytes) continue;
+    yield* framed(text);
+    text = "";
+    await endOfTurn();
   }
+  yield* framed(`${text}0000`);
 }
 
 function oneLine(text: string): string {

@@ -1,5 +1,5 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
-import { type ObjectFormat, oidLength, type RefUpdate } from "../../refs/index.ts";
+import { type ByteString, CodedError, type MemoryReservation } from "../../base/index.ts";
+import { maxRefNameBytes, type ObjectFormat, oidLength, type RefUpdate } from "../../refs/index.ts";
 import type { PktReader } from "../protocol/pkt-line.ts";
 
 /** The part of a push before its pack. */
@@ -19,9 +19,15 @@ const maxPushOptions = 1000;
 const maxPushOptionBytes = 32 * 1024;
 /** Small enough for the result of each ref to fit into one packet. */
 const maxRefBytes = 8192;
+/** What a command takes in memory until the push ends, beside three copies of its text. */
+const commandOverheadBytes = 600;
 
 /** Reads a push up to its pack. Undefined if the client only asks whether it may push. Errors: `protocol_error`, `limit_exceeded`. */
-export async function readPushRequest(reader: PktReader, objectFormat: ObjectFormat): Promise<PushRequest | undefined> {
+export async function readPushRequest(
+  reader: PktReader,
+  objectFormat: ObjectFormat,
+  memory?: MemoryReservation,
+): Promise<PushRequest | undefined> {
   const changes: RefUpdate[] = [];
   const shallowOids: string[] = [];
   let capabilities: ReadonlySet<string> | undefined;
@@ -34,6 +40,7 @@ export async function readPushRequest(reader: PktReader, objectFormat: ObjectFor
     }
     if (pkt.type === "flush") break;
     if (pkt.type !== "data") throw new CodedError("protocol_error", "unexpected packet in push commands");
+    memory?.grow(3 * pkt.payload.length + commandOverheadBytes);
     const nul = capabilities ? -1 : pkt.payload.indexOf(0);
     const line = pkt.payload.toString("latin1", 0, nul < 0 ? pkt.payload.length : nul).replace(/\n$/, "");
     const shallow = /^shallow ([0-9a-f]{40}|[0-9a-f]{64})$/.exec(line);
@@ -50,7 +57,7 @@ export async function readPushRequest(reader: PktReader, objectFormat: ObjectFor
       );
     }
     if (changes.length + shallowOids.length > maxChanges) {
-      throw new CodedError("limit_exceeded", "push changes too many refs", { maxChanges });
+      throw new CodedError("limit_exceeded", `a push may change at most ${maxChanges} refs; push them in parts`, { maxChanges });
     }
   }
   if (changes.length === 0) return undefined;
@@ -65,7 +72,8 @@ export async function readPushRequest(reader: PktReader, objectFormat: ObjectFor
 function parseChange(line: string): RefUpdate {
   const match = /^([0-9a-f]{40}|[0-9a-f]{64}) ([0-9a-f]{40}|[0-9a-f]{64}) (.+)$/s.exec(line);
   const [, oldOid = "", newOid = "", ref = ""] = match ?? [];
-  if (ref === "" || ref.length > maxRefBytes || oldOid.length !== newOid.length) {
+  if (ref.length > maxRefBytes) throw new CodedError("limit_exceeded", `a ref name may have at most ${maxRefNameBytes} bytes`);
+  if (ref === "" || oldOid.length !== newOid.length) {
     const clientText = `protocol error: expected old/new/ref, got '${line.slice(0, 200)}'`;
     throw new CodedError("protocol_error", "malformed push command", { clientText });
   }
@@ -79,9 +87,13 @@ async function readPushOptions(reader: PktReader): Promise<ByteString[]> {
     const pkt = await reader.next();
     if (pkt?.type === "flush") return pushOptions;
     if (pkt?.type !== "data") throw new CodedError("protocol_error", "push ends inside its options");
-    if (pushOptions.length >= maxPushOptions) throw new CodedError("limit_exceeded", "too many push options", { maxPushOptions });
+    if (pushOptions.length >= maxPushOptions)
+      throw new CodedError("limit_exceeded", `a push may have at most ${maxPushOptions} push options`, { maxPushOptions });
     bytes += pkt.payload.length;
-    if (bytes > maxPushOptionBytes) throw new CodedError("limit_exceeded", "the push options are too long", { maxPushOptionBytes });
+    if (bytes > maxPushOptionBytes)
+      throw new CodedError("limit_exceeded", `the push options may have at most ${maxPushOptionBytes} bytes together`, {
+        maxPushOptionBytes,
+      });
     pushOptions.push(pkt.payload.toString("latin1").replace(/\n$/, ""));
   }
 }

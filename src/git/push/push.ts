@@ -1,9 +1,10 @@
 import { access } from "node:fs/promises";
-import { type Clock, CodedError, displayText } from "../../base/index.ts";
+import { type Clock, CodedError, displayText, type MemoryBudget, mapInSlices } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { hidingRule, type LocalPack, type RefResult, type RefUpdate } from "../../refs/index.ts";
+import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { CheckedPush, ReceivePackOptions } from "../git.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
+import type { TreeDepths } from "../objects/tree-depths.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import type { RepositoryView } from "../repository-view.ts";
@@ -11,10 +12,10 @@ import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import type { FsckFlags } from "./fsck-flags.ts";
 import { openWholePack } from "./join-packs.ts";
-import { findLargeObject } from "./large-objects.ts";
+import { checkObjectLimits, checkTreeTips, type NewObjects } from "./object-limits.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PushBody } from "./push-body.ts";
-import { type PlannedChange, planPush, spreadRefusals } from "./push-plan.ts";
+import { type PlannedChange, spreadRefusals } from "./push-plan.ts";
 import { progressFilter } from "./push-progress.ts";
 import { type PushOutcome, unknownOutcome } from "./push-report.ts";
 import type { PushRequest } from "./push-request.ts";
@@ -35,6 +36,8 @@ export interface PushDeps {
   readonly logger: Logger;
   readonly gate: ProcessGate;
   readonly pool: CatfilePool;
+  readonly memory: MemoryBudget;
+  readonly treeDepths: TreeDepths;
   readonly fsckFlags: FsckFlags;
   readonly importFsckFlags: FsckFlags;
 }
@@ -69,7 +72,7 @@ export class Push {
   constructor(
     limits: PushLimits,
     deps: PushDeps,
-    push: { view: RepositoryView; request: PushRequest; outbox: Outbox; options: ReceivePackOptions },
+    push: { view: RepositoryView; request: PushRequest; changes: PlannedChange[]; outbox: Outbox; options: ReceivePackOptions },
   ) {
     const { maxPackBytes = limits.maxPackBytes } = push.options;
     this.#limits = { ...limits, maxPackBytes: Math.min(maxPackBytes, limits.maxPackBytes) };
@@ -78,7 +81,7 @@ export class Push {
     this.#request = push.request;
     this.#outbox = push.outbox;
     this.#options = push.options;
-    this.#changes = planPush(push.view, push.request, hidingRule(push.options.hideRefs ?? []), push.options.isPush === false);
+    this.#changes = push.changes;
   }
 
   /** Reads the body to its end and moves the refs. Errors: those of the body, the signal's reason, `git_failed`. */
@@ -162,7 +165,7 @@ export class Push {
 
   /** Undefined if the push brings no objects, or if no ref needs them. */
   async #takePack(body: PushBody): Promise<LocalPack | undefined> {
-    const { maxPackBytes } = this.#limits;
+    const { maxPackBytes, maxNewObjectBytes } = this.#limits;
     if (!this.#live.some((change) => !change.isDelete)) {
       await body.drain(maxPackBytes);
       return undefined;
@@ -182,22 +185,14 @@ export class Push {
       signal: this.#options.signal,
     });
     await body.drain(maxPackBytes);
-    await this.#checkSizes(quarantine);
+    const pushed = { directories: quarantine.directories, pack, origin: this.#origin, maxNewObjectBytes };
+    await checkObjectLimits(this.#view, pushed, this.#deps, this.#options.signal);
     return pack;
   }
 
-  /** Refuses objects that are too large, unless the repository has them already: git completes a pack with such ones. */
-  async #checkSizes({ directories }: Quarantine): Promise<void> {
-    const { maxNewObjectBytes } = this.#limits;
-    const { signal } = this.#options;
-    if (maxNewObjectBytes === undefined) return;
-    const isNew = async (oid: string) =>
-      (await this.#deps.pool.with(this.#view, signal, (catfile) => catfile.info(oid, signal))) === undefined;
-    const large = await findLargeObject(this.#deps.gate, directories, { maxBytes: maxNewObjectBytes, counts: isNew }, signal);
-    if (large)
-      throw new BadPack(
-        `object ${large.oid} has ${large.sizeBytes} bytes, and the server takes at most ${maxNewObjectBytes} for each object`,
-      );
+  get #origin(): NewObjects["origin"] {
+    const { isImport, isPush = true } = this.#options;
+    return isImport ? "import" : isPush ? "client" : "server";
   }
 
   async #quarantine(options?: { readonly withRefs: boolean }): Promise<Quarantine> {
@@ -232,7 +227,8 @@ export class Push {
     const { directories } = quarantine;
     await using connectivity = new Connectivity(this.#deps.gate, directories);
     const pushed = { directories, pack, connectivity: this.#isConnected(pack) ? undefined : connectivity };
-    const { unfit, lacking, peeled } = await examineObjects(this.#view, pushed, wanted, this.#deps, signal);
+    const { unfit, lacking, peeled, trees } = await examineObjects(this.#view, pushed, wanted, this.#deps, signal);
+    if (this.#origin === "client") await checkTreeTips(this.#view, directories, trees, this.#deps, signal);
     const refusals = new Map(unfit);
     const missing = lacking.length > 0 ? await this.#missingReason() : "";
     for (const change of lacking) refusals.set(change, missing);
@@ -267,7 +263,7 @@ export class Push {
       await quarantine.prepare();
       return quarantine.directories;
     };
-    const push = { ...this.#checked(live, pack, peeled), open };
+    const push = { ...(await this.#checked(live, pack, peeled)), open };
     const refusals = await inspection.inspect(push, signal);
     for (const [index, change] of live.entries()) change.refusal = refusals[index];
     spreadRefusals(this.#changes, push.atomic);
@@ -278,13 +274,13 @@ export class Push {
     const live = this.#live;
     if (live.length === 0) return;
     signal.throwIfAborted();
-    const push = this.#checked(live, pack, peeled);
+    const push = await this.#checked(live, pack, peeled);
     this.#settle(live, await this.#published(publish(push, signal), push.commands));
   }
 
-  #checked(live: readonly PlannedChange[], pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): CheckedPush {
+  async #checked(live: readonly PlannedChange[], pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<CheckedPush> {
     const { pushOptions, capabilities } = this.#request;
-    const commands = live.map(({ ref, oldOid, newOid }): RefUpdate => {
+    const commands = await mapInSlices(live, ({ ref, oldOid, newOid }): RefUpdate => {
       const peeledOid = peeled.get(newOid);
       return { ref, oldOid, newOid, ...(peeledOid === undefined ? {} : { peeledOid }) };
     });

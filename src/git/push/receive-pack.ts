@@ -10,6 +10,7 @@ import { Connectivity } from "./connectivity.ts";
 import { Outbox } from "./outbox.ts";
 import { Push, type PushDeps, type PushLimits } from "./push.ts";
 import { PushBody } from "./push-body.ts";
+import { planPush } from "./push-plan.ts";
 import { pumpProgress } from "./push-progress.ts";
 import { mayHaveMoved, type PushOutcome, pushReport, unknownOutcome } from "./push-report.ts";
 import { readPushRequest } from "./push-request.ts";
@@ -90,15 +91,17 @@ export class ReceivePack {
     stream: AsyncIterable<Uint8Array>,
     options: ReceivePackOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
+    using memory = this.#deps.memory.reserve();
     const reader = new PktReader({ maxBytes: this.#limits.maxCommandBytes }, untilAborted(stream, options.signal));
     try {
-      const request = await readPushRequest(reader, view.objectFormat);
+      const request = await readPushRequest(reader, view.objectFormat, memory);
       // Before a long push, a client sends an empty one to find out whether it may push.
       if (!request) return options.staysOpen ? undefined : await reader.drain(this.#limits.maxCommandBytes);
+      const changes = await planPush(view, request, options);
       const outbox = new Outbox();
       options.inspection?.begin((text) => outbox.put(text));
       const body = new PushBody(reader.rest(), this.#deps.clock, options.staysOpen);
-      const work = new Push(this.#limits, this.#deps, { view, request, outbox, options }).run(body);
+      const work = new Push(this.#limits, this.#deps, { view, request, changes, outbox, options }).run(body);
       if (options.onReport) report(request.changes, work, options.onReport);
       try {
         // Some clients read nothing before they have sent everything.

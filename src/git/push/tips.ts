@@ -1,3 +1,4 @@
+import { endOfTurn, Slices } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { GitObject } from "../git.ts";
 import { Catfile } from "../objects/catfile.ts";
@@ -35,16 +36,18 @@ export async function inspectTips(
 ): Promise<ReadonlyMap<string, Tip>> {
   const tips = new Map<string, Tip>();
   const newTags: string[] = [];
-  const elsewhere: string[] = [];
+  const elsewhere: string[] = pushed.pack ? [] : [...oids];
   if (pushed.pack) {
     await using index = await PackIndex.open(pushed.pack, view.objectFormat);
+    const slices = new Slices();
     for (const oid of oids) {
+      if (slices.isOver(8)) await endOfTurn();
       const type = await index.typeOf(oid);
       if (type === "tag") newTags.push(oid);
       else if (type) tips.set(oid, { type, peeledOid: undefined });
       else elsewhere.push(oid);
     }
-  } else elsewhere.push(...oids);
+  }
   if (elsewhere.length > 0) await pool.with(view, signal, (catfile) => look(catfile, elsewhere, tips, signal));
   if (newTags.length > 0) {
     // It must not wait for a place: the child that walks through the history may have one already.

@@ -79,7 +79,7 @@ export class ClonesFromStore {
     { storeAnswers, fromNode }: ServeOptions,
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
-    using request = await openRequest(body, lease.objectFormat, signal);
+    using request = await openRequest(body, lease.objectFormat, signal, this.#deps.git.memory);
     const answer = request.clone && storeAnswers ? await this.#answer(lease.generation, request.clone, signal) : undefined;
     yield* answer ?? fromNode(request.body);
   }

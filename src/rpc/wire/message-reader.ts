@@ -39,6 +39,11 @@ export class MessageReader {
     return this.#bytes.length > 0;
   }
 
+  /** How many such bytes there are. */
+  get restBytes(): number {
+    return this.#bytes.length;
+  }
+
   /** Takes the next bytes. Call `next` before the next `push`, until it returns undefined. */
   push(chunk: Buffer): void {
     const at = this.#bytes.length;
@@ -70,7 +75,10 @@ export class MessageReader {
     if (this.#bytes.length < prefixBytes) return undefined;
     const bytes = this.#bytes.readUInt32BE(1);
     if (bytes > this.#maxBytes) {
-      throw new CodedError("limit_exceeded", "the request message is too long", { bytes, maxBytes: this.#maxBytes });
+      throw new CodedError("limit_exceeded", `the request message is too long: it may have at most ${this.#maxBytes} bytes`, {
+        bytes,
+        maxBytes: this.#maxBytes,
+      });
     }
     return prefixBytes + bytes;
   }

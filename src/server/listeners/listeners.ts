@@ -126,6 +126,7 @@ function createGrpc(
       metrics,
       tracer,
       access: token === undefined ? undefined : createGrpcAccess({ token, transitioning }, { clock, metrics }),
+      memory: services.memory,
       services: served,
       tls: tls.forCalls,
       view: () => services.routingView("grpc"),

@@ -1,4 +1,4 @@
-import { CodedError, parseJson, toByteString } from "../../base/index.ts";
+import { CodedError, type MemoryReservation, outlineJson, parseJson, toByteString } from "../../base/index.ts";
 import { Draft, type Resolution, resolveConflicts as resolve, Unresolved } from "../../edits/index.ts";
 import type { ResolveConflictsRequest__Output } from "../../proto/gen/gitaly/ResolveConflictsRequest.ts";
 import type { ResolveConflictsRequestHeader__Output } from "../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
@@ -15,9 +15,13 @@ import { signatureOf } from "../operation/signature.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "memory">;
 
-const maxJsonBytes = 64 * 1024 * 1024;
+const maxJsonBytes = 32 * 1024 * 1024;
+/** Each file and each resolved section is a value. */
+const maxJsonValues = 100_000;
+/** What a part or a value takes in memory beside five copies of its bytes. */
+const overheadBytes = 200;
 
 /** ResolveConflicts: merges a branch into another one with what a person has chosen for each conflict. */
 export function resolveConflicts(deps: Deps) {
@@ -34,7 +38,8 @@ export function resolveConflicts(deps: Deps) {
     checkFilled(header, { commitMessage: "empty CommitMessage", user: "empty User" });
     const { user, ourCommitOid: ours, theirCommitOid: theirs, commitMessage: message } = header;
     const committer = signatureOf(user, header.timestamp, deps.clock);
-    const resolutions = await readResolutions(messages);
+    using memory = deps.memory?.reserve();
+    const resolutions = await readResolutions(messages, memory);
     await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, user));
     for (const oid of [ours, theirs]) {
       if (objectIdProblem(oid, write.base.objectFormat) === undefined) continue;
@@ -70,16 +75,26 @@ async function fetchTarget(
   await fetchStart(deps, draft, { repository: target, name: targetBranch.toString("latin1") }, call);
 }
 
-async function readResolutions(messages: AsyncIterator<ResolveConflictsRequest__Output>): Promise<readonly Resolution[]> {
+async function readResolutions(
+  messages: AsyncIterator<ResolveConflictsRequest__Output>,
+  memory: MemoryReservation | undefined,
+): Promise<readonly Resolution[]> {
   const parts: Buffer[] = [];
   let bytes = 0;
   for (let next = await messages.next(); !next.done; next = await messages.next()) {
     const part = next.value.filesJson ?? Buffer.alloc(0);
-    bytes += part.length;
-    if (bytes > maxJsonBytes) throw new CodedError("limit_exceeded", "the resolutions are too long", { maxJsonBytes });
-    parts.push(part);
+    if (part.length === 0) continue;
+    bytes += Math.max(part.length, overheadBytes);
+    if (bytes > maxJsonBytes)
+      throw new CodedError("limit_exceeded", `the resolutions may have at most ${maxJsonBytes} bytes`, { maxJsonBytes });
+    memory?.grow(5 * part.length + overheadBytes);
+    // A copy, because the part keeps its whole message in memory.
+    parts.push(Buffer.from(part));
   }
-  const files = parseJson(Buffer.concat(parts).toString("utf8"));
+  const text = Buffer.concat(parts);
+  const { values } = await outlineJson(text, maxJsonValues);
+  memory?.grow(values * overheadBytes);
+  const files = parseJson(text.toString("utf8"));
   if (!Array.isArray(files)) throw new CodedError("invalid_argument", "files_json is no list of resolutions");
   return files.map(resolutionOf);
 }

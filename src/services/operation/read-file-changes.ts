@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, type MemoryReservation } from "../../base/index.ts";
 import type { FileChange, NewContent, NewContents } from "../../edits/index.ts";
 import type { UserCommitFilesActionHeader__Output } from "../../proto/gen/gitaly/UserCommitFilesActionHeader.ts";
 import type { UserCommitFilesRequest__Output } from "../../proto/gen/gitaly/UserCommitFilesRequest.ts";
@@ -9,11 +9,14 @@ type Action = UserCommitFilesActionHeader__Output;
 const maxChanges = 100_000;
 /** The paths of all changes are in memory. */
 const maxPathBytes = 32 * 1024 * 1024;
+/** What a change takes in memory beside two copies of its paths. */
+const changeOverheadBytes = 600;
 
 /** Reads the changes of a commit from a stream of requests, and their content into `contents`. Errors: `internal`, `limit_exceeded`. */
 export async function readFileChanges(
   requests: AsyncIterator<UserCommitFilesRequest__Output>,
   contents: NewContents,
+  memory?: MemoryReservation,
 ): Promise<readonly FileChange[]> {
   const changes: FileChange[] = [];
   let pathBytes = 0;
@@ -24,8 +27,12 @@ export async function readFileChanges(
       if (open) changes.push(await open.finish());
       pathBytes += header.filePath.length + header.previousPath.length;
       if (changes.length === maxChanges || pathBytes > maxPathBytes) {
-        throw new CodedError("limit_exceeded", "too many changes for one commit", { maxChanges, maxPathBytes });
+        throw new CodedError("limit_exceeded", `a commit may have at most ${maxChanges} changes, with ${maxPathBytes} bytes of paths`, {
+          maxChanges,
+          maxPathBytes,
+        });
       }
+      memory?.grow(2 * (header.filePath.length + header.previousPath.length) + changeOverheadBytes);
       open = new OpenAction(header, contents);
     } else if (!content) throw new CodedError("internal", "unhandled action payload type: <nil>");
     else if (open) await open.add(content);

@@ -19,7 +19,7 @@ import { signatureOf } from "./signature.ts";
 import { startOfCommit } from "./start-of-commit.ts";
 import { openStart } from "./start-repository.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "memory">;
 type Header = UserCommitFilesRequestHeader__Output;
 
 const type = "gitaly.UserCommitFilesError";
@@ -57,8 +57,9 @@ export function userCommitFiles(deps: Deps) {
     const { parent, oldOid: tip, isHere } = await startOfCommit(header, base, start, signal);
     await using spare = isHere ? undefined : await Draft.begin(base);
     const source = spare && parent !== undefined ? await start?.sourceOf(parent, spare) : undefined;
-    await using contents = new NewContents(write);
-    const changes = await readFileChanges(messages, contents);
+    using memory = deps.memory?.reserve();
+    await using contents = new NewContents(write, { memory });
+    const changes = await readFileChanges(messages, contents, memory);
     const committer = signatureOf(header.user, header.timestamp, deps.clock);
     const author = {
       name: trimBytes(header.commitAuthorName.toString("latin1")) || committer.name,
@@ -68,7 +69,7 @@ export function userCommitFiles(deps: Deps) {
     const oldOid = (await expectedOldOid(base, header.expectedOldOid, signal, { mayBeZero: true })) ?? tip;
     const ref = `refs/heads/${header.branchName.toString("latin1")}`;
     const signer = header.sign ? deps.signer : undefined;
-    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer };
+    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer, memory };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
       throw error instanceof FileRefused ? ofFile(error) : explainRefusal(error, words, header.user.glId);
     });

@@ -9,6 +9,9 @@ import { callerOf } from "../caller-of.ts";
 import { tryAgain } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
+/** Each ref is compared with each. GitLab sends about ten. */
+const maxKeptPrefixes = 256;
+
 /** DeleteRefs: deletes the named refs, or all but those with certain prefixes, at once. No hooks run, and missing refs are no error. */
 export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: DeleteRefsRequest__Output, call: CallContext): Promise<DeleteRefsResponse> => {
@@ -43,6 +46,8 @@ function check(refs: readonly ByteString[], kept: readonly ByteString[]): void {
             ? "empty ref"
             : undefined;
   if (problem !== undefined) throw new CodedError("invalid_argument", problem);
+  if (kept.length > maxKeptPrefixes)
+    throw new CodedError("limit_exceeded", `ExceptWithPrefix may have at most ${maxKeptPrefixes} prefixes`);
   const invalid = refs.filter((ref) => !isRevision(ref)).map((ref) => Buffer.from(ref, "latin1"));
   if (invalid.length === 0) return;
   const detail = { type: "gitaly.DeleteRefsError", message: { invalidFormat: { refs: invalid } } };

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, type RepositoryName } from "../../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../../base/index.ts";
 import type { UpdateReferencesRequest__Output } from "../../proto/gen/gitaly/UpdateReferencesRequest.ts";
 import type { UpdateReferencesResponse } from "../../proto/gen/gitaly/UpdateReferencesResponse.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
@@ -11,17 +11,21 @@ import { refProblemTexts, tryAgain } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { brokenRefRule } from "./ref-rule.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">;
 type Update = UpdateReferencesRequest__Output["updates"][number];
 
 /** As many as one push may change. */
 const maxUpdates = 100_000;
+const maxNameBytes = 32 * 1024 ** 2;
+/** What an update takes in memory until the call ends, beside three copies of its name. */
+const updateOverheadBytes = 700;
 const errorType = "gitaly.UpdateReferencesError";
 
 /** UpdateReferences: creates, moves and deletes refs, all of them or none. No hooks run. */
 export function updateReferences(deps: Deps) {
   return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
-    const { name, wanted } = await readUpdates(deps, requests, call.signal);
+    using memory = deps.memory?.reserve();
+    const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
     await writeRefs(deps.repositories.value, name, () => wanted, call.signal, callerOf(call)).catch(explain);
     await new CallerConsistency(deps, call).changed(name);
     return {};
@@ -31,9 +35,11 @@ export function updateReferences(deps: Deps) {
 async function readUpdates(
   { repositories, storageNames }: Deps,
   requests: AsyncIterable<UpdateReferencesRequest__Output>,
+  memory: MemoryReservation | undefined,
   signal: AbortSignal,
 ): Promise<{ readonly name: RepositoryName; readonly wanted: readonly WantedRef[] }> {
   const wanted = new Map<ByteString, WantedRef>();
+  let nameBytes = 0;
   let target: { readonly name: RepositoryName; readonly format: ObjectFormat } | undefined;
   for await (const { repository, updates } of requests) {
     if (!target) {
@@ -42,12 +48,19 @@ async function readUpdates(
       target = { name, format: version.objectFormat };
     } else if (repository) throw new CodedError("invalid_argument", "repository set in subsequent request");
     if (updates.length === 0) throw new CodedError("invalid_argument", "no updates specified");
-    for (const update of updates) {
-      const { ref, ...values } = checked(update, target.format);
+    const { format } = target;
+    await forEachInSlices(updates, (update) => {
+      const { ref, ...values } = checked(update, format);
       if (wanted.has(ref)) throw new CodedError("invalid_argument", "multiple updates for one reference", { ref });
-      if (wanted.size === maxUpdates) throw new CodedError("limit_exceeded", "too many updates in one call", { maxUpdates });
+      nameBytes += ref.length;
+      if (wanted.size === maxUpdates || nameBytes > maxNameBytes) {
+        throw new CodedError("limit_exceeded", `a call may have at most ${maxUpdates} updates, with ${maxNameBytes} bytes of names`, {
+          maxUpdates,
+        });
+      }
+      memory?.grow(3 * ref.length + updateOverheadBytes);
       wanted.set(ref, { ref, ...values });
-    }
+    });
   }
   if (!target) throw new CodedError("invalid_argument", "no request message");
   return { name: target.name, wanted: [...wanted.values()] };

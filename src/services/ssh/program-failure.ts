@@ -20,6 +20,10 @@ export function programFailure(program: string, error: unknown): ProgramFailure 
     const stderr = `fatal: ${clientText}`;
     return { exitStatus: fatalStatus, stderr: `${stderr}\n`, error: errorOf(program, fatalStatus, stderr) };
   }
+  // A request that is too large fails again on a retry, so its user has to read why.
+  if (CodedError.is(error, "limit_exceeded") && error.retryAfterMs === undefined) {
+    return { exitStatus: fatalStatus, stderr: `fatal: ${error.message}\n`, error };
+  }
   if (!CodedError.is(error, "git_failed")) return undefined;
   const { exitCode, stderr } = error.fields;
   const exitStatus = typeof exitCode === "number" ? exitCode : fatalStatus;

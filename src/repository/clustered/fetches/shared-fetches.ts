@@ -81,7 +81,7 @@ export class SharedFetches implements Disposable {
   async *serve(lease: RepositoryLease, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
     if (this.#options.maxDiskBytes === 0 || options.gitProtocol !== "version=2")
       return yield* repairingUploadPack(this.#deps, lease, body, options);
-    const request = await readFetchRequest(body, options.signal);
+    const request = await readFetchRequest(body, options.signal, this.#deps.git.memory);
     try {
       if (request.command) {
         const key = answerKey(lease, request.command);

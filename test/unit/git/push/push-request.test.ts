@@ -1,4 +1,5 @@
 import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import type { RepositoryView } from "../../../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
@@ -88,10 +89,11 @@ const view: RepositoryView = {
   snapshot: () => Promise.reject(new Error("not needed")),
 };
 
-test("commands are refused if they are invalid without their objects, and an atomic push is refused as a whole", () => {
-  const changes = planPush(
+test("commands are refused if they are invalid without their objects, and an atomic push is refused as a whole", async () => {
+  const changes = await planPush(
     view,
     request([zero, one, "refs/heads/ok"], [one, zero, "refs/heads/main"], [zero, one, "refs/x"], [zero, zero, "refs/heads/absent"]),
+    {},
   );
   expect(changes.map((change) => change.refusal)).toEqual([
     undefined,
@@ -106,8 +108,8 @@ test("commands are refused if they are invalid without their objects, and an ato
   expect(changes[0]?.refusal).toBe("atomic push failure");
 });
 
-test("a missing ref can be deleted only by a client that knows that it is missing", () => {
-  const changes = planPush(view, request([one, zero, "refs/heads/gone"], [zero, zero, "refs/heads/never"]));
+test("a missing ref can be deleted only by a client that knows that it is missing", async () => {
+  const changes = await planPush(view, request([one, zero, "refs/heads/gone"], [zero, zero, "refs/heads/never"]), {});
   // The first one goes to the commit, which compares the old value. Otherwise two clients could both delete the same ref.
   expect(changes.map((change) => [change.refusal, change.isNoop])).toEqual([
     [undefined, false],
@@ -115,7 +117,7 @@ test("a missing ref can be deleted only by a client that knows that it is missin
   ]);
 });
 
-test("the report is sent plainly, on band 1 or not at all, as the client's capabilities say", () => {
+test("the report is sent plainly, on band 1 or not at all, as the client's capabilities say", async () => {
   const outcome = {
     unpackError: undefined,
     refs: [
@@ -123,12 +125,12 @@ test("the report is sent plainly, on band 1 or not at all, as the client's capab
       { ref: "refs/heads/b", reason: "no\nway" },
     ],
   };
-  const text = (capabilities: string[]) =>
-    Buffer.concat([...pushReport({ ...request(), capabilities: new Set(capabilities) }, outcome)]).toString("latin1");
+  const text = async (capabilities: string[]) =>
+    (await buffer(pushReport({ ...request(), capabilities: new Set(capabilities) }, outcome))).toString("latin1");
   const report = "000eunpack ok\n0014ok refs/heads/a\n001bng refs/heads/b no way\n0000";
-  expect(text(["report-status"])).toBe(report);
-  expect(text(["report-status-v2", "side-band-64k"])).toBe(`${(report.length + 5).toString(16).padStart(4, "0")}\x01${report}`);
-  expect(text(["side-band-64k"])).toBe("");
+  expect(await text(["report-status"])).toBe(report);
+  expect(await text(["report-status-v2", "side-band-64k"])).toBe(`${(report.length + 5).toString(16).padStart(4, "0")}\x01${report}`);
+  expect(await text(["side-band-64k"])).toBe("");
 });
 
 test("each line of the report fits into a packet, however long the ref names are", async () => {
@@ -136,13 +138,13 @@ test("each line of the report fits into a packet, however long the ref names are
   const asked = await read(`${zero} ${one} refs/heads/a\0report-status ${format}`, "0000");
   const refs = [{ ref: `refs/heads/${"x".repeat(8000)}`, reason: "y".repeat(60_000) }];
   const outcome = { unpackError: `object format ${asked?.objectFormat} does not fit\nhere`, refs };
-  const report = Buffer.concat([...pushReport({ ...request(), capabilities: new Set(["report-status"]) }, outcome)]);
+  const report = await buffer(pushReport({ ...request(), capabilities: new Set(["report-status"]) }, outcome));
   const reader = new PktReader({ maxBytes: 1 << 20 }, Readable.from([report]));
   const lines: string[] = [];
   for (let pkt = await reader.next(); pkt?.type === "data"; pkt = await reader.next()) lines.push(pkt.payload.toString());
   expect(lines).toHaveLength(2);
   expect(lines[0]?.slice(0, -1)).not.toContain("\n");
   await expect(read(`${zero} ${one} refs/heads/${"x".repeat(8192)}\0report-status`, "0000")).rejects.toMatchObject({
-    code: "protocol_error",
+    code: "limit_exceeded",
   });
 });

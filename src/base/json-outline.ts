@@ -1,0 +1,103 @@
+import { endOfTurn } from "./clock.ts";
+import { CodedError } from "./errors.ts";
+
+const [quote, backslash, comma, openBrace, closeBrace, openBracket, closeBracket] = Buffer.from('"\\,{}[]');
+const maxDepth = 64;
+const bytesPerTurn = 512 * 1024;
+/** So many values are parsed and validated in a few milliseconds. */
+const valuesPerPart = 4096;
+
+/** An array that is a field of the outermost object, and has so many values that it is best parsed in parts. */
+export interface LongArray {
+  /** Where the name of the field is, with its quotes. */
+  readonly name: readonly [start: number, end: number];
+  /** The positions of the opening bracket, of the commas between the parts, and of the closing bracket. */
+  readonly borders: readonly number[];
+}
+
+/** The shape of a JSON text. It says nothing about whether the text is valid. */
+export interface JsonOutline {
+  /** An estimate that is never too low. An empty object or array counts twice. */
+  readonly values: number;
+  /** The most values in a part of `longArray`, or in all the rest. */
+  readonly largestPart: number;
+  /** The first such array. */
+  readonly longArray: LongArray | undefined;
+}
+
+/** Measures a JSON text without parsing it, which can take 40 times its size in memory. Errors: `limit_exceeded`. */
+export async function outlineJson(text: Uint8Array, maxValues: number): Promise<JsonOutline> {
+  const scanner = new Scanner();
+  for (let at = 0; at < text.length; at += bytesPerTurn) {
+    if (at > 0) await endOfTurn();
+    scanner.scan(text, at, Math.min(text.length, at + bytesPerTurn));
+    if (scanner.values > maxValues) throw new CodedError("limit_exceeded", `the JSON may have at most ${maxValues} values`);
+  }
+  const { values, longArray, valuesInArray, largestPart } = scanner;
+  return { values, longArray, largestPart: Math.max(largestPart, values - valuesInArray) };
+}
+
+class Scanner {
+  values = 1;
+  longArray: LongArray | undefined;
+  valuesInArray = 0;
+  largestPart = 0;
+  #depth = 0;
+  #isInString = false;
+  #isEscaped = false;
+  #isInObject = false;
+  /** The last string directly in the outermost object. */
+  #name: [start: number, end: number] = [0, 0];
+  /** The array that may become `longArray`, with the count of values at its start and at its last border. */
+  #open: { readonly borders: number[]; readonly valuesBefore: number; valuesAtBorder: number } | undefined;
+
+  scan(text: Uint8Array, from: number, to: number): void {
+    for (let at = from; at < to; at++) {
+      const byte = text[at];
+      if (!this.#isInString) this.#onSyntax(byte, at);
+      else if (this.#isEscaped) this.#isEscaped = false;
+      else if (byte === backslash) this.#isEscaped = true;
+      else if (byte === quote) {
+        this.#isInString = false;
+        if (this.#depth === 1) this.#name[1] = at + 1;
+      }
+    }
+  }
+
+  #onSyntax(byte: number | undefined, at: number): void {
+    if (byte === quote) {
+      this.#isInString = true;
+      if (this.#depth === 1) this.#name = [at, at];
+    } else if (byte === comma) {
+      this.values++;
+      if (this.#depth === 2 && this.#open && this.values - this.#open.valuesAtBorder >= valuesPerPart) this.#addBorder(at);
+    } else if (byte === openBrace || byte === openBracket) this.#enter(byte, at);
+    else if (byte === closeBrace || byte === closeBracket) this.#leave(at);
+  }
+
+  #enter(byte: number | undefined, at: number): void {
+    this.values++;
+    if (++this.#depth > maxDepth) throw new CodedError("limit_exceeded", `the JSON may be nested at most ${maxDepth} levels deep`);
+    if (this.#depth === 1) this.#isInObject = byte === openBrace;
+    if (this.#depth !== 2 || byte !== openBracket || !this.#isInObject || this.longArray) return;
+    this.#open = { borders: [at], valuesBefore: this.values, valuesAtBorder: this.values };
+  }
+
+  #leave(at: number): void {
+    const open = this.#open;
+    if (this.#depth-- !== 2 || !open) return;
+    if (open.borders.length > 1) {
+      this.#addBorder(at);
+      this.longArray = { name: this.#name, borders: open.borders };
+      this.valuesInArray = this.values - open.valuesBefore;
+    }
+    this.#open = undefined;
+  }
+
+  #addBorder(at: number): void {
+    if (!this.#open) return;
+    this.#open.borders.push(at);
+    this.largestPart = Math.max(this.largestPart, this.values - this.#open.valuesAtBorder);
+    this.#open.valuesAtBorder = this.values;
+  }
+}

@@ -1,0 +1,46 @@
+import { endOfTurn } from "./clock.ts";
+
+/** At a few microseconds for each item, a slice takes a few milliseconds. */
+const itemsPerSlice = 2048;
+
+/** Counts the work of a long loop, which lets the event loop run between slices: `if (slices.isOver()) await endOfTurn()`. */
+export class Slices {
+  #items = 0;
+
+  /** Counts work as large as that for so many ordinary items. Returns true if it ends a slice. */
+  isOver(items = 1): boolean {
+    this.#items += items;
+    if (this.#items < itemsPerSlice) return false;
+    this.#items = 0;
+    return true;
+  }
+}
+
+/** Calls `visit` for each item, and lets the event loop run between slices. */
+export async function forEachInSlices<T>(items: Iterable<T>, visit: (item: T, index: number) => void): Promise<void> {
+  const slices = new Slices();
+  let index = 0;
+  for (const item of items) {
+    visit(item, index++);
+    if (slices.isOver()) await endOfTurn();
+  }
+}
+
+/** As `Array.from(items, convert)`, but lets the event loop run between slices. */
+export async function mapInSlices<T, U>(items: Iterable<T>, convert: (item: T, index: number) => U): Promise<U[]> {
+  const converted: U[] = [];
+  await forEachInSlices(items, (item, index) => void converted.push(convert(item, index)));
+  return converted;
+}
+
+/** As `items.toSorted(compare)`, but lets the event loop run between slices. */
+export async function sortInSlices<T>(items: readonly T[], compare: (a: T, b: T) => number): Promise<T[]> {
+  if (items.length <= 4 * itemsPerSlice) return items.toSorted(compare);
+  const middle = items.length >> 1;
+  const first = await sortInSlices(items.slice(0, middle), compare);
+  await endOfTurn();
+  const second = await sortInSlices(items.slice(middle), compare);
+  await endOfTurn();
+  // The engine's sort finds the two sorted runs, and only merges them.
+  return first.concat(second).sort(compare);
+}
