@@ -89,9 +89,10 @@ export class HttpAccess {
   }
 
   /** Lets a request about the node itself in, or refuses it. Errors: those of `admit`. */
-  async admitToNode(request: HttpRequest, signal: AbortSignal, access: Operation["access"] = "read"): Promise<void> {
-    const { repositoryId } = await this.admit(request, { access }, signal);
-    if (repositoryId !== undefined) throw new CodedError("permission_denied", "this token is for a repository, not for the node");
+  async admitToNode(request: HttpRequest, signal: AbortSignal, access: Operation["access"] = "read"): Promise<Visitor> {
+    const visitor = await this.admit(request, { access }, signal);
+    if (visitor.repositoryId !== undefined) throw new CodedError("permission_denied", "this token is for a repository, not for the node");
+    return visitor;
   }
 
   /**

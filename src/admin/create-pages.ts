@@ -1,3 +1,4 @@
+import { unlimitedRead } from "../policy/index.ts";
 import type { WebRequest, WebSite } from "../web/index.ts";
 import { assetPages } from "./layout/assets.ts";
 import { compressed } from "./layout/compressed.ts";
@@ -25,7 +26,9 @@ export function createPages(deps: PagesDeps): WebSite {
         return { ...page, serve };
       }
       // Other parts of the node have addresses beside the pages, but not below a repository.
-      return ofRepository ? { access: "read", serve: () => failurePage({ status: 404, message: "there is no such page" }) } : undefined;
+      return ofRepository
+        ? { policy: unlimitedRead, serve: () => failurePage({ status: 404, message: "there is no such page" }) }
+        : undefined;
     },
     explain: failurePage,
   };

@@ -4,7 +4,7 @@ import type { PagesDeps } from "./pages-deps.ts";
 /** A kind of page. Its address begins with its name: `/-/NAME/…`, or `/REPOSITORY/-/NAME/…`. */
 export interface Page {
   readonly method?: "GET" | "POST";
-  readonly access: WebRoute["access"];
+  readonly policy: WebRoute["policy"];
   /** See `WebRoute`. */
   readonly endless?: boolean;
   /** `rest` is the raw part of the path behind the page's name. */

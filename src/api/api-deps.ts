@@ -1,4 +1,3 @@
-import type { AuditLog } from "../audit/index.ts";
 import type { Clock, Late, MemoryBudget } from "../base/index.ts";
 import type { Repositories } from "../repository/index.ts";
 
@@ -10,5 +9,4 @@ export interface ApiDeps {
   readonly clock: Clock;
   /** What request bodies draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
-  readonly audit?: AuditLog | undefined;
 }

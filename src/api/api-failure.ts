@@ -2,6 +2,7 @@ import { type Code, CodedError } from "../base/index.ts";
 import type { WebAnswer } from "../web/index.ts";
 import { jsonAnswer } from "./json-answer.ts";
 
+/** The field `code` follows from the status alone, and released clients depend on that. */
 const codes: Readonly<Record<number, Code>> = {
   400: "invalid_argument",
   401: "unauthenticated",
@@ -18,6 +19,8 @@ const codes: Readonly<Record<number, Code>> = {
 };
 
 interface FailureOptions {
+  /** The field `precise_code`. Default: the same as the field `code`. */
+  readonly code?: Code;
   /** Further fields of the answer, beside the message. */
   readonly details?: Readonly<Record<string, unknown>>;
   readonly headers?: Readonly<Record<string, string>>;
@@ -30,7 +33,7 @@ export class ApiFailure extends CodedError {
 
   /** `message` says what to do. */
   constructor(status: number, message: string, options: FailureOptions = {}) {
-    super(codeOf(status), message, options.details);
+    super(options.code ?? codeOf(status), message, options.details);
     this.status = status;
     this.options = options;
   }
@@ -38,7 +41,10 @@ export class ApiFailure extends CodedError {
   /** The answer to the request. */
   get answer(): WebAnswer {
     const { status, options, code, message } = this;
-    return jsonAnswer({ error: { code, message, ...options.details } }, { status, ...(options.headers && { headers: options.headers }) });
+    return jsonAnswer(
+      { error: { code: codeOf(status), precise_code: code, message, ...options.details } },
+      { status, ...(options.headers && { headers: options.headers }) },
+    );
   }
 }
 

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { MemoryBudget, startDeadline } from "../base/index.ts";
+import { openPolicy, unlimitedRead } from "../policy/index.ts";
 import type { WebAnswer, WebRequest, WebRoute, WebSite } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 import { ApiFailure } from "./api-failure.ts";
@@ -29,7 +30,7 @@ export function createApi(deps: ApiDeps): WebSite {
       if (path !== "api" && !path.startsWith("api/")) return undefined;
       return ofRepository ? routeOf(method, address, own) : aboutNode(address);
     },
-    explain: async ({ status, message }) => new ApiFailure(status, message).answer,
+    explain: async ({ status, code, message }) => new ApiFailure(status, message, { code }).answer,
   };
 }
 
@@ -39,23 +40,26 @@ function aboutNode(address: string): WebRoute {
     if (address === "openapi.json") return withTag(request, jsonAnswer(describeApi("/{repository}/-/api")));
     return new ApiFailure(404, "the API of a repository begins with /REPOSITORY/-/api; /-/api/openapi.json describes it").answer;
   };
-  return { access: "anything", serve };
+  return { policy: openPolicy, serve };
 }
 
 function routeOf(method: string, address: string, deps: OwnDeps): WebRoute {
   const [, name = "", rest = ""] = /^([^/]*)\/?(.*)$/s.exec(address) ?? [];
   if (address === "openapi.json") {
-    return { access: "read", serve: async (request) => withTag(request, jsonAnswer(describeApi(apiUrl(repositoryOf(request), deps)))) };
+    return {
+      policy: unlimitedRead,
+      serve: async (request) => withTag(request, jsonAnswer(describeApi(apiUrl(repositoryOf(request), deps)))),
+    };
   }
   if (address === "") {
     const index = async (request: WebRequest) =>
       jsonAnswer({ description: `${apiUrl(repositoryOf(request), deps)}/openapi.json`, addresses });
-    return { access: "read", serve: index };
+    return { policy: unlimitedRead, serve: index };
   }
   const there = operations.filter((operation) => isAt(operation, name, rest));
   const found = there.find((operation) => operation.method === (method === "HEAD" ? "GET" : method));
-  if (!found) return { access: "read", serve: async () => whatExists(there).answer };
-  return { access: found.method === "GET" ? "read" : "write", serve: (request) => run(found, request, rest, deps) };
+  if (!found) return { policy: unlimitedRead, serve: async () => whatExists(there).answer };
+  return { policy: found.policy, serve: (request) => run(found, request, rest, deps) };
 }
 
 /** Whether an operation has the address `/name/rest`. */

@@ -16,7 +16,8 @@ const partDocs: Readonly<Record<string, readonly [meaning: string, example: stri
 const failureShape = z
   .object({
     error: z.looseObject({
-      code: z.string().describe("One of the codes in docs/reference/errors.md."),
+      code: z.string().describe("The class of the error, which follows from the status. One of the codes in docs/reference/errors.md."),
+      precise_code: z.string().describe("The specific code from the same list, such as `repository_not_found` or `store_unavailable`."),
       message: z.string().describe("What went wrong, and how to fix it."),
     }),
   })

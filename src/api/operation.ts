@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { MemoryReservation } from "../base/index.ts";
+import type { RoutePolicy } from "../policy/index.ts";
 import type { WebAnswer, WebRequest } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 
@@ -19,6 +20,7 @@ export interface Operation<Query extends z.ZodType = z.ZodType, Body extends z.Z
   /** How programs that are made from the description call it. */
   readonly id: string;
   readonly method: "GET" | "POST" | "PATCH" | "DELETE";
+  readonly policy: RoutePolicy;
   /** For example `/tree/{revision}/{path}`. */
   readonly address: string;
   /** Whether the address may end before `/{path}`. Default false. */

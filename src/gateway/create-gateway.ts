@@ -5,6 +5,7 @@ import { type FastifyInstance, fastify } from "fastify";
 import { relayHeader } from "../access/index.ts";
 import { CodedError, startDeadline } from "../base/index.ts";
 import { Acceptor, type ListenerAddress, type NodeTls } from "../network/index.ts";
+import { Admission } from "./admission.ts";
 import { Connections } from "./connections.ts";
 import { Exchanges } from "./exchanges.ts";
 import { Forwarder } from "./forwarder.ts";
@@ -14,13 +15,12 @@ import { GitHandler } from "./git-handler.ts";
 import { httpError } from "./http-error.ts";
 import { LargeFileHandler, largeFileMediaType } from "./large-file-handler.ts";
 import { parseLargeFileUrl } from "./large-file-url.ts";
-import { noteDecision } from "./note-decision.ts";
 import { ObjectHandler, objectRoute } from "./object-handler.ts";
 import { Relay } from "./relay.ts";
-import { parseRepositoryUrl } from "./repository-url.ts";
+import { parseRepositoryUrl, splitTarget } from "./repository-url.ts";
 import { traceRequest } from "./trace-request.ts";
 import { WebHandler } from "./web-handler.ts";
-import { isFromGit, parseWebUrl } from "./web-url.ts";
+import { isFromGit, parseCloneUrl, parseWebUrl } from "./web-url.ts";
 
 /** Creates the HTTP listener. It accepts connections after `listen`. */
 export async function createGateway(
@@ -53,6 +53,7 @@ class HttpGateway implements Gateway {
   readonly #exchanges: Exchanges;
   readonly #relay: Relay;
   readonly #forwarder: Forwarder;
+  readonly #admission: Admission;
   readonly #web: WebHandler;
   readonly #connections = new Connections();
   readonly #overTls = new Acceptor((socket) => void this.#app.server.emit("connection", socket));
@@ -64,7 +65,8 @@ class HttpGateway implements Gateway {
     this.#exchanges = new Exchanges(options, deps);
     this.#relay = new Relay(options, deps, this.#exchanges);
     this.#forwarder = new Forwarder(options, deps, this.#exchanges, this.#relay);
-    this.#web = new WebHandler(options, deps, this.#exchanges, this.#forwarder);
+    this.#admission = new Admission(options, deps, this.#exchanges);
+    this.#web = new WebHandler(options, deps, this.#exchanges, this.#forwarder, this.#admission);
     this.#app = fastify({
       // A push may take any time. The handler's own timer finds a client that stops sending.
       requestTimeout: 0,
@@ -99,7 +101,9 @@ class HttpGateway implements Gateway {
       if (openRoutes.includes(route)) return;
       this.#deps.access.checkSite(request.raw);
       if (guardedRoutes.includes(route)) return;
-      await this.#admitToNode(request.raw, route);
+      using deadline = startDeadline(this.#deps.clock, admitTimeoutMs);
+      // The route is undefined if the node has no such address.
+      await this.#admission.admitToNode(request.raw, `${request.method} ${route ?? ""}`.trimEnd(), deadline.signal);
     });
     app.setErrorHandler(async (error, request, reply) => {
       if (CodedError.is(error)) {
@@ -118,16 +122,14 @@ class HttpGateway implements Gateway {
         .send(status >= 500 ? "internal error\n" : "bad request\n");
     });
     app.setNotFoundHandler(async (request, reply) => {
-      const path = request.url.split("?")[0] ?? "";
-      // The router would take other characters for a pattern.
-      if (/^[\w./-]+$/.test(path) && app.hasRoute({ method: "GET", url: path })) reply.code(405).header("Allow", "GET, HEAD");
+      if (this.#hasOwnRoute(request.url.split("?")[0] ?? "")) reply.code(405).header("Allow", "GET, HEAD");
       else reply.code(404);
       return reply.type("text/plain").send(reply.statusCode === 405 ? "method not allowed\n" : "not found\n");
     });
     this.#addNodeRoutes();
     await this.#deps.extraRoutes?.(app);
-    const git = new GitHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder);
-    const largeFiles = new LargeFileHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder);
+    const git = new GitHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
+    const largeFiles = new LargeFileHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
     const objects = new ObjectHandler(this.#options, this.#deps, this.#exchanges);
     const { tracer } = this.#deps;
     const handlers = [
@@ -141,7 +143,7 @@ class HttpGateway implements Gateway {
         reply.hijack();
         const { originalUrl } = request;
         void this.#exchanges.run(request.raw, reply.raw, this.#closing, (exchange) => {
-          const serve = () => handler.serve(originalUrl, exchange);
+          const serve = () => handler.serve(originalUrl, exchange).catch((error: unknown) => this.#exchanges.fail(exchange, error));
           return tracer ? traceRequest(tracer, originalUrl, exchange, serve) : serve();
         });
       });
@@ -163,7 +165,14 @@ class HttpGateway implements Gateway {
     };
     if (!succeeds(() => isFromGit(method, target)) && succeeds(isWeb)) return webRoute;
     if (succeeds(() => parseRepositoryUrl(target) !== undefined)) return gitRoute;
-    return succeeds(() => parseLargeFileUrl(target) !== undefined) ? largeFileRoute : target;
+    if (succeeds(() => parseLargeFileUrl(target) !== undefined)) return largeFileRoute;
+    const clone = method === "GET" || method === "HEAD" ? parseCloneUrl(target) : undefined;
+    return clone && this.#web.has(method, clone) && !this.#hasOwnRoute(splitTarget(target).rawPath) ? webRoute : target;
+  }
+
+  #hasOwnRoute(path: string): boolean {
+    // The router would take other characters for a pattern.
+    return /^[\w./-]+$/.test(path) && this.#app.hasRoute({ method: "GET", url: path });
   }
 
   get address(): ListenerAddress | undefined {
@@ -215,18 +224,6 @@ class HttpGateway implements Gateway {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.destroy();
-  }
-
-  /** `route` is undefined if the node has no such address. */
-  async #admitToNode(request: IncomingMessage, route = ""): Promise<void> {
-    const { access, audit, clock } = this.#deps;
-    using deadline = startDeadline(clock, admitTimeoutMs);
-    try {
-      await access.admitToNode(request, deadline.signal);
-    } catch (error) {
-      noteDecision(audit, { access: "read", action: `${request.method} ${route}`.trimEnd() }, { request }, error);
-      throw error;
-    }
   }
 
   #addNodeRoutes(): void {

@@ -4,7 +4,9 @@ import { CodedError, Semaphore, sharedAbortController } from "../base/index.ts";
 import { discardBody } from "./discard-body.ts";
 import { type GatewayMetrics, gatewayMetrics } from "./gateway-metrics.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import { type HttpError, httpError } from "./http-error.ts";
 import { requestBody } from "./request-body.ts";
+import { sendText } from "./send-text.ts";
 
 /** Caches between client and node must not keep responses, because the next one may differ. */
 const neverCached = {
@@ -16,9 +18,6 @@ const neverCached = {
 /** The rest of an unused body is read up to this size, because a client whose connection is reset does not see the response. */
 const maxDiscardedBytes = 64 * 1024 * 1024;
 
-/** The gRPC methods that do the same as the requests of git. */
-export type GitMethod = "InfoRefsUploadPack" | "InfoRefsReceivePack" | "PostUploadPack" | "PostReceivePack";
-
 /** A request about a repository, and its response. */
 export interface Exchange {
   readonly request: IncomingMessage;
@@ -29,10 +28,12 @@ export interface Exchange {
   /** The headers of every response. */
   readonly headers: Readonly<Record<string, string>>;
   /** What the log and the metrics say about the request. Its handler sets it. */
-  about: { readonly route: string; readonly relativePath?: string };
+  about: { readonly route: string; readonly relativePath?: string; readonly storageName?: string | undefined };
+  /** Responds to a request that failed before its response began. Its handler may replace it; by default it sends a line of text. */
+  sendError: (failure: HttpError, error: unknown) => void | Promise<void>;
   /** Undefined until the request is let in. */
   visitor?: Visitor;
-  /** The status to count for a server error that was sent inside a 200 response, so that git shows it. */
+  /** The status to count for an error that was sent inside a 200 response, so that git shows it. */
   failedWith?: number;
 }
 
@@ -56,7 +57,7 @@ export class Exchanges {
     this.#endlessPlaces = new Semaphore(options.maxEndlessAnswers);
   }
 
-  /** Runs one request. `serve` answers it and never rejects. */
+  /** Runs one request. `serve` responds to it, and never rejects. */
   run(
     request: IncomingMessage,
     response: ServerResponse,
@@ -88,24 +89,9 @@ export class Exchanges {
     await Promise.all(this.#running);
   }
 
-  /**
-   * Waits until a request that works on a repository may run. `method` is the gRPC method that does the same: an operator's limits hold for both.
-   * Errors: `limit_exceeded`, the signal's reason.
-   */
-  async takePlace({ about, signal }: Exchange, method?: GitMethod): Promise<Disposable> {
-    const turn = method && (await this.#deps.limits.of(`gitaly.SmartHTTPService/${method}`)?.(about.relativePath ?? "", signal));
-    try {
-      const place = await this.#places.acquire(signal);
-      return {
-        [Symbol.dispose]: () => {
-          place[Symbol.dispose]();
-          turn?.[Symbol.dispose]();
-        },
-      };
-    } catch (error) {
-      turn?.[Symbol.dispose]();
-      throw error;
-    }
+  /** Waits until a request that works on a repository may run. Errors: `limit_exceeded`, the signal's reason. */
+  takePlace({ signal }: Exchange): Promise<Disposable> {
+    return this.#places.acquire(signal);
   }
 
   /**
@@ -129,6 +115,25 @@ export class Exchanges {
     return requestBody(request, { ...this.#options, onIdle }, this.#deps.clock);
   }
 
+  /** Ends a request that failed: with an error response if that is still possible, else by closing the connection. Never rejects. */
+  async fail(exchange: Exchange, error: unknown): Promise<void> {
+    const { response, signal, about, visitor } = exchange;
+    const { logger } = this.#deps;
+    const hasLeft = signal.aborted || CodedError.is(error, "cancelled");
+    if (hasLeft || response.headersSent) {
+      logger[hasLeft ? "debug" : "error"]("an HTTP response was cut off", { error, ...about });
+      response.destroy();
+      return;
+    }
+    const failure = httpError(error, about.relativePath ?? "", about.storageName, visitor);
+    if (failure.status === 500) logger.error("HTTP request failed", { error, ...about });
+    try {
+      await exchange.sendError(failure, error);
+    } catch {
+      response.destroy();
+    }
+  }
+
   async #run(
     request: IncomingMessage,
     response: ServerResponse,
@@ -149,6 +154,7 @@ export class Exchanges {
       },
       headers: { ...neverCached, "Gitaly-Node": this.#options.nodeName, ...(lastOnConnection ? { Connection: "close" } : {}) },
       about: { route: "none" },
+      sendError: ({ status, message, headers }) => sendText(exchange, status, message, headers),
     };
     response.on("close", () => {
       if (!response.writableFinished) client.abort(new CodedError("cancelled", "the client disconnected"));

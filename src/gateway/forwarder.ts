@@ -6,13 +6,14 @@ import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type Owner, ownersElsewhere } from "./owner-urls.ts";
 import type { Relay } from "./relay.ts";
-import { ownerUrl, type RepositoryPlace } from "./repository-url.ts";
+import { ownerUrl } from "./repository-url.ts";
 import { sendText } from "./send-text.ts";
 
-/** What a request does with the repository that its URL names. */
+/** What a request does with the repository that its URL resolves to. */
 export interface PlacedOperation extends Operation {
   readonly repository: RepositoryName;
-  readonly place: RepositoryPlace;
+  /** Whether another node has sent the request here. */
+  readonly redirected: boolean;
 }
 
 /** Finds out which nodes should serve a request, and lets them. */
@@ -29,12 +30,6 @@ export class Forwarder {
     this.#relay = relay;
   }
 
-  /** Says what a request wants to do with the repository at `place`. */
-  operationOn(place: RepositoryPlace, access: Operation["access"]): PlacedOperation {
-    const { storageName = this.#options.storageNames[0] ?? "", path } = place;
-    return { access, place, repository: { storageName, relativePath: path } };
-  }
-
   /**
    * Lets an owner of the repository answer a request: redirects the client if it follows redirects of this kind of request, or passes the request
    * on. `tail` is the end of the request's URL. False if this node has to answer.
@@ -45,7 +40,7 @@ export class Forwarder {
     const [owner] = mayRedirect ? owners : [];
     if (!owner) return await this.#passOn(owners, operation, tail, exchange);
     this.#exchanges.metrics.redirects.add();
-    const location = ownerUrl(owner.baseUrl, operation.place.path, tail, this.#deps.tracer?.traceparent);
+    const location = ownerUrl(owner.baseUrl, operation.repository.relativePath, tail, this.#deps.tracer?.traceparent);
     sendText(exchange, 307, "this repository is served by another node", { Location: location });
     return true;
   }
@@ -59,7 +54,7 @@ export class Forwarder {
     if (!members.some(({ name, status, weight }) => name === self && status === "ready" && weight === 0)) return false;
     const { authorization } = exchange.request.headers;
     const headers = authorization === undefined ? {} : { Authorization: authorization };
-    return await this.#relay.pass({ path: operation.place.path, tail, headers }, this.#owners(operation, false), exchange);
+    return await this.#relay.pass({ path: operation.repository.relativePath, tail, headers }, this.#owners(operation, false), exchange);
   }
 
   /** Git forgets a redirect that comes after it was asked for a password. */
@@ -69,9 +64,9 @@ export class Forwarder {
   }
 
   /** The nodes that should serve the request instead of this one. What this node passes on costs it the same network, so an owner keeps that. */
-  #owners({ access: kind, repository, place }: PlacedOperation, mayMove: boolean): readonly Owner[] {
+  #owners({ access: kind, repository, redirected }: PlacedOperation, mayMove: boolean): readonly Owner[] {
     const { view, placementOf, spread } = this.#deps;
-    const request = { name: repository, redirected: place.redirected, kind, placement: placementOf(place.path), mayMove };
+    const request = { name: repository, redirected, kind, placement: placementOf(repository.relativePath), mayMove };
     return ownersElsewhere(view(), request, spread);
   }
 
@@ -82,6 +77,6 @@ export class Forwarder {
     if (credential === undefined) return false;
     // Pages have commands with the address of the repository, and the client may not reach the owner.
     const headers = { ...credential, [clientUrlHeader]: clientBaseUrl(request, this.#options.advertisedUrl) };
-    return await this.#relay.pass({ path: operation.place.path, tail, headers }, owners, exchange);
+    return await this.#relay.pass({ path: operation.repository.relativePath, tail, headers }, owners, exchange);
   }
 }

@@ -1,11 +1,10 @@
 import type { FastifyInstance } from "fastify";
 import type { HttpAccess } from "../access/index.ts";
-import type { AuditLog } from "../audit/index.ts";
 import type { Clock, Late, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFileService } from "../lfs/index.ts";
-import type { CallLimits } from "../limits/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
+import type { Pipeline } from "../policy/index.ts";
 import type { SmartHttp } from "../repository/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
 import type { Part, WebSite } from "../web/index.ts";
@@ -58,9 +57,7 @@ export interface StoredFile {
 
 export interface GatewayDeps {
   readonly access: HttpAccess;
-  readonly limits: CallLimits;
-  /** Default: nobody wants to know. */
-  readonly audit?: AuditLog | undefined;
+  readonly pipeline: Pipeline;
   readonly smartHttp: SmartHttp;
   readonly largeFiles: Pick<Late<LargeFileService>, "value">;
   /**

@@ -1,16 +1,25 @@
-import { type Operation, relayHeader } from "../access/index.ts";
-import { CodedError, commaList, type RepositoryName } from "../base/index.ts";
+import type { IncomingMessage } from "node:http";
+import { CodedError, commaList, type KnownRepository, type RepositoryName } from "../base/index.ts";
 import { type GitService, refusal } from "../git/index.ts";
-import type { SmartHttpRequest } from "../repository/index.ts";
-import type { Exchange, Exchanges, GitMethod } from "./exchanges.ts";
-import type { Forwarder, PlacedOperation } from "./forwarder.ts";
+import { gitNames, localRead, type RoutePolicy, readPolicy, writePolicy } from "../policy/index.ts";
+import type { Admission } from "./admission.ts";
+import type { Exchange, Exchanges } from "./exchanges.ts";
+import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { httpError } from "./http-error.ts";
-import { noteDecision } from "./note-decision.ts";
+import type { HttpError } from "./http-error.ts";
 import { protocolVersion } from "./protocol-version.ts";
 import { parseRepositoryUrl, type RepositoryUrl } from "./repository-url.ts";
 import { type SendOptions, sendAnswer } from "./send-answer.ts";
 import { sendText } from "./send-text.ts";
+
+const advertisementPolicies: Readonly<Record<GitService, RoutePolicy>> = {
+  "git-upload-pack": readPolicy("SmartHTTPService/InfoRefsUploadPack"),
+  "git-receive-pack": { ...writePolicy("SmartHTTPService/InfoRefsReceivePack"), audit: "request" },
+};
+const transferPolicies: Readonly<Record<GitService, RoutePolicy>> = {
+  "git-upload-pack": readPolicy("SmartHTTPService/PostUploadPack"),
+  "git-receive-pack": writePolicy("SmartHTTPService/PostReceivePack"),
+};
 
 /** Serves the requests of git over HTTP, or lets an owner of the repository do so. */
 export class GitHandler {
@@ -18,93 +27,50 @@ export class GitHandler {
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #forwarder: Forwarder;
+  readonly #admission: Admission;
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder) {
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
     this.#options = options;
     this.#deps = deps;
     this.#exchanges = exchanges;
     this.#forwarder = forwarder;
+    this.#admission = admission;
   }
 
-  /** Serves one request whose raw target is `target`. Never rejects. */
+  /** Serves one request whose raw target is `target`. */
   async serve(target: string, exchange: Exchange): Promise<void> {
-    let url: RepositoryUrl | undefined;
-    try {
-      url = parseRepositoryUrl(target);
-      if (!url) throw new CodedError("not_found", "not found");
-      exchange.about = { route: url.route, relativePath: url.path };
-      // HTTP/1.0 has no trailers, so the push would end with an error although it counts.
-      if (exchange.request.httpVersion === "1.0") delete exchange.request.headers[consistencyHeader.toLowerCase()];
-      exchange.visitor = await this.#deps.access.admit(exchange.request, this.#operationOf(url), exchange.signal);
-      if (!this.#options.storageNames.includes(this.#nameOf(url).storageName)) {
-        throw new CodedError("not_found", "this node has no storage of that name");
-      }
-      // The node that relays the request sends its body only now.
-      if (exchange.request.headers[relayHeader] !== undefined) exchange.response.writeContinue();
-      await this.#answer(url, exchange);
-    } catch (error) {
-      this.#fail(error, url, exchange);
-    }
-  }
-
-  async #answer(url: RepositoryUrl, exchange: Exchange): Promise<void> {
+    const url = parseRepositoryUrl(target);
+    if (!url) throw new CodedError("not_found", "not found");
+    const { route, redirected } = url;
     const { request } = exchange;
-    const methods = url.route === "info/refs" ? ["GET", "HEAD"] : ["POST"];
-    if (!methods.includes(request.method ?? "")) return sendText(exchange, 405, "method not allowed", { Allow: methods.join(", ") });
-    if (url.route === "info/refs") return this.#infoRefs(url, exchange);
-    if (request.headers["content-type"] !== `application/x-${url.route}-request`) {
-      return sendText(exchange, 415, `content type is not application/x-${url.route}-request`);
+    exchange.about = { route, relativePath: url.path, storageName: url.storageName };
+    if (route !== "info/refs") exchange.sendError = (failure) => sendGitError(route, failure, exchange);
+    // HTTP/1.0 has no trailers, so the push would end with an error although it counts.
+    if (request.httpVersion === "1.0") delete request.headers[consistencyHeader.toLowerCase()];
+    const service = route === "info/refs" ? new URLSearchParams(url.query).get("service") : route;
+    const access = service === "git-receive-pack" ? "write" : "read";
+    const named = { names: gitNames(this.#admission.nameOf(url)), action: route };
+    const problem = problemWith(route, request);
+    if (problem || !isGitService(service)) {
+      const [status, message, headers] = problem ?? [403, "service not served here; git-upload-pack and git-receive-pack are"];
+      return await this.#admission.run({ ...localRead, access }, named, exchange, async () => sendText(exchange, status, message, headers));
     }
-    if (await this.#forwarder.sendElsewhere(this.#operationOf(url), url.route, exchange, false)) return;
-    const body = this.#exchanges.body(exchange);
-    const push = url.route === "git-receive-pack";
-    using _place = await this.#takePlace(url, exchange, push ? "PostReceivePack" : "PostUploadPack");
-    const { smartHttp } = this.#deps;
-    const asked = this.#asked(url, exchange);
-    const chunks = await (push ? smartHttp.receivePack(asked, body) : smartHttp.uploadPack(asked, body));
-    await this.#send(exchange, `application/x-${url.route}-result`, chunks, push ? this.#trailers(this.#nameOf(url), exchange) : undefined);
-  }
-
-  async #infoRefs(url: RepositoryUrl, exchange: Exchange): Promise<void> {
-    const service = new URLSearchParams(url.query).get("service");
-    if (!isGitService(service)) return sendText(exchange, 403, "service not served here; git-upload-pack and git-receive-pack are");
-    if (await this.#forwarder.sendElsewhere(this.#operationOf(url), `info/refs?service=${service}`, exchange, true)) return;
-    using _place = await this.#takePlace(url, exchange, service === "git-upload-pack" ? "InfoRefsUploadPack" : "InfoRefsReceivePack");
-    const chunks = await this.#deps.smartHttp.infoRefs(service, this.#asked(url, exchange));
-    await this.#send(exchange, `application/x-${service}-advertisement`, chunks);
-  }
-
-  /** Once a request has its place, whoever opens the repository writes to the audit log. */
-  async #takePlace(url: RepositoryUrl, exchange: Exchange, method: GitMethod): Promise<Disposable> {
-    try {
-      return await this.#exchanges.takePlace(exchange, method);
-    } catch (error) {
-      this.#noteRefusal(url, exchange, error);
-      throw error;
-    }
-  }
-
-  #noteRefusal(url: RepositoryUrl, exchange: Exchange, error: unknown): void {
-    const wish = { access: accessOf(url), repository: this.#nameOf(url), action: url.route };
-    noteDecision(this.#deps.audit, wish, exchange, error);
-  }
-
-  #operationOf(url: RepositoryUrl): PlacedOperation {
-    return this.#forwarder.operationOn(url, accessOf(url));
-  }
-
-  #nameOf(url: RepositoryUrl): RepositoryName {
-    return this.#operationOf(url).repository;
-  }
-
-  #asked(url: RepositoryUrl, { request, response, signal, visitor }: Exchange): SmartHttpRequest {
-    return {
-      name: { ...this.#nameOf(url), id: visitor?.repositoryId },
-      gitProtocol: protocolVersion(request.headers["git-protocol"]),
-      signal,
-      caller: { user: "", ...visitor, protocol: "http", action: url.route },
-      onStale: (staleMs) => response.setHeader("Gitaly-Stale", Math.ceil(staleMs / 1000)),
-    };
+    const isAdvertisement = route === "info/refs";
+    const tail = isAdvertisement ? `info/refs?service=${service}` : route;
+    const forward = (repository: RepositoryName) =>
+      this.#forwarder.sendElsewhere({ access, repository, redirected }, tail, exchange, isAdvertisement);
+    const policy = (isAdvertisement ? advertisementPolicies : transferPolicies)[service];
+    await this.#admission.run(policy, { ...named, forward }, exchange, async ({ repository, ...context }) => {
+      const { smartHttp } = this.#deps;
+      const name = repository as KnownRepository;
+      const asked = { ...context, name, gitProtocol: protocolVersion(request.headers["git-protocol"]) };
+      if (isAdvertisement)
+        return await this.#send(exchange, `application/x-${service}-advertisement`, await smartHttp.infoRefs(service, asked));
+      const body = this.#exchanges.body(exchange);
+      const push = service === "git-receive-pack";
+      const chunks = await (push ? smartHttp.receivePack(asked, body) : smartHttp.uploadPack(asked, body));
+      await this.#send(exchange, `application/x-${service}-result`, chunks, push ? this.#trailers(name, exchange) : undefined);
+    });
   }
 
   /** The catalog lists a push only after the response. The trailer has a token with which the client sees its push there. */
@@ -130,35 +96,30 @@ export class GitHandler {
     const options = { idleTimeoutMs: this.#options.idleTimeoutMs, onIdle, signal, ...(trailers && { trailers }) };
     this.#exchanges.metrics.sentBytes.add(await sendAnswer(response, headers, chunks, options, this.#deps.clock));
   }
-
-  #fail(error: unknown, url: RepositoryUrl | undefined, exchange: Exchange): void {
-    const { response, signal } = exchange;
-    if (url && !exchange.visitor) this.#noteRefusal(url, exchange, error);
-    const fields = { error, route: url?.route, relativePath: url?.path };
-    if (signal.aborted || response.headersSent) {
-      if (signal.aborted) this.#deps.logger.debug("git request over HTTP was aborted", fields);
-      else this.#deps.logger.error("a response to git was cut off", fields);
-      response.destroy();
-      return;
-    }
-    const { status, message, headers } = httpError(error, url?.path ?? "", url?.storageName, exchange.visitor);
-    if (status === 500) this.#deps.logger.error("git request over HTTP failed", fields);
-    // Git shows no text beside an error status once it has the refs, and these messages say what to do.
-    const isDamage = CodedError.is(error, "corrupt") || CodedError.is(error, "artifact_missing");
-    if ((status === 429 || isDamage) && exchange.visitor && isGitService(url?.route)) {
-      if (isDamage) exchange.failedWith = status;
-      response.writeHead(200, { ...exchange.headers, ...headers, "Content-Type": `application/x-${url?.route}-result` });
-      response.end(refusal(url.route, message));
-    } else sendText(exchange, status, message, headers);
-  }
 }
 
 /** Name of the request header and of the response trailer. */
 const consistencyHeader = "Gitaly-Consistency";
 
-function accessOf({ route, query }: RepositoryUrl): Operation["access"] {
-  const service = route === "info/refs" ? new URLSearchParams(query).get("service") : route;
-  return service === "git-receive-pack" ? "write" : "read";
+/** The response to a request with the wrong method or content type. */
+function problemWith(
+  route: RepositoryUrl["route"],
+  { method = "", headers }: IncomingMessage,
+): readonly [status: number, message: string, headers?: Record<string, string>] | undefined {
+  const methods = route === "info/refs" ? ["GET", "HEAD"] : ["POST"];
+  if (!methods.includes(method)) return [405, "method not allowed", { Allow: methods.join(", ") }];
+  const type = `application/x-${route}-request`;
+  return route === "info/refs" || headers["content-type"] === type ? undefined : [415, `content type is not ${type}`];
+}
+
+/** Git shows no text beside an error status once it has the refs, so messages that say what to do go into a 200 response. */
+function sendGitError(service: GitService, { status, code, message, headers }: HttpError, exchange: Exchange): void {
+  const isDamage = code === "corrupt" || code === "artifact_missing";
+  if ((status === 429 || status === 413 || isDamage) && exchange.visitor) {
+    exchange.failedWith = status;
+    exchange.response.writeHead(200, { ...exchange.headers, ...headers, "Content-Type": `application/x-${service}-result` });
+    exchange.response.end(refusal(service, message));
+  } else sendText(exchange, status, message, headers);
 }
 
 function isGitService(text: string | null | undefined): text is GitService {

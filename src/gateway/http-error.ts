@@ -4,6 +4,7 @@ import { type Code, CodedError, otherRepository, shellWord } from "../base/index
 /** The response to a request that fails before the first byte of its body is sent. */
 export interface HttpError {
   readonly status: number;
+  readonly code: Code;
   /** One line of plain text. Git shows it after "remote:". */
   readonly message: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -35,24 +36,25 @@ const challenge = { "WWW-Authenticate": 'Basic realm="gitaly", charset="UTF-8"' 
  * storage in the URL, if it names one. A `visitor` who may open one repository does not learn which other ones exist.
  */
 export function httpError(error: unknown, path: string, storageName?: string, visitor?: Visitor): HttpError {
-  if (!CodedError.is(error)) return { status: 500, message: "internal error", headers: {} };
-  if (error.code === "repository_not_found") {
-    if (visitor?.repositoryId !== undefined) return { status: 403, message: otherRepository().message, headers: {} };
-    return { status: 404, message: notFound(path, storageName), headers: {} };
+  if (!CodedError.is(error)) return { status: 500, code: "internal", message: "internal error", headers: {} };
+  const { code, message } = error;
+  if (code === "repository_not_found") {
+    if (visitor?.repositoryId !== undefined) return httpError(otherRepository(), path);
+    return { status: 404, code, message: notFound(path, storageName), headers: {} };
   }
-  if (error.code === "unauthenticated") return { status: 401, message: error.message, headers: challenge };
-  if (error.code === "limit_exceeded") {
+  if (code === "unauthenticated") return { status: 401, code, message, headers: challenge };
+  if (code === "limit_exceeded") {
     // If a retry cannot help, the request itself is too large.
-    if (error.retryAfterMs === undefined) return { status: 413, message: error.message, headers: {} };
+    if (error.retryAfterMs === undefined) return { status: 413, code, message, headers: {} };
     const busy = error.fields["busy"] === true;
     // Limits for calls name what they count by. Their messages are Gitaly's, which say little to a person.
     const counted = busy && error.fields["key"] !== undefined;
-    const message = counted ? `too many requests like this one (${error.message}); try again in a moment` : error.message;
-    return { status: busy ? 429 : 503, message, headers: retryAfter(error.retryAfterMs) };
+    const explained = counted ? `too many requests like this one (${message}); try again in a moment` : message;
+    return { status: busy ? 429 : 503, code, message: explained, headers: retryAfter(error.retryAfterMs) };
   }
-  const status = statusOf[error.code];
-  if (status === undefined) return { status: 500, message: "internal error", headers: {} };
-  return { status, message: error.message, headers: status === 503 ? retryAfter(error.retryAfterMs ?? 1000) : {} };
+  const status = statusOf[code];
+  if (status === undefined) return { status: 500, code, message: "internal error", headers: {} };
+  return { status, code, message, headers: status === 503 ? retryAfter(error.retryAfterMs ?? 1000) : {} };
 }
 
 function retryAfter(ms: number): Record<string, string> {

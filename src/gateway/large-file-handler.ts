@@ -1,12 +1,12 @@
 import { CodedError, type KnownRepository, parseJson, type RepositoryName } from "../base/index.ts";
 import type { LargeFileService, NodeLinks, Pointer } from "../lfs/index.ts";
+import { lfsNames, type RoutePolicy } from "../policy/index.ts";
+import type { Admission } from "./admission.ts";
 import { clientBaseUrl } from "./client-url.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { httpError } from "./http-error.ts";
 import { type LargeFileUrl, parseLargeFileUrl } from "./large-file-url.ts";
-import { noteDecision } from "./note-decision.ts";
 import { outsideOf, sendFile } from "./send-file.ts";
 
 /** A request of git-lfs whose repository and sender are known. */
@@ -39,6 +39,7 @@ export class LargeFileHandler {
   readonly #deps: GatewayDeps;
   readonly #exchanges: Exchanges;
   readonly #forwarder: Forwarder;
+  readonly #admission: Admission;
   readonly #routes: readonly Route[] = [
     { method: "POST", resource: /^objects\/batch$/, access: "read", serve: (call) => this.#batch(call) },
     { method: "POST", resource: /^objects\/verify$/, access: "write", serve: (call) => this.#verify(call) },
@@ -52,59 +53,43 @@ export class LargeFileHandler {
     { method: "POST", resource: /^locks\/([\w-]{1,64})\/unlock$/, access: "write", serve: (call, [id = ""]) => this.#unlock(call, id) },
   ];
 
-  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder) {
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, forwarder: Forwarder, admission: Admission) {
     this.#options = options;
     this.#deps = deps;
     this.#exchanges = exchanges;
     this.#forwarder = forwarder;
+    this.#admission = admission;
   }
 
-  /** Serves one request whose raw target is `target`. Never rejects. */
+  /** Serves one request whose raw target is `target`. */
   async serve(target: string, exchange: Exchange): Promise<void> {
-    let url: LargeFileUrl | undefined;
-    try {
-      url = parseLargeFileUrl(target);
-      if (!url) throw new CodedError("not_found", "not found");
-      exchange.about = { route: "info/lfs", relativePath: url.path };
-      const { storageName = this.#options.storageNames[0] ?? "", path } = url;
-      if (!this.#options.storageNames.includes(storageName)) throw new CodedError("not_found", "this node has no storage of that name");
-      await this.#answer(url, { storageName, relativePath: path }, exchange);
-    } catch (error) {
-      this.#fail(error, url, exchange);
-    }
-  }
-
-  async #answer(url: LargeFileUrl, name: RepositoryName, exchange: Exchange): Promise<void> {
+    exchange.sendError = ({ status, message, headers }, error) => sendJson(exchange, statusOf(error) ?? status, { message }, headers);
+    const url = parseLargeFileUrl(target);
+    if (!url) throw new CodedError("not_found", "not found");
+    exchange.about = { route: "info/lfs", relativePath: url.path, storageName: url.storageName };
     const { method = "" } = exchange.request;
     const routes = this.#routes.filter(({ resource }) => resource.test(url.resource));
     if (routes.length === 0) throw new CodedError("not_found", "no such LFS API endpoint");
     const route = routes.find((candidate) => candidate.method === method);
     if (!route)
       return sendJson(exchange, 405, { message: "method not allowed" }, { Allow: routes.map((other) => other.method).join(", ") });
-    const wish = { access: route.access, repository: name, action: `${method} info/lfs/${url.resource}` };
-    try {
-      const user = await this.#admit(exchange, name, route.access);
-      // The batch response of another node sends the uploads to that node.
-      const mayRelay = route.resource !== uploadResource;
-      const tail = `info/lfs/${url.resource}${url.query.size === 0 ? "" : `?${url.query}`}`;
-      if (mayRelay && (await this.#forwarder.relayIfWithdrawn(this.#forwarder.operationOn(url, route.access), tail, exchange))) return;
-      using _place = await this.#exchanges.takePlace(exchange);
-      const [, ...captured] = route.resource.exec(url.resource) ?? [];
-      await route.serve(
-        { exchange, url, name: { ...name, id: exchange.visitor?.repositoryId }, files: this.#deps.largeFiles.value, user },
-        captured,
-      );
-      noteDecision(this.#deps.audit, wish, exchange);
-    } catch (error) {
-      noteDecision(this.#deps.audit, wish, exchange, error);
-      throw error;
-    }
-  }
-
-  /** Lets the sender in, or refuses it. Returns the name under which it owns locks. */
-  async #admit(exchange: Exchange, repository: RepositoryName, access: Route["access"]): Promise<string> {
-    exchange.visitor = await this.#deps.access.admit(exchange.request, { access, repository }, exchange.signal);
-    return exchange.visitor.user || "anonymous";
+    const { access, resource } = route;
+    // No RPC is equivalent. The batch response of another node sends the uploads to that node, so they are never relayed.
+    const policy: RoutePolicy = { access, limitKey: undefined, routed: resource !== uploadResource, audit: "request" };
+    const tail = `info/lfs/${url.resource}${url.query.size === 0 ? "" : `?${url.query}`}`;
+    const forward = (repository: RepositoryName) =>
+      this.#forwarder.relayIfWithdrawn({ access, repository, redirected: url.redirected }, tail, exchange);
+    const named = { names: lfsNames(this.#admission.nameOf(url)), action: `${method} info/lfs/${url.resource}`, forward };
+    await this.#admission.run(policy, named, exchange, ({ repository, caller }) => {
+      const call = {
+        exchange,
+        url,
+        name: repository as KnownRepository,
+        files: this.#deps.largeFiles.value,
+        user: caller.user || "anonymous",
+      };
+      return route.serve(call, resource.exec(url.resource)?.slice(1) ?? []);
+    });
   }
 
   async #batch({ exchange, url, name, files }: Call): Promise<void> {
@@ -116,7 +101,9 @@ export class LargeFileHandler {
       authorization: exchange.request.headers.authorization,
     };
     const body = await this.#json(exchange);
-    if ((body as { readonly operation?: unknown } | null)?.operation === "upload") await this.#admit(exchange, name, "write");
+    if ((body as { readonly operation?: unknown } | null)?.operation === "upload") {
+      await this.#deps.access.admit(exchange.request, { access: "write", repository: name }, exchange.signal);
+    }
     sendJson(exchange, 200, await files.batch(name, body, links, exchange.signal));
   }
 
@@ -190,20 +177,6 @@ export class LargeFileHandler {
     const json = parseJson(Buffer.concat(chunks).toString("utf8"));
     if (json === undefined) throw new CodedError("invalid_argument", "the request is not JSON");
     return json;
-  }
-
-  #fail(error: unknown, url: LargeFileUrl | undefined, exchange: Exchange): void {
-    const { response, signal } = exchange;
-    const fields = { error, resource: url?.resource, relativePath: url?.path };
-    const hasLeft = signal.aborted || CodedError.is(error, "cancelled");
-    if (hasLeft || response.headersSent) {
-      this.#deps.logger[hasLeft ? "debug" : "error"]("an LFS response was cut off", fields);
-      response.destroy();
-      return;
-    }
-    const { status, message, headers } = httpError(error, url?.path ?? "", url?.storageName, exchange.visitor);
-    if (status === 500) this.#deps.logger.error("an LFS request failed", fields);
-    sendJson(exchange, statusOf(error) ?? status, { message }, headers);
   }
 }
 

@@ -45,12 +45,12 @@ export function parseRepositoryUrl(target: string): RepositoryUrl | undefined {
   return { route, query, ...parsePlace(rawPath.slice(1, Math.max(1, rawPath.length - route.length - 1))) };
 }
 
-/** Parses the part of a raw path that names the repository, without the slashes around it. Errors: `invalid_path`. */
+/** Parses the part of a raw path that names the repository, without the slashes around it. As in git, one more at its end is ignored. Errors: `invalid_path`. */
 export function parsePlace(rest: string): RepositoryPlace {
   const [before = "", redirect, , storage] = marks.exec(rest) ?? [];
   return {
     storageName: storage === undefined ? undefined : decode(storage),
-    path: checkRelativePath(decode(rest.slice(before.length))),
+    path: checkRelativePath(decode(rest.slice(before.length).replace(/\/$/, ""))),
     redirected: redirect !== undefined,
   };
 }

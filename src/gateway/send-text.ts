@@ -1,8 +1,8 @@
-import type { Exchange } from "./exchanges.ts";
+import type { ServerResponse } from "node:http";
 
 /** Answers a request with one line of text. */
 export function sendText(
-  { response, headers }: Exchange,
+  { response, headers }: { readonly response: ServerResponse; readonly headers: Readonly<Record<string, string>> },
   status: number,
   message: string,
   more: Readonly<Record<string, string>> = {},

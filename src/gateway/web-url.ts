@@ -27,6 +27,22 @@ export function parseWebUrl(target: string): WebUrl | undefined {
   return end < 0 ? undefined : { place: parsePlace(rest.slice(0, end)), path: rest.slice(end + 3), query };
 }
 
+/**
+ * Takes a target that nothing else serves for a clone URL without `.git`, which shows the repository's first page. Undefined if it is below
+ * a repository or about the node, or is no valid name.
+ */
+export function parseCloneUrl(target: string): WebUrl | undefined {
+  const { rawPath, query } = splitTarget(target);
+  const rest = rawPath.slice(1);
+  if (!rawPath.startsWith("/") || /(?:^|\/)-(?:\/|$)|\.git\/|\/info\/(?:refs$|lfs\/)|\/git-\w+-pack$/.test(rest.slice(lengthOfMarks(rest))))
+    return undefined;
+  try {
+    return { place: parsePlace(rest), path: "", query };
+  } catch {
+    return undefined;
+  }
+}
+
 /** Whether a request is one of git or git-lfs, although a page could have its address. */
 export function isFromGit(method: string, target: string): boolean {
   const { rawPath, query } = splitTarget(target);

@@ -185,15 +185,9 @@ export class LargeFileService implements AsyncDisposable {
     await this.#work[Symbol.asyncDispose]();
   }
 
-  /** Git-lfs appends `.git` to a URL without it, so `a.git` also means the repository `a`. */
   async #open(name: KnownRepository, toWrite: boolean, signal: AbortSignal): Promise<Shelf> {
-    const { openShelf } = this.#deps;
-    const { relativePath } = name;
-    const shorter = /^(.*[^/])\.git$/.exec(relativePath)?.[1];
-    const shelf =
-      (await openShelf(name, toWrite, signal)) ??
-      (shorter === undefined ? undefined : await openShelf({ ...name, relativePath: shorter }, toWrite, signal));
-    if (!shelf) throw new CodedError("repository_not_found", "repository not found", { relativePath });
+    const shelf = await this.#deps.openShelf(name, toWrite, signal);
+    if (!shelf) throw new CodedError("repository_not_found", "repository not found", { relativePath: name.relativePath });
     checkRepositoryId(name, shelf.id);
     return shelf;
   }

@@ -136,6 +136,7 @@ export class AuditedRepositories implements Repositories {
   #audited(generations: Generations): Generations {
     return {
       storedPaths: (signal) => generations.storedPaths(signal),
+      idOf: (name, signal) => generations.idOf(name, signal),
       history: (name, from, limit, signal) => generations.history(name, from, limit, signal),
       check: (name, options, signal, caller) => {
         const check = () => generations.check(name, options, signal);

@@ -1,9 +1,8 @@
-import type { AuditLog } from "../audit/index.ts";
 import { type Clock, CodedError, type Late, linkSignals, sharedAbortController, startDeadline } from "../base/index.ts";
 import { type GitService, Negotiation, type ProgramOutput, RequestSplitter, readArchiveRequest, untilAborted } from "../git/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { held } from "./held.ts";
-import { openForCaller, writeForCaller } from "./open-for-caller.ts";
+import { openForRead, openForWrite } from "./open-for-caller.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 import { knownProtocol, type SmartHttpRequest } from "./smart-http.ts";
 
@@ -25,23 +24,22 @@ export interface Conversations {
 export interface ConversationsDeps {
   readonly clock: Clock;
   readonly limits?: CallLimits | undefined;
-  readonly audit?: AuditLog | undefined;
 }
 
 /** Whoever may read now may not be allowed to later. So a client must soon say what it wants. */
 const negotiationMs = 600_000;
 const archiveRequestMs = 60_000;
 
-export function createConversations(repositories: Late<Repositories>, { clock, limits, audit }: ConversationsDeps): Conversations {
-  const deps = { repositories, audit };
+export function createConversations(repositories: Late<Repositories>, { clock, limits }: ConversationsDeps): Conversations {
+  const deps = { repositories };
   return {
     async uploadPack(request, stdin) {
-      const version = await openForCaller(deps, request);
+      const version = await openForRead(deps, request.name, request);
       return held(fetches(version, request, stdin, { clock, limits }), request.signal, () => version[Symbol.asyncDispose]());
     },
     async receivePack(request, stdin) {
       const { signal, hideRefs } = request;
-      const refs = await openForCaller(deps, request, { toWrite: true });
+      const refs = await openForRead(deps, request.name, request, { toWrite: true });
       let release = async () => {
         release = async () => {};
         await refs[Symbol.asyncDispose]();
@@ -51,14 +49,14 @@ export function createConversations(repositories: Late<Repositories>, { clock, l
         await release();
         const push = await begun(untilAborted(stdin, signal));
         if (!push) return;
-        await using write = await writeForCaller(deps, request);
+        await using write = await openForWrite(deps, request.name, request);
         for await (const bytes of write.receivePack(push, signal, { staysOpen: true, hideRefs })) yield { to: "stdout", bytes };
       };
       return held(answer(), signal, () => release());
     },
     async uploadArchive(request, stdin) {
       const { signal } = request;
-      const version = await openForCaller(deps, request);
+      const version = await openForRead(deps, request.name, request);
       const readRequest = async () => {
         using deadline = startDeadline(clock, archiveRequestMs, signal);
         return await readArchiveRequest(stdin, deadline.signal);

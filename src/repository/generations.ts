@@ -10,6 +10,8 @@ interface MovedRef {
 /** One generation of a repository, as its history shows it. */
 export interface RepositoryChange {
   readonly generation: number;
+  /** The id of the repository that had the name then. Undefined if the record is damaged or lost. */
+  readonly repoId: string | undefined;
   /** For example "push", "create" or "compact"; "" if an older version wrote it; "damaged" if its record is damaged or lost. */
   readonly kind: string;
   /** The user who asked for it, as far as the node knew. */
@@ -81,6 +83,9 @@ export interface PurgeResult {
 export interface Generations {
   /** In pages, the paths of the repositories in the store that are live or whose newest record cannot be read. */
   storedPaths(signal: AbortSignal): AsyncIterable<readonly string[]>;
+
+  /** The id of the repository that has the name now; undefined if there is none. */
+  idOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined>;
 
   /** The changes of a repository, newest first, also of a removed one. Errors: `repository_not_found`. */
   history(name: RepositoryName, from: number | undefined, limit: number, signal: AbortSignal): Promise<readonly RepositoryChange[]>;

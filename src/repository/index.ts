@@ -18,7 +18,7 @@ export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
 export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
-export { openForCaller, writeForCaller } from "./open-for-caller.ts";
+export { openForRead, openForWrite } from "./open-for-caller.ts";
 export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";
 export { createFromRemote, fetchRemote } from "./remote-imports.ts";
 export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate } from "./replicate.ts";

@@ -1,63 +1,44 @@
-import type { AuditLog } from "../audit/index.ts";
-import { type Caller, checkRepositoryId, type KnownRepository, type Late, unknownCaller } from "../base/index.ts";
+import { checkRepositoryId, type KnownRepository, type Late, type RequestedRepository } from "../base/index.ts";
+import type { RequestContext } from "../policy/index.ts";
 import type { OpenOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
-/** Who asks for which repository. */
-export interface Asked {
-  readonly name: KnownRepository;
-  readonly signal: AbortSignal;
-  readonly caller?: Caller;
-  /** Called once the repository is open if this may no longer be its newest version, see `RepositoryVersion.staleMs`. */
-  readonly onStale?: (staleMs: number) => void;
-  /** The greatest age that `onStale` may report. Default: any. */
-  readonly maxStaleMs?: number | undefined;
-}
-
-export interface OpenDeps {
+interface OpenDeps {
   readonly repositories: Pick<Late<Repositories>, "value">;
-  /** Gets each decision about a read. Those about writes are made in `Repositories`. */
-  readonly audit?: AuditLog | undefined;
 }
 
-/** Opens a repository for git's client. Errors: those of `Repositories.open`; `permission_denied` if it has another id than the client may open. */
-export async function openForCaller(
-  { repositories, audit }: OpenDeps,
-  { name, signal, caller = unknownCaller, onStale, maxStaleMs }: Asked,
+/** The context of a request. Callers inside the node need only a signal. */
+export type OpenContext = Pick<RequestContext, "signal"> & Partial<RequestContext>;
+
+/**
+ * Opens a repository for a request. During an outage of the object store that may be a stale version, never older than the caller accepts.
+ * Errors: those of `Repositories.open`; `permission_denied` if the repository has another id than `name`.
+ */
+export async function openForRead(
+  { repositories }: OpenDeps,
+  name: KnownRepository & RequestedRepository,
+  context: OpenContext,
   { toWrite = false }: Pick<OpenOptions, "toWrite"> = {},
 ): Promise<RepositoryVersion> {
-  const event = { access: toWrite ? "write" : "read", caller, repository: name } as const;
-  try {
-    const version = await repositories.value.open(name, signal, { toWrite, maxStaleMs });
-    if (name.id !== undefined) await checkId(name, version, version, signal);
-    audit?.write({ ...event, repository: { ...name, id: version.repoId } });
-    if (version.staleMs !== undefined) onStale?.(version.staleMs);
-    return version;
-  } catch (error) {
-    audit?.write({ ...event, error });
-    throw error;
-  }
+  const options = { toWrite, maxStaleMs: context.maxStalenessMs, quarantine: name.quarantine };
+  const version = await repositories.value.open(name, context.signal, options);
+  if (name.id !== undefined) await checkId(name, version, version, context);
+  context.onOpen?.(version);
+  return version;
 }
 
-/** Begins a write for git's client. Errors: those of `openForCaller`. */
-export async function writeForCaller(
-  { repositories, audit }: OpenDeps,
-  { name, signal, caller = unknownCaller }: Asked,
-): Promise<RepositoryWrite> {
-  const write = await repositories.value.write(name, signal, caller);
-  try {
-    if (name.id !== undefined) await checkId(name, write.base, write, signal);
-    return write;
-  } catch (error) {
-    audit?.write({ access: "write", caller, repository: name, error });
-    throw error;
-  }
+/** Begins a write for a request. Errors: those of `openForRead`. */
+export async function openForWrite({ repositories }: OpenDeps, name: KnownRepository, context: OpenContext): Promise<RepositoryWrite> {
+  const write = await repositories.value.write(name, context.signal, context.caller);
+  if (name.id !== undefined) await checkId(name, write.base, write, context);
+  return write;
 }
 
 /** Closes what was opened if it belongs to another repository than the caller may open. */
-async function checkId(name: KnownRepository, version: RepositoryVersion, opened: AsyncDisposable, signal: AbortSignal): Promise<void> {
+async function checkId(name: KnownRepository, version: RepositoryVersion, opened: AsyncDisposable, context: OpenContext): Promise<void> {
   try {
-    checkRepositoryId(name, (await version.info(signal)).repoId);
+    checkRepositoryId(name, version.repoId ?? "");
   } catch (error) {
+    context.onDenied?.(error);
     await opened[Symbol.asyncDispose]();
     throw error;
   }

@@ -1,12 +1,12 @@
-import type { AuditLog } from "../audit/index.ts";
-import type { ByteString, CodedError, Late } from "../base/index.ts";
+import type { ByteString, CodedError, KnownRepository, Late } from "../base/index.ts";
 import type { GitService } from "../git/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { held } from "./held.ts";
-import { type Asked, openForCaller, writeForCaller } from "./open-for-caller.ts";
+import { type OpenContext, openForRead, openForWrite } from "./open-for-caller.ts";
 import type { Repositories } from "./repositories.ts";
 
-export interface SmartHttpRequest extends Asked {
+export interface SmartHttpRequest extends OpenContext {
+  readonly name: KnownRepository;
   /** "", "version=1" or "version=2". */
   readonly gitProtocol: string;
   /** Refs that the client neither sees nor may change, as values of `transfer.hideRefs`. Default: what the repository's configuration says. */
@@ -32,30 +32,28 @@ export interface SmartHttp {
 export interface SmartHttpDeps {
   /** Default: a client may ask for any number of fetches at once. */
   readonly limits?: CallLimits;
-  /** Gets each decision about a read. Those about writes are made in `Repositories`. */
-  readonly audit?: AuditLog | undefined;
 }
 
-export function createSmartHttp(repositories: Late<Repositories>, { limits, audit }: SmartHttpDeps = {}): SmartHttp {
-  const deps = { repositories, audit };
+export function createSmartHttp(repositories: Late<Repositories>, { limits }: SmartHttpDeps = {}): SmartHttp {
+  const deps = { repositories };
   return {
     async infoRefs(service, request) {
       const { gitProtocol, signal, hideRefs } = request;
-      const version = await openForCaller(deps, request, { toWrite: service === "git-receive-pack" });
+      const version = await openForRead(deps, request.name, request, { toWrite: service === "git-receive-pack" });
       return held(inTurn(version.advertise(service, knownProtocol(gitProtocol), { hideRefs })), signal, () =>
         version[Symbol.asyncDispose](),
       );
     },
     async uploadPack(request, body) {
       const { gitProtocol, signal, caller, onFailure, hideRefs, onlyListed } = request;
-      const version = await openForCaller(deps, request);
+      const version = await openForRead(deps, request.name, request);
       const startPacking = limits && ((packing: AbortSignal) => limits.startPacking(caller?.address, packing));
       const wishes = { hideRefs, onlyListed, ...(startPacking && { startPacking }) };
       const options = { gitProtocol: knownProtocol(gitProtocol), signal, onFailure, ...wishes };
       return held(version.uploadPack(body, options), signal, () => version[Symbol.asyncDispose]());
     },
     async receivePack(request, body) {
-      const write = await writeForCaller(deps, request);
+      const write = await openForWrite(deps, request.name, request);
       return held(write.receivePack(body, request.signal, { hideRefs: request.hideRefs }), request.signal, () =>
         write[Symbol.asyncDispose](),
       );

@@ -1,28 +1,28 @@
 import { logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
 import type { GrpcAccess } from "../access/index.ts";
-import type { AuditLog } from "../audit/index.ts";
 import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random } from "../base/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../network/index.ts";
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
+import type { Pipeline } from "../policy/index.ts";
 import { readDescriptorSet, serviceDefinitions } from "../proto/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
+import { callPermits } from "./call-permits.ts";
 import { defaultTimeoutOf, timeoutOf } from "./deadline.ts";
 import { statusTrailers } from "./errors.ts";
 import type { ServiceMap } from "./handler.ts";
 import { healthService } from "./health-service.ts";
-import { access } from "./interceptors/access.ts";
+import { type AdmissionDeps, admission, refusals } from "./interceptors/admission.ts";
 import { availability, type NodeState } from "./interceptors/availability.ts";
 import { correlationId } from "./interceptors/correlation-id.ts";
-import { limit } from "./interceptors/limit.ts";
 import { maxStaleness } from "./interceptors/max-staleness.ts";
 import { nodeName } from "./interceptors/node-name.ts";
 import { observe } from "./interceptors/observe.ts";
-import { pushCallback } from "./interceptors/push-callback.ts";
-import { redirect } from "./interceptors/redirect.ts";
 import { trace } from "./interceptors/trace.ts";
 import { log } from "./observers/log.ts";
 import { metrics } from "./observers/metrics.ts";
+import { pushCallback } from "./push-callback.ts";
+import { redirect } from "./redirect.ts";
 import { DescriptorIndex } from "./reflection/descriptor-index.ts";
 import { reflectionService } from "./reflection/reflection-service.ts";
 import { Relay } from "./relay/relay.ts";
@@ -39,8 +39,8 @@ export interface RpcDeps {
   /** Decides who may call. Undefined if everyone may. */
   readonly access: GrpcAccess | undefined;
   readonly limits: CallLimits;
-  /** Gets the calls that `access` refuses. Default: nobody wants to know. */
-  readonly audit?: AuditLog | undefined;
+  readonly pipeline: Pipeline;
+  readonly admitSshUser: AdmissionDeps["admitSshUser"];
   /** What request messages draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
   readonly services: ServiceMap;
@@ -269,16 +269,16 @@ function methodsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): ReadonlyMa
 
 /** The interceptors, in the order in which they see a call. */
 function interceptorsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): Interceptor[] {
+  const toOwners = redirect(options, { ...deps, relayToOwners: relayToOwners(options, { ...deps, relay }) });
+  const router = pushCallback(options, { ...deps, relay }, toOwners);
   return [
     correlationId(deps.random),
     nodeName(deps.nodeName),
     ...(deps.tracer ? [trace(deps.tracer)] : []),
     observe(deps.clock, [log(deps.logger), metrics(deps.metrics)]),
-    access(deps.audit),
+    refusals(deps.pipeline),
     availability(deps.state),
     maxStaleness(),
-    pushCallback(options, { ...deps, relay }),
-    redirect(options, { ...deps, relayToOwners: relayToOwners(options, { ...deps, relay }) }),
-    limit(options, deps.limits),
+    admission({ ...deps, router, permitsOf: callPermits(options, deps.limits) }),
   ];
 }

@@ -1,16 +1,30 @@
 import { CodedError } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
+import type { RequestContext } from "../policy/index.ts";
 import type { CallContext } from "./handler.ts";
 import { metadataList, metadataText, type ServerCall } from "./server-call.ts";
 import type { Sidechannel } from "./sidechannel/sidechannel.ts";
 
-/** A call as its handler sees it. */
+/** A call as its handler sees it. The fields of `RequestContext` are own properties, so that a handler can spread them. */
 export class HandlerContext implements CallContext {
+  readonly caller: RequestContext["caller"];
+  readonly signal: AbortSignal;
+  readonly maxStalenessMs: number | undefined;
+  readonly onOpen: RequestContext["onOpen"];
+  readonly onDenied: RequestContext["onDenied"];
   readonly #call: ServerCall;
   readonly #parentLogger: Logger;
   #logger: Logger | undefined;
 
   constructor(call: ServerCall, logger: Logger) {
+    if (!call.context) throw new CodedError("internal", "a handler was called without admission");
+    ({
+      caller: this.caller,
+      signal: this.signal,
+      maxStalenessMs: this.maxStalenessMs,
+      onOpen: this.onOpen,
+      onDenied: this.onDenied,
+    } = call.context);
     this.#call = call;
     this.#parentLogger = logger;
   }
@@ -19,20 +33,12 @@ export class HandlerContext implements CallContext {
     return this.#call.method.name;
   }
 
-  get signal(): AbortSignal {
-    return this.#call.signal;
-  }
-
   get correlationId(): string {
     return this.#call.correlationId;
   }
 
   get peer(): string {
     return this.#call.peer;
-  }
-
-  get maxStalenessMs(): number | undefined {
-    return this.#call.maxStalenessMs;
   }
 
   get consistency(): readonly string[] | undefined {

@@ -1,23 +1,18 @@
 import type { Logger } from "../observability/index.ts";
+import type { RequestContext } from "../policy/index.ts";
 import type { Sidechannel } from "./sidechannel/sidechannel.ts";
 
 /** The stream beside a call. */
 export type CallSidechannel = Pick<Sidechannel, keyof Sidechannel>;
 
 /** What a handler can read and set besides its call's messages. */
-export interface CallContext {
+export interface CallContext extends RequestContext {
   /** Full method name, for example `gitaly.RefService/ListRefs`. */
   readonly method: string;
-  /** Aborts when the client cancels, the deadline passes, or the server stops. */
-  readonly signal: AbortSignal;
   readonly correlationId: string;
   /** HOST:PORT of the client, or the path of a Unix socket. */
   readonly peer: string;
   readonly logger: Logger;
-  /**
-   * `gitaly-max-staleness`: the greatest age of the answer that the caller accepts; undefined if the caller sets none.
-   */
-  readonly maxStalenessMs: number | undefined;
   /**
    * `gitaly-consistency`: unchecked tokens with which the caller sees its own writes; undefined if the caller uses
    * none.

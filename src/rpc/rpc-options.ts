@@ -1,6 +1,6 @@
 import type { RoutingOptions } from "../routing/index.ts";
+import type { LimitOptions } from "./call-permits.ts";
 import type { DeadlineOptions } from "./deadline.ts";
-import type { LimitOptions } from "./interceptors/limit.ts";
 
 export interface RpcOptions extends RoutingOptions, LimitOptions, DeadlineOptions {
   /** Milliseconds that a client may take before it says anything on a new connection. Default 10 seconds. */

@@ -59,6 +59,7 @@ export class RunningCall implements ServerCall {
   readonly header: OutgoingHttpHeaders = {};
   readonly trailer: OutgoingHttpHeaders = {};
   repository: RepositoryName | undefined;
+  context: ServerCall["context"];
   isCallback = false;
   correlationId = "";
   maxStalenessMs: number | undefined;

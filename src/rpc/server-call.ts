@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from "node:http2";
 import { type CodedError, commaList, type RepositoryName } from "../base/index.ts";
+import type { RequestContext } from "../policy/index.ts";
 import type { MethodRoute } from "../proto/index.ts";
 import type { Backchannel } from "./sidechannel/backchannel.ts";
 
@@ -35,6 +36,8 @@ export interface ServerCall {
   repository: RepositoryName | undefined;
   /** Whether the call reads the quarantine of a push that waits for it. */
   isCallback?: boolean;
+  /** Set once the call has passed the pipeline. */
+  context?: RequestContext | undefined;
   correlationId: string;
   /** The greatest age of the answer that the caller accepts, if it sets one. */
   maxStalenessMs: number | undefined;
@@ -50,6 +53,9 @@ export type CallStep = (call: ServerCall) => Promise<void>;
 
 /** Puts a step before `next`. Called once for each method, so that calls do not repeat what depends only on the method. */
 export type Interceptor = (method: RpcMethod, next: CallStep) => CallStep;
+
+/** The routing step of a method. It relays a call and resolves with true, throws a redirect, or resolves with false if this node serves the call. */
+export type Router = (method: RpcMethod) => (call: ServerCall, repository: RepositoryName) => Promise<boolean>;
 
 /** The value of a request metadata key; undefined if the key is absent. The platform joins repeated values with commas. */
 export function metadataText(metadata: IncomingHttpHeaders, key: string): string | undefined {

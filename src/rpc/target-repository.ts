@@ -1,5 +1,6 @@
 import { CodedError, checkRelativePath, type RequestedRepository } from "../base/index.ts";
 import type { Repository__Output } from "../proto/gen/gitaly/Repository.ts";
+import { type MethodRoute, valueAt } from "../proto/index.ts";
 
 /**
  * Checks the repository that a request names. `storageNames` lists this node's storages. Errors: `invalid_argument`,
@@ -17,6 +18,14 @@ export function targetRepository(
   checkStorageName(storageName, storageNames);
   const name = { storageName, relativePath: checkRelativePath(relativePath) };
   return path === "" ? name : { ...name, quarantine: { path, isAlone: gitAlternateObjectDirectories.length === 0 } };
+}
+
+/** Checks the repository by which a call is routed and limited. Errors: those of `targetRepository`. */
+export function targetOf(first: object, { target = [], fallback }: MethodRoute, storageNames: readonly string[]): RequestedRepository {
+  const at = (path: readonly string[]) => valueAt(first, path) as Repository__Output | null;
+  const storageName = at(target)?.storageName;
+  const isForeign = !!storageName && !storageNames.includes(storageName);
+  return targetRepository(at(isForeign && fallback ? fallback : target), storageNames);
 }
 
 /** Checks that this node has the storage. Errors: `invalid_argument`. */

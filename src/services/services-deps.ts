@@ -1,4 +1,4 @@
-import type { Operation, RepositoryTokens, Visitor } from "../access/index.ts";
+import type { RepositoryTokens } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import type { Sink } from "../backup/index.ts";
 import type { Clock, CodedError, Late, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
@@ -123,8 +123,6 @@ export interface ServicesDeps {
   readonly smartHttp: SmartHttp;
   /** Git over connections that stay open, such as SSH. */
   readonly conversations: Conversations;
-  /** Decides as over HTTP what a user may do whose key SSH has accepted. Errors: `permission_denied`, `node_unavailable`. */
-  admitSshUser(user: string, address: string, operation: Operation, signal: AbortSignal): Promise<Visitor>;
   /** Whether git over HTTP needs a password or token. */
   asksForPasswords(): boolean;
   /** The tokens with which git over HTTP opens single repositories. */

@@ -1,28 +1,24 @@
 import type { IncomingHttpHeaders } from "node:http";
-import type { Caller, KnownRepository } from "../base/index.ts";
+import type { Code, KnownRepository, RepositoryName } from "../base/index.ts";
+import type { AdmittedRequest, RequestContext, RoutePolicy } from "../policy/index.ts";
 
 /** A request for a page or for the JSON API. */
-export interface WebRequest {
+export interface WebRequest extends AdmittedRequest {
   readonly method: string;
-  /** Undefined if the request is about the node. */
-  readonly repository: KnownRepository | undefined;
   /** What follows `/-/` in the URL, not decoded. "" stands for the start page. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly headers: IncomingHttpHeaders;
-  /** Who asks, as far as the node knows. */
-  readonly caller: Caller;
   /** Whether the node checks passwords. */
   readonly isGuarded: boolean;
   /** What the client's URLs on this node begin with, for example `http://127.0.0.1:8076`. */
   readonly baseUrl: string;
-  readonly signal: AbortSignal;
   /** Aborts when the node stops. An answer without an end of its own ends then. */
   readonly closing: AbortSignal;
   /** The body, inflated if it is compressed. */
   body(): AsyncIterable<Uint8Array>;
-  /** Lets the caller do this too, and says who that is. Errors: `unauthenticated`, `permission_denied`, `node_unavailable` if nobody can decide now. */
-  admit(access: "read" | "write", repository: KnownRepository): Promise<Caller>;
+  /** Takes the request through the pipeline again, to create the repository that its body names. Errors: those of `Pipeline.run`. */
+  create(policy: RoutePolicy, name: RepositoryName, work: (context: RequestContext) => Promise<void>): Promise<void>;
   /** Whether the caller may do this too. Errors: `unauthenticated` for a wrong password, `node_unavailable` if nobody can decide now. */
   may(access: "read" | "write", repository: KnownRepository): Promise<boolean>;
 }
@@ -38,11 +34,7 @@ export interface WebAnswer {
 
 /** How one kind of request is answered. */
 export interface WebRoute {
-  /**
-   * What the caller must be allowed to do with the repository, or with the node. `anything`: everybody may ask, and `serve` decides what each
-   * caller sees.
-   */
-  readonly access: "read" | "write" | "anything";
+  readonly policy: RoutePolicy;
   /**
    * The answer has no end of its own: it goes on until the client leaves or `closing` aborts. Few of them run at once, and nobody waits for them.
    * Default: false.
@@ -54,6 +46,7 @@ export interface WebRoute {
 /** Why a request got no answer of its route. */
 export interface WebFailure {
   readonly status: number;
+  readonly code: Code;
   /** One line that says what to do. */
   readonly message: string;
 }

@@ -9,6 +9,7 @@ import { noMetrics } from "../../src/observability/index.ts";
 import { EchoSmartHttp } from "../support/echo-smart-http.ts";
 import { ask, raw } from "../support/http-ask.ts";
 import { startGateway } from "../support/start-gateway.ts";
+import { testPipeline } from "../support/test-pipeline.ts";
 
 const get = (target: string) => `GET ${target} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n`;
 const uploadPack = { "Content-Type": "application/x-git-upload-pack-request" };
@@ -241,7 +242,10 @@ describe("bodies", () => {
     };
     await using gateway = await startGateway(smartHttp, { maxInflatedBytes: 1_000_000 });
     expect(await post(gateway.port, gzipSync(Buffer.alloc(900_000)), "gzip")).toMatchObject({ status: 200, body: "900000" });
-    expect(await post(gateway.port, gzipSync(Buffer.alloc(50_000_000)), "gzip")).toMatchObject({ status: 413 });
+    expect(await post(gateway.port, gzipSync(Buffer.alloc(50_000_000)), "gzip")).toMatchObject({
+      status: 200,
+      body: expect.stringContaining("ERR request body is too large once inflated"),
+    });
   });
 
   test("may be chunked, may wait for 100-continue, and may pause", async () => {
@@ -335,7 +339,11 @@ test("a request that a limit refuses is in the audit log", async () => {
     { clock: systemClock, metrics: noMetrics },
   );
   const events: AuditEvent[] = [];
-  await using gateway = await startGateway(new EchoSmartHttp(), {}, { limits, audit: { write: (event) => events.push(event) } });
+  await using gateway = await startGateway(
+    new EchoSmartHttp(),
+    {},
+    { pipeline: testPipeline({ limits, audit: { write: (event) => events.push(event) } }) },
+  );
   for (let i = 0; i < 2; i++) await ask(gateway.port, "/a/git-receive-pack", { headers: receivePack, body: "0000" });
   const repository = { storageName: "default", relativePath: "a" };
   const error = expect.objectContaining({ code: "limit_exceeded" }) as Error;

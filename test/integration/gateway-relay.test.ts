@@ -46,7 +46,7 @@ test("a request with credentials is answered by the owner, which sees the person
   await using far = await owner();
   await using near = await entry([far.url]);
   far.smartHttp.answer = ({ request }, body) => {
-    request.onStale?.(1500);
+    request.onOpen?.({ staleMs: 1500 });
     return body;
   };
   expect(await ask(near.port, refs, { headers: { authorization, "Git-Protocol": "version=2" } })).toMatchObject({
@@ -137,7 +137,7 @@ test("an owner may answer before it has read everything", async () => {
   const body = Buffer.alloc(20_000_000);
   for (let i = 0; i < 2; i++) {
     const answer = await ask(near.port, "/a/git-receive-pack", { headers: pack, body });
-    expect(answer).toMatchObject({ status: 413, body: "this push is too large\n" });
+    expect(answer).toMatchObject({ status: 200, body: expect.stringContaining("this push is too large") });
   }
 });
 

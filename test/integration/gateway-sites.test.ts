@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { HttpAccess, type HttpPost } from "../../src/access/index.ts";
 import { CodedError } from "../../src/base/index.ts";
 import type { GatewayDeps, GatewayOptions } from "../../src/gateway/index.ts";
+import { unlimitedRead } from "../../src/policy/index.ts";
 import type { MemberView } from "../../src/routing/index.ts";
 import type { WebRequest, WebSite } from "../../src/web/index.ts";
 import { EchoSmartHttp } from "../support/echo-smart-http.ts";
@@ -22,7 +23,7 @@ class EchoSite implements WebSite {
     if (!ofRepository && !/^(write|read|all)?$/.test(path)) return undefined;
     const access = path.startsWith("write") ? ("write" as const) : path === "all" ? ("anything" as const) : ("read" as const);
     return {
-      access,
+      policy: { ...unlimitedRead, access },
       serve: async (request: WebRequest) => {
         this.seen.push(request);
         if (path === "fail") throw new CodedError("not_found", "there is no such file");

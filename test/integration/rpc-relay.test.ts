@@ -8,7 +8,6 @@ import { noMetrics } from "../../src/observability/index.ts";
 import { serviceDefinitions } from "../../src/proto/index.ts";
 import type { CallContext, ServiceMap } from "../../src/rpc/index.ts";
 import { frameOf } from "../../src/rpc/wire/message-reader.ts";
-import { callerOf } from "../../src/services/caller-of.ts";
 import { BackchannelClient } from "../support/backchannel-client.ts";
 import { deferred } from "../support/deferred.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";
@@ -87,11 +86,9 @@ test("metadata, the client's address, the deadline and the owner's error pass th
   const calling = client.call(read, { repository }, { "grpc-timeout": "500S", username: "ada", "x-gitlab-correlation-id": "c1" });
   calling.catch(() => {});
   const { call, reason } = await seen.promise;
-  expect(callerOf(call)).toMatchObject({ user: "ada", correlationId: "c1" });
+  expect(call.caller).toMatchObject({ user: "ada", correlationId: "c1", address: "127.0.0.1" });
   expect(Number.parseInt(call.metadata("grpc-timeout") ?? "", 10)).toBeGreaterThan(400_000);
-  expect(callerOf({ ...{ method: read, correlationId: "" }, peer: "192.0.2.1:1", metadata: (key) => call.metadata(key) }).address).toBe(
-    "127.0.0.1",
-  );
+  expect(call.metadata("gitaly-relayed")).toContain("127.0.0.1");
   await client[Symbol.asyncDispose]();
   expect(CodedError.is(await reason, "cancelled")).toBe(true);
 });

@@ -7,6 +7,7 @@ import { type MemberInfo, type MemberView, ReadSpread } from "../../src/routing/
 import { createRpcServer, type NodeState, type RpcOptions, type RpcServer, type ServiceMap } from "../../src/rpc/index.ts";
 import { MemberViews } from "../../src/server/membership/member-view.ts";
 import { watchRing } from "../../src/services/cluster/watch-ring.ts";
+import { testPipeline } from "./test-pipeline.ts";
 
 /** A node with a real gRPC server and a view of the cluster that the test sets. */
 interface RpcNode {
@@ -103,12 +104,15 @@ async function startNode(name: string, services: ServiceMap, ring: Ring, options
   };
   const cluster = { WatchRing: watchRing({ routingView: () => views.current, onViewChange: (listener) => views.onChange(listener) }) };
   const metrics = options.metrics ?? noMetrics;
+  const limits = new CallLimits({ ...noCallLimits, ...options.limits }, { clock: systemClock, metrics });
   const server = await createRpcServer(options.rpc ?? {}, {
     access: options.access,
     services: { ...recorded(services, handled), "gitaly_gossip.v1.ClusterService": cluster },
     logger: options.logger ?? silentLogger,
     metrics,
-    limits: new CallLimits({ ...noCallLimits, ...options.limits }, { clock: systemClock, metrics }),
+    limits,
+    pipeline: testPipeline({ limits }),
+    admitSshUser: async (user, address) => ({ user, address }),
     clock: systemClock,
     random: systemRandom,
     view: () => node.view,

@@ -93,6 +93,9 @@ const noWishes = {
   consistency: undefined,
   metadata: () => undefined,
   setTrailer: () => {},
+  caller: { user: "", address: "127.0.0.1", action: "test", correlationId: "c1" },
+  onOpen: () => {},
+  onDenied: () => {},
 };
 
 /** In-memory versions of the parts that the services use. Tests set and observe them. */
@@ -149,7 +152,6 @@ export class ServicesFixture {
       smartHttp: createSmartHttp(repositories),
       openLargeFile: async () => undefined,
       asksForPasswords: () => this.asksForPasswords,
-      admitSshUser: async (user, address) => ({ user, address }),
       conversations: createConversations(repositories, { clock: this.clock }),
       standalone: false,
       storageNames: ["default"],

@@ -5,6 +5,7 @@ import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { SmartHttp } from "../../src/repository/index.ts";
 import { openAccess } from "./http-users.ts";
 import { memberInfo, memberView } from "./member-view.ts";
+import { testPipeline } from "./test-pipeline.ts";
 
 /** Creates a gateway that does not listen yet. It owns all repositories unless `deps` differ. */
 export async function makeGateway(
@@ -26,7 +27,7 @@ export async function makeGateway(
       clock: systemClock,
       logger: silentLogger,
       metrics,
-      limits: new CallLimits(noCallLimits, { clock: systemClock, metrics }),
+      pipeline: testPipeline({ limits: new CallLimits(noCallLimits, { clock: systemClock, metrics }) }),
       ...deps,
     },
   );

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CodedError, packageRoot } from "../../base/index.ts";
+import { openPolicy } from "../../policy/index.ts";
 import type { Pages } from "../page.ts";
 
 const types: Readonly<Record<string, string>> = {
@@ -24,7 +25,7 @@ export function assetUrl(name: string): string {
 
 export const assetPages: Pages = {
   assets: {
-    access: "anything",
+    policy: openPolicy,
     serve: async (_request, rest) => {
       const name = rest.slice(rest.indexOf("/") + 1);
       const file = files.get(name);

@@ -4,7 +4,7 @@ import { documentAnswer } from "./document.tsx";
 
 /** A page that says why there is no other one. */
 export function failurePage(
-  { status, message }: WebFailure,
+  { status, message }: Pick<WebFailure, "status" | "message">,
   about: { readonly repository?: KnownRepository | undefined } = {},
 ): Promise<WebAnswer> {
   return documentAnswer(

@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { CodedError, checkRelativePath } from "../../base/index.ts";
+import { localRead } from "../../policy/index.ts";
 import type { WebAnswer, WebRequest } from "../../web/index.ts";
 import { documentAnswer } from "../layout/document.tsx";
 import { pageUrl } from "../layout/page-url.ts";
@@ -12,16 +13,16 @@ import { OwnersView } from "./owners-view.tsx";
 
 /** The pages about the nodes. */
 export const clusterPages: Pages = {
-  cluster: { access: "read", serve: clusterPage },
+  cluster: { policy: localRead, serve: clusterPage },
   events: {
-    access: "read",
+    policy: localRead,
     endless: true,
     serve: async (request, _rest, deps) => ({
       headers: { "Content-Type": "text/event-stream", "X-Accel-Buffering": "no" },
       body: clusterNews(request, deps),
     }),
   },
-  route: { access: "read", serve: routePage },
+  route: { policy: localRead, serve: routePage },
 };
 
 async function clusterPage(_request: WebRequest, _rest: string, { cluster }: PagesDeps): Promise<WebAnswer> {

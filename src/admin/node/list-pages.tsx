@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { CodedError } from "../../base/index.ts";
+import { openPolicy } from "../../policy/index.ts";
 import type { RepositoryInfo } from "../../repository/index.ts";
 import type { WebAnswer, WebRequest } from "../../web/index.ts";
 import { documentAnswer } from "../layout/document.tsx";
@@ -155,7 +156,7 @@ function RepositoryTable({ storageName, found: { shown }, deps: { clock, storage
 }
 
 export const listPages: Pages = {
-  "": { access: "anything", serve: listPage },
-  new: { access: "anything", serve: newPage },
-  create: { method: "POST", access: "anything", serve: createPage },
+  "": { policy: openPolicy, serve: listPage },
+  new: { policy: openPolicy, serve: newPage },
+  create: { method: "POST", policy: { ...openPolicy, audit: "change" }, serve: createPage },
 };

@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { CodedError, checkRelativePath, displayText } from "../../base/index.ts";
+import { writePolicy } from "../../policy/index.ts";
 import { defaultHead } from "../../refs/index.ts";
 import type { WebAnswer, WebRequest } from "../../web/index.ts";
 import { documentAnswer } from "../layout/document.tsx";
@@ -74,8 +75,10 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
   const name = { storageName: storageOf(form, deps.storageNames), relativePath: path };
   try {
     checkRelativePath(path);
-    const caller = await request.admit("write", name);
-    await repositories.create(name, { objectFormat: "sha1", head: defaultHead, headChosen: false }, signal, caller);
+    // No node has a new repository cached, so there is no owner to prefer.
+    await request.create({ ...writePolicy("RepositoryService/CreateRepository"), routed: false }, name, ({ caller }) =>
+      repositories.create(name, { objectFormat: "sha1", head: defaultHead, headChosen: false }, signal, caller),
+    );
   } catch (error) {
     const problem = problemWith(error);
     if (problem === undefined) throw error;

@@ -1,3 +1,4 @@
+import { readPolicy, unlimitedRead } from "../../policy/index.ts";
 import type { Pages } from "../page.ts";
 import { changesPage } from "./history/changes-page.tsx";
 import { commitPage } from "./history/commit-page.tsx";
@@ -7,10 +8,10 @@ import { refsPage } from "./history/refs-page.tsx";
 
 /** The pages that show how a repository came to be what it is. */
 export const historyPages: Pages = {
-  commits: { access: "read", serve: commitsPage },
-  commit: { access: "read", serve: commitPage },
-  compare: { access: "read", serve: comparePage },
+  commits: { policy: readPolicy("CommitService/ListCommits"), serve: commitsPage },
+  commit: { policy: readPolicy("DiffService/CommitDiff"), serve: commitPage },
+  compare: { policy: readPolicy("DiffService/CommitDiff"), serve: comparePage },
   branches: refsPage("branches"),
   tags: refsPage("tags"),
-  changes: { access: "read", serve: changesPage },
+  changes: { policy: unlimitedRead, serve: changesPage },
 };

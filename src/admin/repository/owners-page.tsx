@@ -1,18 +1,20 @@
+import { unlimitedRead } from "../../policy/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import type { WebAnswer, WebRequest } from "../../web/index.ts";
 import { documentAnswer } from "../layout/document.tsx";
 import { OwnersView } from "../node/owners-view.tsx";
 import type { Pages } from "../page.ts";
 import type { PagesDeps } from "../pages-deps.ts";
 import { RepositoryFrame } from "./repository-frame.tsx";
-import { openNewest, repositoryOf } from "./repository-view.ts";
+import { repositoryOf } from "./repository-view.ts";
 
 /** The page that says which nodes serve a repository. */
-export const ownersPages: Pages = { owners: { access: "read", serve: ownersPage } };
+export const ownersPages: Pages = { owners: { policy: unlimitedRead, serve: ownersPage } };
 
 async function ownersPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
   const repository = repositoryOf(request);
   // Nobody learns from this page whether a repository exists.
-  await using _version = await openNewest(request, deps);
+  await using _version = await openForRead(deps, repository, request);
   const { cluster } = deps;
   const { clusterId } = await cluster.read();
   return await documentAnswer(

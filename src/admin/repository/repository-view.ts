@@ -1,6 +1,6 @@
 import { type ByteString, CodedError, type KnownRepository, type Late } from "../../base/index.ts";
 import { splitRefAndPath } from "../../content/index.ts";
-import { openForCaller, type Repositories, type RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type Repositories, type RepositoryVersion } from "../../repository/index.ts";
 import { decodeBytes, type WebRequest } from "../../web/index.ts";
 
 /** The newest version of a repository, and what an address such as `main/src/a.c` names in it. Dispose it when the page is made. */
@@ -21,17 +21,11 @@ interface OpenDeps {
   readonly repositories: Pick<Late<Repositories>, "value">;
 }
 
-/** Opens the newest version of a request's repository, if the caller's token is for it. Errors: those of `openForCaller`. */
-export async function openNewest(request: WebRequest, { repositories }: OpenDeps): Promise<RepositoryVersion> {
-  const { signal, caller } = request;
-  return await openForCaller({ repositories }, { name: repositoryOf(request), signal, caller });
-}
-
-/** Opens the repository of a request. `rest` is `REVISION/PATH` as it stands in the address. Errors: `not_found`, those of `openNewest`. */
+/** Opens the repository of a request. `rest` is `REVISION/PATH` as it stands in the address. Errors: `not_found`, those of `openForRead`. */
 export async function openView(request: WebRequest, rest: string, deps: OpenDeps): Promise<RepositoryView> {
   const repository = repositoryOf(request);
   const text = decodeBytes(rest);
-  const version = await openNewest(request, deps);
+  const version = await openForRead(deps, repository, request);
   try {
     const isDefault = text === "";
     const named = isDefault ? atHead(version.head) : splitRefAndPath(version, text);

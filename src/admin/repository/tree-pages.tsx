@@ -1,3 +1,4 @@
+import { readPolicy } from "../../policy/index.ts";
 import type { Pages } from "../page.ts";
 import { archiveAnswer } from "./files/archive-answer.ts";
 import { blamePage } from "./files/blame-page.tsx";
@@ -6,10 +7,10 @@ import { filePage } from "./files/file-page.tsx";
 import { rawPage } from "./files/raw-page.ts";
 
 export const treePages: Pages = {
-  "": { access: "read", serve: directoryPage },
-  tree: { access: "read", serve: directoryPage },
-  blob: { access: "read", serve: filePage },
-  blame: { access: "read", serve: blamePage },
-  archive: { access: "read", serve: archiveAnswer },
-  raw: { access: "read", serve: rawPage },
+  "": { policy: readPolicy("CommitService/GetTreeEntries"), serve: directoryPage },
+  tree: { policy: readPolicy("CommitService/GetTreeEntries"), serve: directoryPage },
+  blob: { policy: readPolicy("CommitService/TreeEntry"), serve: filePage },
+  blame: { policy: readPolicy("CommitService/RawBlame"), serve: blamePage },
+  archive: { policy: readPolicy("RepositoryService/GetArchive"), serve: archiveAnswer },
+  raw: { policy: readPolicy("CommitService/TreeEntry"), serve: rawPage },
 };

@@ -1,15 +1,18 @@
 import { z } from "zod";
 import { readCommits, walkCommits } from "../../content/index.ts";
+import { readPolicy } from "../../policy/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { jsonAnswer } from "../json-answer.ts";
 import { operation } from "../operation.ts";
 import { cursorAt, cursorInOne, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
 import { placeOf } from "../place.ts";
 import { commitShape, listedCommit, listedCommitShape, wholeCommit } from "../shapes/commit.ts";
-import { commitAt, foundAt, openVersion } from "./open.ts";
+import { commitAt, foundAt } from "./open.ts";
 
 /** Lists a history. */
 export const listCommits = operation({
   id: "listCommits",
+  policy: readPolicy("CommitService/ListCommits"),
   method: "GET",
   address: "/commits/{revision}/{path}",
   pathIsOptional: true,
@@ -18,7 +21,7 @@ export const listCommits = operation({
   answers: { 200: { meaning: "The commits, newest first.", schema: z.array(listedCommitShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const { revision, path } = placeOf(version, request.rest);
     const { oids: [known] = [], offset: skip } = placeAt(query.cursor);
     const { oid } = await commitAt(version, known ?? revision, signal);
@@ -36,12 +39,13 @@ export const listCommits = operation({
 /** Shows a commit. */
 export const readCommit = operation({
   id: "readCommit",
+  policy: readPolicy("CommitService/FindCommit"),
   method: "GET",
   address: "/commit/{revision}",
   summary: "Show a commit",
   answers: { 200: { meaning: "The commit.", schema: commitShape } },
   serve: async (request, deps) => {
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const place = placeOf(version, request.rest.replaceAll("/", "%2F"));
     const commit = await foundAt(place, ({ revision }) => version.readObject(revision, { as: "commit" }, request.signal));
     return jsonAnswer(wholeCommit(commit.oid, commit.content));

@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { type ChangedFile, changedFiles, rawDifferences } from "../../content/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { readPolicy } from "../../policy/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { operation } from "../operation.ts";
 import { cursorAt, cursorInTwo, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
 import { oidShape } from "../shapes/commit.ts";
 import { shownMode } from "../shapes/entry.ts";
 import { shownText, textShape } from "../shapes/text.ts";
-import { openVersion } from "./open.ts";
 import { type ComparedTrees, rangeDoc, treeOidAt, treesOf } from "./range.ts";
 
 const statuses = { A: "added", C: "copied", D: "deleted", M: "modified", R: "renamed", T: "retyped" } as const;
@@ -29,6 +29,7 @@ const changeShape = z
 /** Lists changed files. */
 export const compare = operation({
   id: "compare",
+  policy: readPolicy("DiffService/FindChangedPaths"),
   method: "GET",
   address: "/compare/{range}/{path}",
   pathIsOptional: true,
@@ -38,7 +39,7 @@ export const compare = operation({
   answers: { 200: { meaning: "The files, sorted by path.", schema: z.array(changeShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const { oids, offset } = placeAt(query.cursor);
     const found = await treesOf(version, request.rest, signal);
     const [oldTree = found.oldTree, newTree = found.newTree] = await Promise.all(oids.map((oid) => treeOidAt(version, oid, signal)));
@@ -58,6 +59,7 @@ export const compare = operation({
 /** Shows what changed in files. */
 export const diff = operation({
   id: "diff",
+  policy: readPolicy("DiffService/RawDiff"),
   method: "GET",
   address: "/diff/{range}/{path}",
   pathIsOptional: true,
@@ -65,7 +67,7 @@ export const diff = operation({
   description: rangeDoc,
   answers: { 200: { meaning: "A patch for `git apply`." } },
   serve: async (request, deps) => {
-    const version = await openVersion(request, deps);
+    const version = await openForRead(deps, request.repository, request);
     try {
       const trees = await treesOf(version, request.rest, request.signal);
       const headers = { "Content-Type": "text/plain", "X-Content-Type-Options": "nosniff" };

@@ -1,15 +1,18 @@
 import { z } from "zod";
 import { walkTree } from "../../content/index.ts";
+import { readPolicy } from "../../policy/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { nameDoc, nameFilter } from "../name-filter.ts";
 import { operation } from "../operation.ts";
 import { cursorAt, cursorInOne, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
 import { placeOf } from "../place.ts";
 import { entryShape, shownEntry } from "../shapes/entry.ts";
-import { checkTree, foundAt, openVersion } from "./open.ts";
+import { checkTree, foundAt } from "./open.ts";
 
 /** Finds files by their names. */
 export const findFiles = operation({
   id: "findFiles",
+  policy: readPolicy("CommitService/ListFiles"),
   method: "GET",
   address: "/files/{revision}/{path}",
   pathIsOptional: true,
@@ -18,7 +21,7 @@ export const findFiles = operation({
   answers: { 200: { meaning: "The files and submodules, in git's order.", schema: z.array(entryShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const place = placeOf(version, request.rest);
     const { oids: [known] = [], offset } = placeAt(query.cursor);
     const wish = known === undefined ? ({ as: "tree", path: place.path } as const) : ({ as: "tree" } as const);

@@ -1,16 +1,9 @@
 import { CodedError, toByteString } from "../../base/index.ts";
 import type { ObjectInfo } from "../../git/index.ts";
-import { openForCaller, type RepositoryVersion } from "../../repository/index.ts";
-import type { ApiDeps } from "../api-deps.ts";
+import type { RepositoryVersion } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
-import type { ApiRequest } from "../operation.ts";
 import { type Place, revisionNamed } from "../place.ts";
 import { shownText } from "../shapes/text.ts";
-
-/** Opens the newest version of the request's repository. Errors: those of `openForCaller`. */
-export function openVersion({ repository, signal, caller }: ApiRequest, { repositories }: ApiDeps): Promise<RepositoryVersion> {
-  return openForCaller({ repositories }, { name: repository, signal, caller });
-}
 
 /** The failure for a name that leads to nothing. */
 function nothingAt({ revision, path }: Place): ApiFailure {

@@ -1,9 +1,11 @@
 import { readBlobPart } from "../../content/index.ts";
+import { readPolicy } from "../../policy/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { answerFrom, fileAnswer, type Part } from "../../web/index.ts";
 import { ApiFailure } from "../api-failure.ts";
 import { operation } from "../operation.ts";
 import { placeOf } from "../place.ts";
-import { foundAt, openVersion } from "./open.ts";
+import { foundAt } from "./open.ts";
 
 /** A browser that opens a file of a repository must not take it for a page of the node. */
 const rawHeaders = {
@@ -15,6 +17,7 @@ const rawHeaders = {
 /** Reads a file. */
 export const readFile = operation({
   id: "readFile",
+  policy: readPolicy("CommitService/TreeEntry"),
   method: "GET",
   address: "/raw/{revision}/{path}",
   summary: "Read a file",
@@ -24,7 +27,7 @@ export const readFile = operation({
     206: { meaning: "The requested byte range.", headers: ["Content-Range", "ETag"] },
   },
   serve: async (request, deps) =>
-    await answerFrom(await openVersion(request, deps), async (version) => {
+    await answerFrom(await openForRead(deps, request.repository, request), async (version) => {
       const { rest, signal } = request;
       const blob = await foundAt(placeOf(version, rest), ({ revision, path }) => version.describeObject(revision, { path }, signal));
       const { type, oid, sizeBytes } = blob;

@@ -1,11 +1,13 @@
 import { z } from "zod";
 import { endOfTurn } from "../../base/index.ts";
 import { parseTree, typeOfMode } from "../../git/index.ts";
+import { readPolicy } from "../../policy/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { operation } from "../operation.ts";
 import { cursorAt, cursorInOne, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
 import { placeOf } from "../place.ts";
 import { entryShape, shownEntry } from "../shapes/entry.ts";
-import { checkTree, foundAt, openVersion } from "./open.ts";
+import { checkTree, foundAt } from "./open.ts";
 
 /** So many entries are read before others have their turn. */
 const entriesPerTurn = 4096;
@@ -13,6 +15,7 @@ const entriesPerTurn = 4096;
 /** Lists a directory. */
 export const listTree = operation({
   id: "listTree",
+  policy: readPolicy("CommitService/GetTreeEntries"),
   method: "GET",
   address: "/tree/{revision}/{path}",
   pathIsOptional: true,
@@ -21,7 +24,7 @@ export const listTree = operation({
   answers: { 200: { meaning: "The entries, in git's order.", schema: z.array(entryShape), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const place = placeOf(version, request.rest);
     const { oids: [known] = [], offset } = placeAt(query.cursor);
     const wish = known === undefined ? ({ as: "tree", path: place.path } as const) : ({ as: "tree" } as const);

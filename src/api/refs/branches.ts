@@ -1,12 +1,13 @@
 import { z } from "zod";
+import { readPolicy, writePolicy } from "../../policy/index.ts";
 import { zeroOid } from "../../refs/index.ts";
+import { openForRead, openForWrite } from "../../repository/index.ts";
 import { jsonAnswer } from "../json-answer.ts";
 import { type Operation, operation } from "../operation.ts";
 import { addressOf } from "../page.ts";
-import { openVersion } from "../reads/open.ts";
 import { oidShape } from "../shapes/commit.ts";
 import { givenBytes, givenText, oneForm, shownText, textShape } from "../shapes/text.ts";
-import { beginWrite, changeRef } from "./change-ref.ts";
+import { changeRef } from "./change-ref.ts";
 import { refAt, targetOf } from "./ref-kind.ts";
 import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operations.ts";
 
@@ -25,12 +26,13 @@ const branches: DescribedKind = {
 
 const readBranch = operation({
   id: "readBranch",
+  policy: readPolicy("RefService/FindBranch"),
   method: "GET",
   address: "/branches/{name}",
   summary: "Show a branch",
   answers: { 200: { meaning: "The branch.", schema: branchShape } },
   serve: async (request, deps) => {
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     return jsonAnswer(branches.show(version, refAt(version, branches, request.rest)));
   },
 });
@@ -42,6 +44,7 @@ const newBranch = z.strictObject({
 
 const createBranch = operation({
   id: "createBranch",
+  policy: writePolicy("OperationService/UserCreateBranch"),
   method: "POST",
   address: "/branches",
   summary: "Create a branch",
@@ -49,7 +52,7 @@ const createBranch = operation({
   answers: { 201: { meaning: "The branch.", schema: branchShape, headers: ["Location"] } },
   serve: async (request, deps) => {
     const { body, signal } = request;
-    await using write = await beginWrite(request, deps);
+    await using write = await openForWrite(deps, request.repository, request);
     const { base } = write;
     const name = givenBytes(body, "name") ?? "";
     const { oid } = await targetOf(base, branches, body.target, signal);

@@ -1,10 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { NewObject } from "../../git/index.ts";
 import type { RefProblem, RefUpdate } from "../../refs/index.ts";
-import { HooksRefused, pushRef, RefRefused, type RepositoryWrite, writeForCaller } from "../../repository/index.ts";
-import type { ApiDeps } from "../api-deps.ts";
+import { HooksRefused, pushRef, RefRefused, type RepositoryWrite } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
-import type { ApiRequest } from "../operation.ts";
 import { shownText } from "../shapes/text.ts";
 
 const problems: Readonly<Record<RefProblem, readonly [status: number, message: string]>> = {
@@ -18,11 +16,6 @@ const problems: Readonly<Record<RefProblem, readonly [status: number, message: s
   "bad object": [400, "a new object fails git's fsck"],
   other: [409, "the ref cannot be updated"],
 };
-
-/** Begins a write to the request's repository. Errors: those of `writeForCaller`. */
-export function beginWrite({ repository, signal, caller }: ApiRequest, { repositories, audit }: ApiDeps): Promise<RepositoryWrite> {
-  return writeForCaller({ repositories, audit }, { name: repository, signal, caller });
-}
 
 /** Moves a ref as a push does. Errors: `ApiFailure`, those of `pushRef`. */
 export async function changeRef(
@@ -43,10 +36,13 @@ export function explained(error: unknown): unknown {
   if (error instanceof RefRefused) {
     const [status, message] = problems[error.problem];
     const { reason } = error.fields;
-    return new ApiFailure(status, message, { details: { ...shownText("ref", error.update.ref), ...(reason ? { reason } : {}) } });
+    return new ApiFailure(status, message, {
+      ...(error.problem === "exists" && { code: "already_exists" }),
+      details: { ...shownText("ref", error.update.ref), ...(reason ? { reason } : {}) },
+    });
   }
   if (!CodedError.is(error, "outcome_unknown")) return error;
-  return new ApiFailure(503, "outcome unknown; read the ref before you retry");
+  return new ApiFailure(503, "outcome unknown; read the ref before you retry", { code: error.code });
 }
 
 function ofHooks({ refusal, update, text }: HooksRefused): ApiFailure {

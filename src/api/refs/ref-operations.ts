@@ -1,14 +1,14 @@
 import { z } from "zod";
+import { readPolicy, writePolicy } from "../../policy/index.ts";
 import { type RefEntry, zeroOid } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, openForWrite, type RepositoryVersion } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
 import { jsonAnswer } from "../json-answer.ts";
 import { nameDoc } from "../name-filter.ts";
 import { type Operation, operation } from "../operation.ts";
 import { pageAnswer, pageHeaders, pageQuery } from "../page.ts";
-import { openVersion } from "../reads/open.ts";
 import { oidShape } from "../shapes/commit.ts";
-import { beginWrite, changeRef } from "./change-ref.ts";
+import { changeRef } from "./change-ref.ts";
 import { readRefs } from "./read-refs.ts";
 import { type RefKind, refAt, targetOf } from "./ref-kind.ts";
 
@@ -25,13 +25,14 @@ const expectedDoc = "The expected current id; on a mismatch the request fails wi
 export function listRefs(kind: DescribedKind): Operation {
   return operation({
     id: kind.title === "Branch" ? "listBranches" : "listTags",
+    policy: readPolicy(kind.title === "Branch" ? "RefService/FindLocalBranches" : "RefService/FindAllTags"),
     method: "GET",
     address: `/${kind.address}`,
     summary: `List ${kind.address}`,
     query: z.strictObject({ ...pageQuery(/^[\w-]*$/), name: z.string().max(1000).optional().describe(nameDoc) }),
     answers: { 200: { meaning: "Sorted by name.", schema: z.array(kind.shape), headers: pageHeaders } },
     serve: async (request, deps) => {
-      await using version = await openVersion(request, deps);
+      await using version = await openForRead(deps, request.repository, request);
       const { found, next } = await readRefs(version, kind.prefix, request.query);
       const shown = found.map((ref) => kind.show(version, ref));
       return pageAnswer(request, shown, next, deps);
@@ -44,6 +45,7 @@ export function moveRef(kind: DescribedKind): Operation {
   const target = z.string().max(4096).describe("The new target: any revision.");
   return operation({
     id: `move${kind.title}`,
+    policy: writePolicy(kind.title === "Branch" ? "OperationService/UserUpdateBranch" : "RefService/UpdateReferences"),
     method: "PATCH",
     address: `/${kind.address}/{name}`,
     summary: `Move a ${kind.title.toLowerCase()}`,
@@ -52,7 +54,7 @@ export function moveRef(kind: DescribedKind): Operation {
     answers: { 200: { meaning: "The updated ref.", schema: kind.shape } },
     serve: async (request, deps) => {
       const { body, signal } = request;
-      await using write = await beginWrite(request, deps);
+      await using write = await openForWrite(deps, request.repository, request);
       const ref = refAt(write.base, kind, request.rest);
       checkTarget(ref, body.expected_target);
       const { oid } = await targetOf(write.base, kind, body.target, signal);
@@ -66,13 +68,14 @@ export function moveRef(kind: DescribedKind): Operation {
 export function deleteRef(kind: DescribedKind): Operation {
   return operation({
     id: `delete${kind.title}`,
+    policy: writePolicy(`OperationService/UserDelete${kind.title}`),
     method: "DELETE",
     address: `/${kind.address}/{name}`,
     summary: `Delete a ${kind.title.toLowerCase()}`,
     query: z.strictObject({ expected_target: oidShape(expectedDoc).optional() }),
     answers: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.shape } },
     serve: async (request, deps) => {
-      await using write = await beginWrite(request, deps);
+      await using write = await openForWrite(deps, request.repository, request);
       const { base } = write;
       const ref = refAt(base, kind, request.rest);
       checkTarget(ref, request.query.expected_target);

@@ -3,16 +3,17 @@ import { type ByteString, withoutEnd } from "../../base/index.ts";
 import { objectHeaders } from "../../content/index.ts";
 import { type Signature, signatureLine } from "../../edits/index.ts";
 import { type NewObject, type ObjectInfo, objectIdOf } from "../../git/index.ts";
+import { readPolicy, writePolicy } from "../../policy/index.ts";
 import { zeroOid } from "../../refs/index.ts";
+import { openForRead, openForWrite } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
 import { jsonAnswer } from "../json-answer.ts";
 import { type Operation, operation } from "../operation.ts";
 import { addressOf } from "../page.ts";
-import { openVersion } from "../reads/open.ts";
 import { authorShape, signatureBy } from "../shapes/author.ts";
 import { maxMessageBytes, oidShape, personShape, shownPerson } from "../shapes/commit.ts";
 import { givenBytes, givenText, oneForm, shownText, textShape } from "../shapes/text.ts";
-import { beginWrite, changeRef } from "./change-ref.ts";
+import { changeRef } from "./change-ref.ts";
 import { refAt, targetOf } from "./ref-kind.ts";
 import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operations.ts";
 
@@ -39,12 +40,13 @@ const tags: DescribedKind = {
 
 const readTag = operation({
   id: "readTag",
+  policy: readPolicy("RefService/FindTag"),
   method: "GET",
   address: "/tags/{name}",
   summary: "Show a tag",
   answers: { 200: { meaning: "The tag.", schema: wholeTagShape } },
   serve: async (request, deps) => {
-    await using version = await openVersion(request, deps);
+    await using version = await openForRead(deps, request.repository, request);
     const ref = refAt(version, tags, request.rest);
     const shown = tags.show(version, ref);
     const info = await version.describeObject(ref.oid, {}, request.signal);
@@ -65,6 +67,7 @@ const newTag = z.strictObject({
 
 const createTag = operation({
   id: "createTag",
+  policy: writePolicy("OperationService/UserCreateTag"),
   method: "POST",
   address: "/tags",
   summary: "Create a tag",
@@ -79,7 +82,7 @@ const createTag = operation({
     if ((text === undefined) !== (body.author === undefined)) {
       throw new ApiFailure(400, "a tag with a message needs an author, and one without a message has none");
     }
-    await using write = await beginWrite(request, deps);
+    await using write = await openForWrite(deps, request.repository, request);
     const { objectFormat } = write.base;
     const name = givenBytes(body, "name") ?? "";
     const target = await targetOf(write.base, tags, body.target, signal);

@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { type ByteString, withoutEnd } from "../../base/index.ts";
 import { commitFiles, NewContents } from "../../edits/index.ts";
+import { writePolicy } from "../../policy/index.ts";
 import { zeroOid } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForWrite, type RepositoryVersion } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
 import { operation } from "../operation.ts";
 import { commitNamed } from "../reads/open.ts";
-import { beginWrite, explained } from "../refs/change-ref.ts";
+import { explained } from "../refs/change-ref.ts";
 import { maxItems } from "../request-body.ts";
 import { authorShape, signatureBy } from "../shapes/author.ts";
 import { maxMessageBytes } from "../shapes/commit.ts";
@@ -29,6 +30,7 @@ const request = z.strictObject({
 /** Commits changes of files. */
 export const createCommit = operation({
   id: "createCommit",
+  policy: writePolicy("OperationService/UserCommitFiles"),
   method: "POST",
   address: "/commits",
   summary: "Change files in a commit",
@@ -38,7 +40,7 @@ export const createCommit = operation({
   serve: async (request, deps) => {
     const { body, signal } = request;
     const { author, committer = { name: author.name, email: author.email } } = body;
-    await using write = await beginWrite(request, deps);
+    await using write = await openForWrite(deps, request.repository, request);
     const branch = givenBytes(body, "branch") ?? "";
     const ref = `refs/heads/${branch}`;
     const start = await startOf(write.base, ref, body.parent, signal);

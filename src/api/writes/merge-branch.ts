@@ -2,10 +2,12 @@ import { z } from "zod";
 import { type ByteString, toByteString, withoutEnd } from "../../base/index.ts";
 import { isAncestor } from "../../content/index.ts";
 import { type CommitsToMerge, Draft, MergeConflict, mergeCommits } from "../../edits/index.ts";
+import { writePolicy } from "../../policy/index.ts";
+import { openForWrite } from "../../repository/index.ts";
 import { ApiFailure } from "../api-failure.ts";
 import { operation } from "../operation.ts";
 import { commitNamed } from "../reads/open.ts";
-import { beginWrite, changeRef } from "../refs/change-ref.ts";
+import { changeRef } from "../refs/change-ref.ts";
 import { authorShape, signatureBy } from "../shapes/author.ts";
 import { maxMessageBytes } from "../shapes/commit.ts";
 import { givenBytes, givenText, oneForm, shownText } from "../shapes/text.ts";
@@ -25,6 +27,7 @@ const request = z.strictObject({
 /** Merges a branch into another one. */
 export const mergeBranch = operation({
   id: "mergeBranch",
+  policy: writePolicy("OperationService/UserMergeBranch"),
   method: "POST",
   address: "/merges",
   summary: "Merge a branch into another one",
@@ -36,7 +39,7 @@ export const mergeBranch = operation({
   },
   serve: async (request, deps) => {
     const { body, signal } = request;
-    await using write = await beginWrite(request, deps);
+    await using write = await openForWrite(deps, request.repository, request);
     const { base } = write;
     const branch = givenBytes(body, "branch") ?? "";
     const tip = base.refs.get(`refs/heads/${branch}`);

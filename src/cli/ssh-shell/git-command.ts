@@ -4,7 +4,7 @@ export type GitProgram = "upload-pack" | "receive-pack" | "upload-archive";
 /** What a client of SSH asks for. */
 export interface GitSshCommand {
   readonly program: GitProgram;
-  /** As the client has written it, without slashes at the start. */
+  /** As the client has written it, without slashes at the start and one at the end. */
   readonly path: string;
 }
 
@@ -38,5 +38,5 @@ export function parseLargeFilesCommand(line: string): LargeFilesSshCommand | und
 function pathOf(operand: string): string | undefined {
   const inner = quoted.exec(operand)?.[1];
   if (inner === undefined && /[\s'"\\]/.test(operand)) return undefined;
-  return (inner ?? operand).replace(/'\\(['!])'/g, "$1").replace(/^\/+/, "") || undefined;
+  return (inner ?? operand).replace(/'\\(['!])'/g, "$1").replace(/^\/+|\/$/g, "") || undefined;
 }

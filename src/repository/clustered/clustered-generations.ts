@@ -51,6 +51,10 @@ export class ClusteredGenerations implements Generations {
     return this.#deps.storage.repair.paths(signal);
   }
 
+  async idOf({ relativePath }: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
+    return (await this.#deps.storage.newest(relativePath, signal))?.repoId;
+  }
+
   async history(
     { relativePath }: RepositoryName,
     from: number | undefined,
@@ -150,11 +154,12 @@ export class ClusteredGenerations implements Generations {
 }
 
 function changeOf(entry: HistoryEntry | UnreadableEntry): RepositoryChange {
-  if ("unreadable" in entry) return { generation: entry.unreadable, kind: "damaged", actor: "", node: "", writtenAtMs: 0, refs: undefined };
+  if ("unreadable" in entry)
+    return { generation: entry.unreadable, repoId: undefined, kind: "damaged", actor: "", node: "", writtenAtMs: 0, refs: undefined };
   const { generation, changes } = entry;
-  const { n, change, writer, writtenAtMs } = generation;
+  const { n, repoId, change, writer, writtenAtMs } = generation;
   const refs = changes?.map(({ name, before, after }) => ({ name, oldOid: before?.oid, newOid: after?.oid }));
-  return { generation: n, kind: change?.kind ?? "", actor: change?.actor ?? "", node: writer, writtenAtMs, refs };
+  return { generation: n, repoId, kind: change?.kind ?? "", actor: change?.actor ?? "", node: writer, writtenAtMs, refs };
 }
 
 /** Garbage collection has deleted what the generation needs, unless the store lost it. */

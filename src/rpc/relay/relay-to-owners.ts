@@ -1,7 +1,7 @@
 import { Semaphore } from "../../base/index.ts";
 import type { Metrics } from "../../observability/index.ts";
-import type { LimitOptions } from "../interceptors/limit.ts";
-import type { RedirectDeps } from "../interceptors/redirect.ts";
+import type { LimitOptions } from "../call-permits.ts";
+import type { RedirectDeps } from "../redirect.ts";
 import type { RunningCall } from "../running-call.ts";
 import type { Relay } from "./relay.ts";
 

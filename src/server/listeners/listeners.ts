@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { createServer as createTcpServer } from "node:net";
 import { createGrpcAccess, type HttpAccess } from "../../access/index.ts";
 import type { AuditLog } from "../../audit/index.ts";
-import type { Clock, Late, Random } from "../../base/index.ts";
+import type { Clock, KnownRepository, Late, Random } from "../../base/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import { createGateway, type Gateway } from "../../gateway/index.ts";
@@ -11,6 +11,7 @@ import type { LargeFileService } from "../../lfs/index.ts";
 import type { CallLimits } from "../../limits/index.ts";
 import type { NodeTls } from "../../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
+import { Pipeline } from "../../policy/index.ts";
 import type { ReadSpread } from "../../routing/index.ts";
 import { createRpcServer, type RpcServer } from "../../rpc/index.ts";
 import { createServices, type ServicesDeps, tokenAfterChange } from "../../services/index.ts";
@@ -85,7 +86,8 @@ export async function openListeners(
   deps: ListenersDeps,
 ): Promise<Listeners> {
   const { tls } = deps;
-  const rpc = deps.closing.use("grpc", await createGrpc(config, deps), (server) => server.destroy());
+  const pipeline = createPipeline(deps);
+  const rpc = deps.closing.use("grpc", await createGrpc(config, pipeline, deps), (server) => server.destroy());
   const grpc = config.grpc && grpcPort !== undefined ? await listenForGrpc(rpc, config.grpc, grpcPort, avoid) : undefined;
   const grpcs =
     config.grpcOverTls && (await listenOnFree("grpcs", config.grpcOverTls, avoid, (host, port) => rpc.listenForTls({ host, port }, tls)));
@@ -94,7 +96,7 @@ export async function openListeners(
     await rpc.listenOnSocket(config.socketPath);
   }
 
-  const gateway = deps.closing.use("http", await createHttp(config, deps), (server) => server.destroy());
+  const gateway = deps.closing.use("http", await createHttp(config, pipeline, deps), (server) => server.destroy());
   const http = await listenOnFree(
     "http",
     wantedAddress(config.http, keptPorts?.http, avoid),
@@ -108,9 +110,18 @@ export async function openListeners(
   return { rpc, gateway, advertisement: new Advertisement(config, { grpc, grpcs, http, https }, deps.ownHost) };
 }
 
+function createPipeline({ services: { repositories }, limits, audit }: ListenersDeps): Pipeline {
+  const exists = async (name: KnownRepository, signal: AbortSignal) =>
+    name.id === undefined
+      ? await repositories.value.exists(name, signal)
+      : (await repositories.value.generations?.idOf(name, signal)) === name.id;
+  return new Pipeline({ limits, audit, exists });
+}
+
 function createGrpc(
   config: Config,
-  { services, spread, limits, audit, status, clock, random, logger, metrics, tracer, tls }: ListenersDeps,
+  pipeline: Pipeline,
+  { services, spread, limits, httpAccess, status, clock, random, logger, metrics, tracer, tls }: ListenersDeps,
 ): Promise<RpcServer> {
   const { token, transitioning } = config.auth;
   const served = createServices(services);
@@ -119,7 +130,8 @@ function createGrpc(
     { unawareClients: config.routing.unawareClients },
     {
       limits,
-      audit,
+      pipeline,
+      admitSshUser: (...request) => httpAccess.value.admitSshUser(...request),
       clock,
       random,
       logger,
@@ -139,8 +151,8 @@ function createGrpc(
   );
 }
 
-async function createHttp(config: Config, deps: ListenersDeps): Promise<Gateway> {
-  const { services, limits, audit, largeFiles, publicObjects, status, database, clock, logger, metrics } = deps;
+async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDeps): Promise<Gateway> {
+  const { services, largeFiles, publicObjects, status, database, clock, logger, metrics } = deps;
   const { storageNames, node, tokens } = services;
   const access = await openHttpAccess(config, { ...deps, tokens });
   deps.httpAccess.set(access);
@@ -154,8 +166,7 @@ async function createHttp(config: Config, deps: ListenersDeps): Promise<Gateway>
     },
     {
       access,
-      limits,
-      audit,
+      pipeline,
       clock,
       logger,
       metrics,

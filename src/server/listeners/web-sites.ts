@@ -21,13 +21,13 @@ interface WebSitesDeps {
 /** What the HTTP listener serves beside git, the first that has an address first. */
 export function createWebSites({ auth }: Pick<Config, "auth">, deps: WebSitesDeps): readonly WebSite[] {
   const { services, tls, closing, clock, random, logger } = deps;
-  const { repositories, storageNames, audit, memory } = services;
+  const { repositories, storageNames, memory } = services;
   const text = closing.use("text renderer", new TextRenderer({}, { clock, logger }), disposeAsync);
   const lastCommits = closing.use("last commits", new LastCommits({ repositories, clock, logger }), disposeAsync);
   const cluster = new ClusterOverview({ token: auth.token, tls: tls.forCalls }, { services, clock });
   closing.use("cluster overview", cluster, disposeAsync);
   return [
-    createApi({ repositories, storageNames, clock, audit, memory }),
+    createApi({ repositories, storageNames, clock, memory }),
     createPages({ repositories, storageNames, cluster, text, lastCommits, clock, random, logger }),
   ];
 }

@@ -3,11 +3,10 @@ import { generatedHeadBytes, isGenerated, openObject } from "../../content/index
 import type { CheckBlobsGeneratedRequest__Output } from "../../proto/gen/gitaly/CheckBlobsGeneratedRequest.ts";
 import type { CheckBlobsGeneratedResponse } from "../../proto/gen/gitaly/CheckBlobsGeneratedResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
 import { inStep } from "../named-step.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 type Request = CheckBlobsGeneratedRequest__Output;

@@ -2,9 +2,9 @@ import { CodedError, toByteString } from "../../base/index.ts";
 import type { GetBlobRequest__Output } from "../../proto/gen/gitaly/GetBlobRequest.ts";
 import type { GetBlobResponse } from "../../proto/gen/gitaly/GetBlobResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { blobMessages } from "../blob-messages.ts";
-import { openForRead } from "../open-for-read.ts";
 import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -4,9 +4,9 @@ import { typeOfMode } from "../../git/index.ts";
 import type { GetBlobsRequest__Output } from "../../proto/gen/gitaly/GetBlobsRequest.ts";
 import type { GetBlobsResponse } from "../../proto/gen/gitaly/GetBlobsResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { blobMessages } from "../blob-messages.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetBlobs: what each revision has at its path, in the order of the request. Where there is nothing, a message without an id. */

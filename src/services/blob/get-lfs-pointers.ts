@@ -2,8 +2,8 @@ import { CodedError, toByteString } from "../../base/index.ts";
 import type { GetLFSPointersRequest__Output } from "../../proto/gen/gitaly/GetLFSPointersRequest.ts";
 import type { GetLFSPointersResponse } from "../../proto/gen/gitaly/GetLFSPointersResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 

@@ -1,8 +1,8 @@
 import { listAll } from "../../content/index.ts";
 import type { ListAllBlobsRequest__Output } from "../../proto/gen/gitaly/ListAllBlobsRequest.ts";
 import type { ListAllBlobsResponse } from "../../proto/gen/gitaly/ListAllBlobsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { blobItems, first } from "./blob-items.ts";
 

@@ -1,8 +1,8 @@
 import { listAll, maxLfsPointerBytes } from "../../content/index.ts";
 import type { ListAllLFSPointersRequest__Output } from "../../proto/gen/gitaly/ListAllLFSPointersRequest.ts";
 import type { ListAllLFSPointersResponse } from "../../proto/gen/gitaly/ListAllLFSPointersResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 

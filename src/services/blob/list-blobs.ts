@@ -1,8 +1,8 @@
 import { listReachable } from "../../content/index.ts";
 import type { ListBlobsRequest__Output } from "../../proto/gen/gitaly/ListBlobsRequest.ts";
 import type { ListBlobsResponse } from "../../proto/gen/gitaly/ListBlobsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { blobItems, first } from "./blob-items.ts";
 import { checkListed } from "./check-listed.ts";

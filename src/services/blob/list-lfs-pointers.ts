@@ -1,8 +1,8 @@
 import { listReachable, maxLfsPointerBytes } from "../../content/index.ts";
 import type { ListLFSPointersRequest__Output } from "../../proto/gen/gitaly/ListLFSPointersRequest.ts";
 import type { ListLFSPointersResponse } from "../../proto/gen/gitaly/ListLFSPointersResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkListed } from "./check-listed.ts";
 import { lfsPointers } from "./lfs-pointers.ts";

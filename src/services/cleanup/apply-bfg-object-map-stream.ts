@@ -6,7 +6,6 @@ import { type ObjectFormat, zeroOid } from "../../refs/index.ts";
 import { type RepositoryVersion, writeRefs } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { internalRefPrefixes } from "../hidden-refs.ts";
 import { objectIdProblem } from "../object-id.ts";
@@ -53,7 +52,7 @@ export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" 
       name,
       () => Array.from(stale, (ref) => ({ ref, newOid, oldOid: undefined })),
       signal,
-      callerOf(call),
+      call.caller,
     );
     await new CallerConsistency(deps, call).changed(name);
   };

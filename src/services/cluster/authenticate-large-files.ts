@@ -1,13 +1,13 @@
 import { CodedError } from "../../base/index.ts";
 import type { AuthenticateLargeFilesRequest__Output } from "../../proto/gen/gitaly_gossip/v1/AuthenticateLargeFilesRequest.ts";
 import type { AuthenticateLargeFilesResponse } from "../../proto/gen/gitaly_gossip/v1/AuthenticateLargeFilesResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { sshCaller } from "../ssh/ssh-caller.ts";
 
 const lifetimeMs = 3_600_000;
 
-type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clock" | "admitSshUser" | "asksForPasswords" | "audit">;
+type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clock" | "asksForPasswords" | "audit">;
 
 /**
  * AuthenticateLargeFiles: git-lfs moves files over HTTP, also for users whose git comes over SSH. The node decides about the user as for git, and
@@ -18,8 +18,8 @@ export function authenticateLargeFiles(deps: Deps) {
     const { write } = request;
     const name = targetRepository(request.repository, deps.storageNames);
     const access = write ? "write" : "read";
-    const caller = await sshCaller(deps, call, name, access);
-    await using version = await deps.repositories.value.open(name, call.signal);
+    const { caller } = call;
+    await using version = await openForRead(deps, name, call);
     const { repoId } = await version.info(call.signal);
     const password = deps.asksForPasswords() ? tokenFor(deps, repoId, write) : "";
     deps.audit?.write({ access, caller, repository: { ...name, id: repoId }, ...(password && { details: { token_for: access } }) });

@@ -1,7 +1,6 @@
 import type { CollectGarbageRequest__Output } from "../../proto/gen/gitaly_gossip/v1/CollectGarbageRequest.ts";
 import type { CollectGarbageResponse } from "../../proto/gen/gitaly_gossip/v1/CollectGarbageResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -9,6 +8,6 @@ import type { ServicesDeps } from "../services-deps.ts";
 export function collectGarbage(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CollectGarbageRequest__Output, call: CallContext): Promise<CollectGarbageResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    return await generationsOf(deps).collect(name, { atOnce: request.atOnce }, call.signal, callerOf(call));
+    return await generationsOf(deps).collect(name, { atOnce: request.atOnce }, call.signal, call.caller);
   };
 }

@@ -2,7 +2,6 @@ import { CodedError } from "../../base/index.ts";
 import type { CreateRepositoryTokenRequest__Output } from "../../proto/gen/gitaly_gossip/v1/CreateRepositoryTokenRequest.ts";
 import type { CreateRepositoryTokenResponse } from "../../proto/gen/gitaly_gossip/v1/CreateRepositoryTokenResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const shortestMs = 60_000;
@@ -22,7 +21,7 @@ export function createRepositoryToken(deps: Pick<ServicesDeps, "repositories" | 
     const expiresAtMs = deps.clock.now() + lifetimeMs;
     const token = deps.tokens.create({ repositoryId, write: request.write, expiresAtMs });
     const details = { token_for: request.write ? "write" : "read", expires_at: new Date(expiresAtMs).toISOString() };
-    deps.audit?.write({ access: "write", caller: callerOf(call), repository: { ...name, id: repositoryId }, details });
+    deps.audit?.write({ access: "write", caller: call.caller, repository: { ...name, id: repositoryId }, details });
     return { token, expiresAtMs: String(expiresAtMs) };
   };
 }

@@ -1,7 +1,7 @@
 import type { GetRepositoryRequest__Output } from "../../proto/gen/gitaly_gossip/v1/GetRepositoryRequest.ts";
 import type { GetRepositoryResponse } from "../../proto/gen/gitaly_gossip/v1/GetRepositoryResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { repositoryInfo } from "./repository-info.ts";
 

@@ -2,7 +2,6 @@ import { CodedError } from "../../base/index.ts";
 import type { PurgeObjectsRequest__Output } from "../../proto/gen/gitaly_gossip/v1/PurgeObjectsRequest.ts";
 import type { PurgeObjectsResponse } from "../../proto/gen/gitaly_gossip/v1/PurgeObjectsResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -18,7 +17,7 @@ export function purgeObjects(deps: Pick<ServicesDeps, "repositories" | "storageN
     if (!objects.every((oid) => /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/.test(oid)) || !lfsObjects.every((oid) => /^[0-9a-f]{64}$/.test(oid))) {
       throw new CodedError("invalid_argument", "objects must be given by their full id, in lower-case hex");
     }
-    const result = await generationsOf(deps).purge(name, { objects, lfsObjects }, call.signal, callerOf(call));
+    const result = await generationsOf(deps).purge(name, { objects, lfsObjects }, call.signal, call.caller);
     return {
       deletedFiles: result.deletedFiles,
       notFound: [...result.notFound],

@@ -3,7 +3,6 @@ import type { RestoreRepositoryRequest__Output } from "../../proto/gen/gitaly_go
 import type { RestoreRepositoryResponse } from "../../proto/gen/gitaly_gossip/v1/RestoreRepositoryResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -13,7 +12,7 @@ export function restoreRepository(deps: Pick<ServicesDeps, "repositories" | "sto
     const name = targetRepository(request.repository, deps.storageNames);
     const wanted = Number(request.generation);
     if (!Number.isSafeInteger(wanted) || wanted < 1) throw new CodedError("invalid_argument", "generation is not set");
-    const generation = await generationsOf(deps).restore(name, wanted, call.signal, callerOf(call));
+    const generation = await generationsOf(deps).restore(name, wanted, call.signal, call.caller);
     await new CallerConsistency(deps, call).changed(name);
     return { generation };
   };

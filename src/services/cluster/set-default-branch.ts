@@ -4,7 +4,6 @@ import type { SetDefaultBranchResponse } from "../../proto/gen/gitaly_gossip/v1/
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { branchHead } from "../branch-head.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** SetDefaultBranch: changes the branch that HEAD names. The branch need not exist. */
@@ -13,7 +12,7 @@ export function setDefaultBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.defaultBranch.length === 0) throw new CodedError("invalid_argument", "default_branch is not set");
     const head = branchHead(request.defaultBranch);
-    await deps.repositories.value.setHead(name, head, call.signal, callerOf(call));
+    await deps.repositories.value.setHead(name, head, call.signal, call.caller);
     await using version = await deps.repositories.value.open(name, call.signal);
     const exists = version.refs.get(head) !== undefined;
     await new CallerConsistency(deps, call).changed(name);

@@ -2,7 +2,6 @@ import { CodedError } from "../../base/index.ts";
 import type { SetExpiryRequest__Output } from "../../proto/gen/gitaly_gossip/v1/SetExpiryRequest.ts";
 import type { SetExpiryResponse } from "../../proto/gen/gitaly_gossip/v1/SetExpiryResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -14,7 +13,7 @@ export function setExpiry(deps: Pick<ServicesDeps, "repositories" | "storageName
     if (!Number.isSafeInteger(expiresAtMs) || (expiresAtMs > 0 && expiresAtMs <= deps.clock.now())) {
       throw new CodedError("invalid_argument", "expires_at_ms must be in the future, or 0 for never");
     }
-    await generationsOf(deps).setExpiry(name, expiresAtMs, call.signal, callerOf(call));
+    await generationsOf(deps).setExpiry(name, expiresAtMs, call.signal, call.caller);
     return {};
   };
 }

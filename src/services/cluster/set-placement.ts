@@ -2,7 +2,6 @@ import { CodedError } from "../../base/index.ts";
 import type { SetPlacementRequest__Output } from "../../proto/gen/gitaly_gossip/v1/SetPlacementRequest.ts";
 import type { SetPlacementResponse } from "../../proto/gen/gitaly_gossip/v1/SetPlacementResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -25,7 +24,7 @@ export function setPlacement(deps: Pick<ServicesDeps, "repositories" | "storageN
       ...(replicas !== undefined && { replicas }),
       ...(zone && { zone: { zone: zone.name, pinned: zone.pinned } }),
     };
-    await generationsOf(deps).setPlacement(name, change, call.signal, callerOf(call));
+    await generationsOf(deps).setPlacement(name, change, call.signal, call.caller);
     return {};
   };
 }

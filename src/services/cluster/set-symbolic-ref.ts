@@ -3,7 +3,6 @@ import type { SetSymbolicRefRequest__Output } from "../../proto/gen/gitaly_gossi
 import type { SetSymbolicRefResponse } from "../../proto/gen/gitaly_gossip/v1/SetSymbolicRefResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** SetSymbolicRef: lets a symbolic ref lead to another ref, which need not exist, or removes it. */
@@ -13,7 +12,7 @@ export function setSymbolicRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const ref = request.symbolicRef?.name.toString("latin1") ?? "";
     if (ref === "") throw new CodedError("invalid_argument", "symbolic_ref names no ref");
     const target = request.symbolicRef?.target.toString("latin1") || undefined;
-    await deps.repositories.value.setSymbolicRef(name, ref, target, call.signal, callerOf(call));
+    await deps.repositories.value.setSymbolicRef(name, ref, target, call.signal, call.caller);
     await using version = await deps.repositories.value.open(name, call.signal);
     const exists = target !== undefined && version.refs.get(target) !== undefined;
     await new CallerConsistency(deps, call).changed(name);

@@ -3,8 +3,8 @@ import { isAncestor } from "../../content/index.ts";
 import type { CommitIsAncestorRequest__Output } from "../../proto/gen/gitaly/CommitIsAncestorRequest.ts";
 import type { CommitIsAncestorResponse } from "../../proto/gen/gitaly/CommitIsAncestorResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CommitIsAncestor: whether one commit is another or in its history. An unknown commit is in none. */

@@ -4,9 +4,8 @@ import { TreeLanguages } from "../../content/index.ts";
 import type { CommitLanguagesRequest__Output } from "../../proto/gen/gitaly/CommitLanguagesRequest.ts";
 import type { CommitLanguagesResponse } from "../../proto/gen/gitaly/CommitLanguagesResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

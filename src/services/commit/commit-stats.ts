@@ -3,8 +3,8 @@ import { commitStats as statsOf } from "../../content/index.ts";
 import type { CommitStatsRequest__Output } from "../../proto/gen/gitaly/CommitStatsRequest.ts";
 import type { CommitStatsResponse } from "../../proto/gen/gitaly/CommitStatsResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CommitStats: how many lines and files a commit changes against its first parent. */

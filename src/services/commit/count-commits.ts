@@ -2,9 +2,9 @@ import { CodedError } from "../../base/index.ts";
 import { checkRevisions, countCommits as count } from "../../content/index.ts";
 import type { CountCommitsRequest__Output } from "../../proto/gen/gitaly/CountCommitsRequest.ts";
 import type { CountCommitsResponse } from "../../proto/gen/gitaly/CountCommitsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { inStep } from "../named-step.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { findRevisions, timeLimits } from "./find-revisions.ts";
 

@@ -3,8 +3,8 @@ import { countDiverging } from "../../content/index.ts";
 import type { CountDivergingCommitsRequest__Output } from "../../proto/gen/gitaly/CountDivergingCommitsRequest.ts";
 import type { CountDivergingCommitsResponse } from "../../proto/gen/gitaly/CountDivergingCommitsResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CountDivergingCommits: how many commits only `from` has in its history, and how many only `to` has. */

@@ -1,8 +1,8 @@
 import { checkRevisions, walkCommits } from "../../content/index.ts";
 import type { FindAllCommitsRequest__Output } from "../../proto/gen/gitaly/FindAllCommitsRequest.ts";
 import type { FindAllCommitsResponse } from "../../proto/gen/gitaly/FindAllCommitsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 import { findRevisions, walkOrders } from "./find-revisions.ts";

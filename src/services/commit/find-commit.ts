@@ -2,8 +2,8 @@ import { readMailmap } from "../../content/index.ts";
 import type { FindCommitRequest__Output } from "../../proto/gen/gitaly/FindCommitRequest.ts";
 import type { FindCommitResponse } from "../../proto/gen/gitaly/FindCommitResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
 

@@ -3,10 +3,9 @@ import { checkRevisions, logCommits, readMailmap, refsByCommit, type WalkedCommi
 import type { FindCommitsRequest__Output } from "../../proto/gen/gitaly/FindCommitsRequest.ts";
 import type { FindCommitsResponse } from "../../proto/gen/gitaly/FindCommitsResponse.ts";
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { chunkedParts } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes, readGitCommits } from "./commit-groups.ts";

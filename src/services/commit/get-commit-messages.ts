@@ -3,8 +3,8 @@ import { objectHeaders, readObjects } from "../../content/index.ts";
 import type { GetCommitMessagesRequest__Output } from "../../proto/gen/gitaly/GetCommitMessagesRequest.ts";
 import type { GetCommitMessagesResponse } from "../../proto/gen/gitaly/GetCommitMessagesResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -14,10 +14,9 @@ import type { GetTreeEntriesResponse } from "../../proto/gen/gitaly/GetTreeEntri
 import type { PaginationParameter__Output } from "../../proto/gen/gitaly/PaginationParameter.ts";
 import type { TreeEntry } from "../../proto/gen/gitaly/TreeEntry.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
 import { lastCommitsOf } from "./entries-last-commits.ts";

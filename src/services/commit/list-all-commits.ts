@@ -1,9 +1,8 @@
 import { listAll } from "../../content/index.ts";
 import type { ListAllCommitsRequest__Output } from "../../proto/gen/gitaly/ListAllCommitsRequest.ts";
 import type { ListAllCommitsResponse } from "../../proto/gen/gitaly/ListAllCommitsResponse.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 

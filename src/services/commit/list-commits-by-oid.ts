@@ -2,8 +2,8 @@ import { toByteString } from "../../base/index.ts";
 import type { ListCommitsByOidRequest__Output } from "../../proto/gen/gitaly/ListCommitsByOidRequest.ts";
 import type { ListCommitsByOidResponse } from "../../proto/gen/gitaly/ListCommitsByOidResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 

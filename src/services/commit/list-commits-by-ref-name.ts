@@ -5,10 +5,9 @@ import type {
   ListCommitsByRefNameResponse,
 } from "../../proto/gen/gitaly/ListCommitsByRefNameResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
 import { parseCommit } from "./parse-commit.ts";

@@ -3,9 +3,9 @@ import { walkTree } from "../../content/index.ts";
 import type { ListFilesRequest__Output } from "../../proto/gen/gitaly/ListFilesRequest.ts";
 import type { ListFilesResponse } from "../../proto/gen/gitaly/ListFilesResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -6,10 +6,9 @@ import type {
   ListLastCommitsForTreeResponse,
 } from "../../proto/gen/gitaly/ListLastCommitsForTreeResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
 import { localPath } from "./local-path.ts";

@@ -1,7 +1,6 @@
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** The requests of a call whose first request names the repository, each with the version that the whole call sees. */

@@ -4,9 +4,9 @@ import { typeOfMode } from "../../git/index.ts";
 import type { TreeEntryRequest__Output } from "../../proto/gen/gitaly/TreeEntryRequest.ts";
 import type { TreeEntryResponse } from "../../proto/gen/gitaly/TreeEntryResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { blobMessages } from "../blob-messages.ts";
-import { openForRead } from "../open-for-read.ts";
 import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -5,12 +5,11 @@ import type { ConflictFile } from "../../proto/gen/gitaly/ConflictFile.ts";
 import type { ConflictFileHeader } from "../../proto/gen/gitaly/ConflictFileHeader.ts";
 import type { ListConflictFilesRequest__Output } from "../../proto/gen/gitaly/ListConflictFilesRequest.ts";
 import type { ListConflictFilesResponse } from "../../proto/gen/gitaly/ListConflictFilesResponse.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { checkFilled } from "../check-filled.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { findCommit } from "../find-commit.ts";
-import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -1,9 +1,9 @@
 import { changedFiles, inParts } from "../../content/index.ts";
 import type { CommitDeltaRequest__Output } from "../../proto/gen/gitaly/CommitDeltaRequest.ts";
 import type { CommitDeltaResponse } from "../../proto/gen/gitaly/CommitDeltaResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
 import { fileBytes } from "./file-bytes.ts";

@@ -1,8 +1,8 @@
 import { type DifferenceLimits, type DifferenceSums, type FileDifference, fileDifferences } from "../../content/index.ts";
 import type { CommitDiffRequest__Output } from "../../proto/gen/gitaly/CommitDiffRequest.ts";
 import type { CommitDiffResponse } from "../../proto/gen/gitaly/CommitDiffResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
 import { cutPatch } from "./cut-patch.ts";

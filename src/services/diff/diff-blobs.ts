@@ -1,8 +1,8 @@
 import { type BlobDifference, blobDifferences } from "../../content/index.ts";
 import type { DiffBlobsRequest__Output } from "../../proto/gen/gitaly/DiffBlobsRequest.ts";
 import type { DiffBlobsResponse } from "../../proto/gen/gitaly/DiffBlobsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type BinaryPair, checkBlobs, comparedBlobs } from "./compared-blobs.ts";
 import { cutPatch } from "./cut-patch.ts";

@@ -1,9 +1,9 @@
 import { differenceStats } from "../../content/index.ts";
 import type { DiffStatsRequest__Output } from "../../proto/gen/gitaly/DiffStatsRequest.ts";
 import type { DiffStatsResponse } from "../../proto/gen/gitaly/DiffStatsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
 import { ignoredSpaces } from "./ignored-space.ts";

@@ -3,9 +3,8 @@ import { type PatchSide, patchId, splitRevisionPath } from "../../content/index.
 import type { GetPatchIDRequest__Output } from "../../proto/gen/gitaly/GetPatchIDRequest.ts";
 import type { GetPatchIDResponse } from "../../proto/gen/gitaly/GetPatchIDResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetPatchID: an id for the difference between two revisions, or between two files as `REVISION:PATH`. Equal changes have equal ids. */

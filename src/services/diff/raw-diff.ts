@@ -1,8 +1,8 @@
 import { rawDifferences } from "../../content/index.ts";
 import type { RawDiffRequest__Output } from "../../proto/gen/gitaly/RawDiffRequest.ts";
 import type { RawDiffResponse } from "../../proto/gen/gitaly/RawDiffResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";

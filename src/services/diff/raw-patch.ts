@@ -1,8 +1,8 @@
 import { mailedPatches } from "../../content/index.ts";
 import type { RawPatchRequest__Output } from "../../proto/gen/gitaly/RawPatchRequest.ts";
 import type { RawPatchResponse } from "../../proto/gen/gitaly/RawPatchResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 import { checkCompared, comparedObject } from "./compared.ts";

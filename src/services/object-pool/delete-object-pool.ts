@@ -3,7 +3,6 @@ import type { DeleteObjectPoolRequest__Output } from "../../proto/gen/gitaly/Del
 import type { DeleteObjectPoolResponse } from "../../proto/gen/gitaly/DeleteObjectPoolResponse.ts";
 import type { CallContext } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { poolName } from "./pool-name.ts";
 
@@ -11,7 +10,7 @@ import { poolName } from "./pool-name.ts";
 export function deleteObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: DeleteObjectPoolRequest__Output, call: CallContext): Promise<DeleteObjectPoolResponse> => {
     const pool = poolName(request.objectPool, deps.storageNames);
-    await deps.repositories.value.remove(pool, call.signal, callerOf(call)).catch((error: unknown) => {
+    await deps.repositories.value.remove(pool, call.signal, call.caller).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
     });
     await new CallerConsistency(deps, call).changed(pool);

@@ -5,7 +5,6 @@ import type { FetchIntoObjectPoolResponse } from "../../proto/gen/gitaly/FetchIn
 import { zeroOid } from "../../refs/index.ts";
 import { type Repositories, type RepositoryVersion, type WantedRef, writeRefs } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkPoolFor, poolName } from "./pool-name.ts";
 
@@ -26,7 +25,7 @@ const mirrored = "refs/remotes/origin/";
 
 async function mirror(repositories: Repositories, origin: RepositoryName, pool: RepositoryName, call: CallContext): Promise<void> {
   const { signal } = call;
-  const caller = callerOf(call);
+  const caller = call.caller;
   await using source = await repositories.open(origin, signal);
   const wanted = new Map(Array.from(source.refs.withPrefix("refs/"), ({ name, oid }) => [mirrored + name.slice("refs/".length), oid]));
   {

@@ -1,7 +1,6 @@
 import type { LinkRepositoryToObjectPoolRequest__Output } from "../../proto/gen/gitaly/LinkRepositoryToObjectPoolRequest.ts";
 import type { LinkRepositoryToObjectPoolResponse } from "../../proto/gen/gitaly/LinkRepositoryToObjectPoolResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkPoolFor, poolName } from "./pool-name.ts";
 
@@ -11,7 +10,7 @@ export function linkRepositoryToObjectPool(deps: Pick<ServicesDeps, "repositorie
     const name = targetRepository(request.repository, deps.storageNames);
     const pool = poolName(request.objectPool, deps.storageNames);
     await checkPoolFor(deps.repositories.value, pool, name, call.signal);
-    await deps.repositories.value.objectPools.link(name, pool, call.signal, callerOf(call));
+    await deps.repositories.value.objectPools.link(name, pool, call.signal, call.caller);
     return {};
   };
 }

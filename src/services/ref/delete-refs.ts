@@ -5,7 +5,6 @@ import { checkRevision, zeroOid } from "../../refs/index.ts";
 import { RefRefused, type RepositoryVersion, type WantedRef, writeRefs } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { tryAgain } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -26,7 +25,7 @@ export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "
       return refs.length > 0 ? named(base, refs) : others(base, kept);
     };
     const repositories = deps.repositories.value;
-    const caller = callerOf(call);
+    const caller = call.caller;
     await writeRefs(repositories, name, choose, call.signal, caller).catch(explain);
     for (const ref of leadNowhere) await repositories.setSymbolicRef(name, ref, undefined, call.signal, caller);
     await new CallerConsistency(deps, call).changed(name);

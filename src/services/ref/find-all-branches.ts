@@ -3,9 +3,8 @@ import { compileRefPattern, refsMergedInto, selectRefs } from "../../content/ind
 import type { FindAllBranchesRequest__Output } from "../../proto/gen/gitaly/FindAllBranchesRequest.ts";
 import type { FindAllBranchesResponse } from "../../proto/gen/gitaly/FindAllBranchesResponse.ts";
 import type { RefEntry } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { defaultBranch } from "./default-branch.ts";

@@ -1,8 +1,8 @@
 import { CodedError, toByteString } from "../../base/index.ts";
 import type { FindAllRemoteBranchesRequest__Output } from "../../proto/gen/gitaly/FindAllRemoteBranchesRequest.ts";
 import type { FindAllRemoteBranchesResponse } from "../../proto/gen/gitaly/FindAllRemoteBranchesResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 

@@ -4,11 +4,10 @@ import type { FindAllTagsRequest__Output } from "../../proto/gen/gitaly/FindAllT
 import type { FindAllTagsResponse } from "../../proto/gen/gitaly/FindAllTagsResponse.ts";
 import type { Tag } from "../../proto/gen/gitaly/Tag.ts";
 import type { RefEntry } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
 import { cutRefPage, takeRefPage } from "./ref-page.ts";

@@ -1,7 +1,7 @@
 import type { FindDefaultBranchNameRequest__Output } from "../../proto/gen/gitaly/FindDefaultBranchNameRequest.ts";
 import type { FindDefaultBranchNameResponse } from "../../proto/gen/gitaly/FindDefaultBranchNameResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { defaultBranch } from "./default-branch.ts";
 

@@ -3,10 +3,9 @@ import { compileRefPattern, selectRefs, sortRefs } from "../../content/index.ts"
 import type { FindLocalBranchesRequest__Output } from "../../proto/gen/gitaly/FindLocalBranchesRequest.ts";
 import type { FindLocalBranchesResponse } from "../../proto/gen/gitaly/FindLocalBranchesResponse.ts";
 import type { RefEntry } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { inStep } from "../named-step.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkExcluded } from "./check-excluded.ts";

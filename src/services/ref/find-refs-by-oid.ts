@@ -3,9 +3,8 @@ import { compileRefPattern, type RefOrder, selectRefs, sortRefs } from "../../co
 import type { FindRefsByOIDRequest__Output } from "../../proto/gen/gitaly/FindRefsByOIDRequest.ts";
 import type { FindRefsByOIDResponse } from "../../proto/gen/gitaly/FindRefsByOIDResponse.ts";
 import { checkRevision, oidLength, type RefEntry } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const maxPatterns = 4096;

@@ -1,8 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { FindTagRequest__Output } from "../../proto/gen/gitaly/FindTagRequest.ts";
 import type { FindTagResponse } from "../../proto/gen/gitaly/FindTagResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
 

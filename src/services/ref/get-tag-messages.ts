@@ -3,8 +3,8 @@ import { objectHeaders, readObjects } from "../../content/index.ts";
 import type { GetTagMessagesRequest__Output } from "../../proto/gen/gitaly/GetTagMessagesRequest.ts";
 import type { GetTagMessagesResponse } from "../../proto/gen/gitaly/GetTagMessagesResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

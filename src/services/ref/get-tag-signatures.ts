@@ -4,10 +4,10 @@ import type {
   GetTagSignaturesResponse,
   _gitaly_GetTagSignaturesResponse_TagSignature as TagSignature,
 } from "../../proto/gen/gitaly/GetTagSignaturesResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { checkListed } from "../blob/check-listed.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const overheadBytes = 96;

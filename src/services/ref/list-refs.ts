@@ -3,10 +3,10 @@ import { compileRefPattern, objectDates, type RefOrder, selectRefs, sortRefs } f
 import type { ListRefsRequest__Output, _gitaly_ListRefsRequest_SortBy__Output as SortBy } from "../../proto/gen/gitaly/ListRefsRequest.ts";
 import type { ListRefsResponse, _gitaly_ListRefsResponse_Reference as Reference } from "../../proto/gen/gitaly/ListRefsResponse.ts";
 import { oidLength, type RefEntry } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
 import { inStep } from "../named-step.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkExcluded } from "./check-excluded.ts";
 import { cutRefPage, pageStep } from "./ref-page.ts";

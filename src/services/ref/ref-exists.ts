@@ -1,8 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { RefExistsRequest__Output } from "../../proto/gen/gitaly/RefExistsRequest.ts";
 import type { RefExistsResponse } from "../../proto/gen/gitaly/RefExistsResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** RefExists: whether there is a ref with this full name. */

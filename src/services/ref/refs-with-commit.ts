@@ -1,10 +1,10 @@
 import { CodedError, toByteString } from "../../base/index.ts";
 import { refsContaining } from "../../content/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
 import { checkObjectId } from "../object-id.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 interface Request {

@@ -5,7 +5,6 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { RefRefused, type WantedRef, writeRefs } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { objectIdProblem } from "../object-id.ts";
 import { refProblemTexts, tryAgain } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -26,7 +25,7 @@ export function updateReferences(deps: Deps) {
   return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
     using memory = deps.memory?.reserve();
     const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
-    await writeRefs(deps.repositories.value, name, () => wanted, call.signal, callerOf(call)).catch(explain);
+    await writeRefs(deps.repositories.value, name, () => wanted, call.signal, call.caller).catch(explain);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

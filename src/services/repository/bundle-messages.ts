@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { CodedError, type RepositoryName } from "../../base/index.ts";
 import { bundle } from "../../content/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, callStatusOf } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { CodedError } from "../../base/index.ts";
 import type { CalculateChecksumRequest__Output } from "../../proto/gen/gitaly/CalculateChecksumRequest.ts";
 import type { CalculateChecksumResponse } from "../../proto/gen/gitaly/CalculateChecksumResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** As in Gitaly, a match anywhere in the name counts. */

@@ -4,7 +4,6 @@ import type { CreateForkResponse } from "../../proto/gen/gitaly/CreateForkRespon
 import { contentOf, createReplica, type ForkOptions } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
 import { creating } from "../named-step.ts";
 import { foreignName, type RemoteName } from "../other-storage.ts";
@@ -28,7 +27,7 @@ export function createFork(deps: Deps) {
     const options = { ...(branch === "" ? {} : { branch }), ...expiryOf(call, deps.clock) };
     const forking = foreign
       ? forkRemote(deps, { source: foreign, target, options }, call)
-      : deps.repositories.value.fork(source, target, options, call.signal, callerOf(call));
+      : deps.repositories.value.fork(source, target, options, call.signal, call.caller);
     await creating("fork", forking).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
       // The caller named two repositories.
@@ -57,5 +56,5 @@ async function forkRemote(
   const wanted = new Set(refs);
   const content = contentOf(bundle && { ...bundle, refs: new Map([...bundle.refs].filter(([ref]) => wanted.has(ref))) });
   const replica = { ...facts, ...content, ...lifetime, head: branch ?? facts.head, hooks: [] };
-  await createReplica({ repositories: deps.repositories.value, name: target, caller: callerOf(call) }, replica, signal);
+  await createReplica({ repositories: deps.repositories.value, name: target, caller: call.caller }, replica, signal);
 }

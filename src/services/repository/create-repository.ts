@@ -6,7 +6,6 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { branchHead } from "../branch-head.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
 import { creating } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -32,7 +31,7 @@ export function createRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     checkReferenceBackend(request.referenceBackend);
     const headChosen = request.defaultBranch.length > 0;
     const options = { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) };
-    await creating("repository", deps.repositories.value.create(name, options, call.signal, callerOf(call)));
+    await creating("repository", deps.repositories.value.create(name, options, call.signal, call.caller));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

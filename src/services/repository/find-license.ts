@@ -2,8 +2,8 @@ import { displayText } from "../../base/index.ts";
 import { findLicense as find, LicenseTexts } from "../../content/index.ts";
 import type { FindLicenseRequest__Output } from "../../proto/gen/gitaly/FindLicenseRequest.ts";
 import type { FindLicenseResponse } from "../../proto/gen/gitaly/FindLicenseResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** What people call these licenses, by their identifiers. */

@@ -3,8 +3,8 @@ import { mergeBase } from "../../content/index.ts";
 import type { FindMergeBaseRequest__Output } from "../../proto/gen/gitaly/FindMergeBaseRequest.ts";
 import type { FindMergeBaseResponse } from "../../proto/gen/gitaly/FindMergeBaseResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** Git compares each commit with all others. */

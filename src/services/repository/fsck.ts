@@ -1,7 +1,7 @@
 import type { FsckRequest__Output } from "../../proto/gen/gitaly/FsckRequest.ts";
 import type { FsckResponse } from "../../proto/gen/gitaly/FsckResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** Fsck: what `git fsck` says of a repository's objects and references; nothing if they are sound. */

@@ -1,7 +1,7 @@
 import type { GetConfigRequest__Output } from "../../proto/gen/gitaly/GetConfigRequest.ts";
 import type { GetConfigResponse } from "../../proto/gen/gitaly/GetConfigResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -6,8 +6,8 @@ import type {
   GetFileAttributesResponse,
 } from "../../proto/gen/gitaly/GetFileAttributesResponse.ts";
 import { checkRevision } from "../../refs/index.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetFileAttributes: what the `.gitattributes` files of a revision say about paths. Leaves out what they do not specify. */

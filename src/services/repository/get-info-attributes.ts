@@ -1,8 +1,8 @@
 import { readBlob } from "../../content/index.ts";
 import type { GetInfoAttributesRequest__Output } from "../../proto/gen/gitaly/GetInfoAttributesRequest.ts";
 import type { GetInfoAttributesResponse } from "../../proto/gen/gitaly/GetInfoAttributesResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { pieces } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

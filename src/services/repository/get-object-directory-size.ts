@@ -1,8 +1,7 @@
 import type { GetObjectDirectorySizeRequest__Output } from "../../proto/gen/gitaly/GetObjectDirectorySizeRequest.ts";
 import type { GetObjectDirectorySizeResponse } from "../../proto/gen/gitaly/GetObjectDirectorySizeResponse.ts";
-import { filesBelow, totalBytes } from "../../repository/index.ts";
+import { filesBelow, openForRead, totalBytes } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetObjectDirectorySize: the size of the quarantine that the request names, or else of the repository's objects, in KiB. */

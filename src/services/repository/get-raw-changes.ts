@@ -7,11 +7,10 @@ import type {
   _gitaly_GetRawChangesResponse_RawChange as RawChange,
 } from "../../proto/gen/gitaly/GetRawChangesResponse.ts";
 import { checkRevision, isZeroOid } from "../../refs/index.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { fileBytes } from "../diff/file-bytes.ts";
-import { openForRead } from "../open-for-read.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

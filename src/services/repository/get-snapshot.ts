@@ -1,8 +1,8 @@
 import { snapshotArchive } from "../../content/index.ts";
 import type { GetSnapshotRequest__Output } from "../../proto/gen/gitaly/GetSnapshotRequest.ts";
 import type { GetSnapshotResponse } from "../../proto/gen/gitaly/GetSnapshotResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 

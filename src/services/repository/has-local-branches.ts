@@ -1,8 +1,8 @@
 import type { HasLocalBranchesRequest__Output } from "../../proto/gen/gitaly/HasLocalBranchesRequest.ts";
 import type { HasLocalBranchesResponse } from "../../proto/gen/gitaly/HasLocalBranchesResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { hasBranches } from "../has-branches.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** HasLocalBranches: whether the repository has any branch. */

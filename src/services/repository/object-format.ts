@@ -1,8 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { ObjectFormatRequest__Output } from "../../proto/gen/gitaly/ObjectFormatRequest.ts";
 import type { ObjectFormatResponse } from "../../proto/gen/gitaly/ObjectFormatResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 

@@ -3,7 +3,6 @@ import type { PruneUnreachableObjectsRequest__Output } from "../../proto/gen/git
 import type { PruneUnreachableObjectsResponse } from "../../proto/gen/gitaly/PruneUnreachableObjectsResponse.ts";
 import { isObjectPool } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** PruneUnreachableObjects: drops the objects that no ref reaches, except recent ones. */
@@ -12,7 +11,7 @@ export function pruneUnreachableObjects(deps: Pick<ServicesDeps, "repositories" 
     const name = targetRepository(request.repository, deps.storageNames);
     // Members may need any object of their pool.
     if (isObjectPool(name)) throw new CodedError("invalid_argument", "pruning objects for object pool");
-    await deps.repositories.value.prune(name, call.signal, callerOf(call));
+    await deps.repositories.value.prune(name, call.signal, call.caller);
     return {};
   };
 }

@@ -2,14 +2,13 @@ import type { RemoveRepositoryRequest__Output } from "../../proto/gen/gitaly/Rem
 import type { RemoveRepositoryResponse } from "../../proto/gen/gitaly/RemoveRepositoryResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** RemoveRepository: removes a repository. Its name can be used again at once. */
 export function removeRepository(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: RemoveRepositoryRequest__Output, call: CallContext): Promise<RemoveRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    await deps.repositories.value.remove(name, call.signal, callerOf(call));
+    await deps.repositories.value.remove(name, call.signal, call.caller);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -1,8 +1,7 @@
 import type { RepositoryInfoRequest__Output } from "../../proto/gen/gitaly/RepositoryInfoRequest.ts";
 import type { RepositoryInfoResponse } from "../../proto/gen/gitaly/RepositoryInfoResponse.ts";
-import { isObjectPool, totalBytes } from "../../repository/index.ts";
+import { isObjectPool, openForRead, totalBytes } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** RepositoryInfo: the sizes and counts of a repository's objects and refs. */

@@ -1,7 +1,7 @@
 import type { RepositorySizeRequest__Output } from "../../proto/gen/gitaly/RepositorySizeRequest.ts";
 import type { RepositorySizeResponse } from "../../proto/gen/gitaly/RepositorySizeResponse.ts";
+import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** RepositorySize: the size in the store of everything that the newest generation names, in KiB, rounded down. */

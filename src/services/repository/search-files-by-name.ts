@@ -3,10 +3,9 @@ import { CodedError, toByteString } from "../../base/index.ts";
 import { walkTree } from "../../content/index.ts";
 import type { SearchFilesByNameRequest__Output } from "../../proto/gen/gitaly/SearchFilesByNameRequest.ts";
 import type { SearchFilesByNameResponse } from "../../proto/gen/gitaly/SearchFilesByNameResponse.ts";
-import type { RepositoryVersion } from "../../repository/index.ts";
+import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { openForRead } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkSearch } from "./check-search.ts";
 

@@ -2,7 +2,6 @@ import { readHookArchive } from "../../content/index.ts";
 import type { SetCustomHooksRequest__Output } from "../../proto/gen/gitaly/SetCustomHooksRequest.ts";
 import type { SetCustomHooksResponse } from "../../proto/gen/gitaly/SetCustomHooksResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { openBody } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -11,7 +10,7 @@ export function setCustomHooks(deps: Pick<ServicesDeps, "repositories" | "storag
   return async (requests: AsyncIterable<SetCustomHooksRequest__Output>, call: CallContext): Promise<SetCustomHooksResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    await deps.repositories.value.customHooks.set(name, await readHookArchive(body), call.signal, callerOf(call));
+    await deps.repositories.value.customHooks.set(name, await readHookArchive(body), call.signal, call.caller);
     return {};
   };
 }

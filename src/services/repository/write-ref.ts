@@ -5,7 +5,6 @@ import { checkRevision, isRefName } from "../../refs/index.ts";
 import { writeRef as write } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** WriteRef: gives a ref another value, or HEAD another branch. No hooks run. Zeros as the new revision delete the ref. */
@@ -16,11 +15,11 @@ export function writeRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "st
     const newRevision = checked("revision", request.revision);
     const oldRevision = request.oldRevision.length === 0 ? undefined : checked("old_revision", request.oldRevision);
     const repositories = deps.repositories.value;
-    if (ref === "HEAD") await repositories.setHead(name, newRevision, call.signal, callerOf(call));
+    if (ref === "HEAD") await repositories.setHead(name, newRevision, call.signal, call.caller);
     else {
       if (!ref.startsWith("refs/")) throw new CodedError("invalid_argument", "ref has to be a full reference");
       if (!isRefName(ref)) throw new CodedError("invalid_argument", "ref is not a valid reference name");
-      await write(repositories, name, { ref, newRevision, oldRevision }, call.signal, callerOf(call)).catch(explain);
+      await write(repositories, name, { ref, newRevision, oldRevision }, call.signal, call.caller).catch(explain);
     }
     await new CallerConsistency(deps, call).changed(name);
     return {};

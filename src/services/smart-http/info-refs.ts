@@ -2,9 +2,7 @@ import type { GitService } from "../../git/index.ts";
 import type { InfoRefsRequest__Output } from "../../proto/gen/gitaly/InfoRefsRequest.ts";
 import type { InfoRefsResponse } from "../../proto/gen/gitaly/InfoRefsResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { refsToHide } from "../hidden-refs.ts";
-import { staleness } from "../open-for-read.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "./byte-messages.ts";
 import { checkGitConfigOptions } from "./git-config-options.ts";
@@ -22,12 +20,10 @@ export async function* infoRefs(
   const config = checkGitConfigOptions(request.gitConfigOptions);
   yield* dataMessages(
     await deps.smartHttp.infoRefs(service, {
+      ...call,
       name,
       gitProtocol: request.gitProtocol,
-      signal: call.signal,
-      caller: callerOf(call),
       hideRefs: refsToHide(service, request.repository, config),
-      ...staleness(call),
     }),
   );
 }

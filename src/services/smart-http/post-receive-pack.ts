@@ -3,7 +3,6 @@ import type { PostReceivePackRequest__Output } from "../../proto/gen/gitaly/Post
 import type { PostReceivePackResponse } from "../../proto/gen/gitaly/PostReceivePackResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerOf } from "../caller-of.ts";
 import { refsToHide } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -25,12 +24,12 @@ export function postReceivePack(deps: Pick<ServicesDeps, "storageNames" | "smart
     const config = checkGitConfigOptions(gitConfigOptions);
     const consistency = new CallerConsistency(deps, call);
     const asked = {
+      ...call,
       name,
       gitProtocol,
-      signal: call.signal,
       hideRefs: refsToHide("git-receive-pack", repository, config, glRepository),
       caller: {
-        ...callerOf(call),
+        ...call.caller,
         maxPackBytes: config.maxPackBytes,
         user: glUsername || glId,
         glId,

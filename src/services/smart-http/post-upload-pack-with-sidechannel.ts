@@ -3,10 +3,8 @@ import { Negotiation } from "../../git/index.ts";
 import type { PostUploadPackWithSidechannelRequest__Output } from "../../proto/gen/gitaly/PostUploadPackWithSidechannelRequest.ts";
 import type { PostUploadPackWithSidechannelResponse } from "../../proto/gen/gitaly/PostUploadPackWithSidechannelResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { openToFetches } from "../hidden-refs.ts";
 import { negotiationMessage } from "../negotiation-message.ts";
-import { staleness } from "../open-for-read.ts";
 import type { InfoRefsDeps } from "./info-refs.ts";
 
 /** PostUploadPackWithSidechannel: the same as `POST git-upload-pack`. The request and the response pass beside the call. */
@@ -24,7 +22,7 @@ export function postUploadPackWithSidechannel(deps: InfoRefsDeps) {
     const onFailure = (error: CodedError) => {
       failure = error;
     };
-    const request = { name, gitProtocol, signal: both.signal, caller: callerOf(call), onFailure, ...open, ...staleness(call) };
+    const request = { ...call, name, gitProtocol, signal: both.signal, onFailure, ...open };
     for await (const bytes of await deps.smartHttp.uploadPack(request, negotiation.listen(channel.requests))) await channel.write(bytes);
     await channel.end();
     if (failure) {

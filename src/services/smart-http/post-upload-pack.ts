@@ -1,9 +1,7 @@
 import type { PostUploadPackRequest__Output } from "../../proto/gen/gitaly/PostUploadPackRequest.ts";
 import type { PostUploadPackResponse } from "../../proto/gen/gitaly/PostUploadPackResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { openToFetches } from "../hidden-refs.ts";
-import { staleness } from "../open-for-read.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import { dataMessages } from "./byte-messages.ts";
 import type { InfoRefsDeps } from "./info-refs.ts";
@@ -20,7 +18,7 @@ export function postUploadPack(deps: InfoRefsDeps) {
     const { repository, gitConfigOptions, gitProtocol } = await firstMessage(messages, dataOf);
     const name = targetRepository(repository, deps.storageNames);
     const open = openToFetches(repository, gitConfigOptions);
-    const request = { name, gitProtocol, signal: call.signal, caller: callerOf(call), ...open, ...staleness(call) };
+    const request = { ...call, name, gitProtocol, ...open };
     yield* dataMessages(await deps.smartHttp.uploadPack(request, bodyAfterFirst(messages, dataOf)));
   };
 }

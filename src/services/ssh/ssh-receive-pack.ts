@@ -8,7 +8,6 @@ import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkGitConfigOptions } from "../smart-http/git-config-options.ts";
 import { programMessages } from "./program-messages.ts";
-import { sshCaller } from "./ssh-caller.ts";
 import type { SshDeps } from "./ssh-upload-pack.ts";
 
 const stdinOf = ({ stdin }: SSHReceivePackRequest__Output) => stdin;
@@ -27,7 +26,7 @@ export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories"
     const config = checkGitConfigOptions(gitConfigOptions);
     const consistency = new CallerConsistency(deps, call);
     const { glProjectPath = "" } = repository ?? {};
-    const { maxPackBytes = Number.POSITIVE_INFINITY, ...known } = await sshCaller(deps, call, name, "write");
+    const { maxPackBytes = Number.POSITIVE_INFINITY, ...known } = call.caller;
     const caller = {
       ...known,
       user: glUsername || known.user || glId,
@@ -37,7 +36,7 @@ export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories"
       maxPackBytes: Math.min(maxPackBytes, config.maxPackBytes ?? Number.POSITIVE_INFINITY),
     };
     const hideRefs = refsToHide("git-receive-pack", repository, config, glRepository);
-    const request = { name, gitProtocol, signal: call.signal, caller, hideRefs };
+    const request = { ...call, name, gitProtocol, caller, hideRefs };
     yield* programMessages("receive-pack", () => deps.conversations.receivePack(request, bodyAfterFirst(messages, stdinOf)));
     // git already has its complete response here, so waiting for the index does not delay it.
     await consistency.changed(name);

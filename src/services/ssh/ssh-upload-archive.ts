@@ -1,10 +1,8 @@
 import type { SSHUploadArchiveRequest__Output } from "../../proto/gen/gitaly/SSHUploadArchiveRequest.ts";
 import type { SSHUploadArchiveResponse } from "../../proto/gen/gitaly/SSHUploadArchiveResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { staleness } from "../open-for-read.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import { programMessages } from "./program-messages.ts";
-import { sshCaller } from "./ssh-caller.ts";
 import type { SshDeps } from "./ssh-upload-pack.ts";
 
 const stdinOf = ({ stdin }: SSHUploadArchiveRequest__Output) => stdin;
@@ -18,8 +16,7 @@ export function sshUploadArchive(deps: SshDeps) {
     const messages = requests[Symbol.asyncIterator]();
     const { repository } = await firstMessage(messages, stdinOf, "non-empty stdin in first request");
     const name = targetRepository(repository, deps.storageNames);
-    const caller = await sshCaller(deps, call, name, "read");
-    const request = { name, gitProtocol: "", signal: call.signal, caller, ...staleness(call) };
+    const request = { ...call, name, gitProtocol: "" };
     yield* programMessages("upload-archive", () => deps.conversations.uploadArchive(request, bodyAfterFirst(messages, stdinOf)));
     yield { exitStatus: { value: 0 } };
   };

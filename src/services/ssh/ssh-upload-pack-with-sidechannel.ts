@@ -3,10 +3,8 @@ import { Negotiation, sideBand } from "../../git/index.ts";
 import type { SSHUploadPackWithSidechannelRequest__Output } from "../../proto/gen/gitaly/SSHUploadPackWithSidechannelRequest.ts";
 import type { SSHUploadPackWithSidechannelResponse } from "../../proto/gen/gitaly/SSHUploadPackWithSidechannelResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { callerOf } from "../caller-of.ts";
 import { openToFetches } from "../hidden-refs.ts";
 import { negotiationMessage } from "../negotiation-message.ts";
-import { staleness } from "../open-for-read.ts";
 import { programFailure } from "./program-failure.ts";
 import type { SshDeps } from "./ssh-upload-pack.ts";
 
@@ -23,7 +21,7 @@ export function sshUploadPackWithSidechannel(deps: SshDeps) {
     using channel = await call.openSidechannel();
     using both = linkSignals(call.signal, channel.signal);
     const negotiation = new Negotiation();
-    const request = { name, gitProtocol, signal: both.signal, caller: callerOf(call), negotiation, ...open, ...staleness(call) };
+    const request = { ...call, name, gitProtocol, signal: both.signal, negotiation, ...open };
     try {
       for await (const { to, bytes } of await deps.conversations.uploadPack(request, channel.requests)) {
         for (const packet of sideBand(bands[to], bytes)) await channel.write(packet);

@@ -2,13 +2,11 @@ import type { SSHUploadPackRequest__Output } from "../../proto/gen/gitaly/SSHUpl
 import type { SSHUploadPackResponse } from "../../proto/gen/gitaly/SSHUploadPackResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { openToFetches } from "../hidden-refs.ts";
-import { staleness } from "../open-for-read.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { programMessages } from "./program-messages.ts";
-import { type SshCallerDeps, sshCaller } from "./ssh-caller.ts";
 
-export type SshDeps = Pick<ServicesDeps, "storageNames" | "conversations"> & SshCallerDeps;
+export type SshDeps = Pick<ServicesDeps, "storageNames" | "conversations">;
 
 const stdinOf = ({ stdin }: SSHUploadPackRequest__Output) => stdin;
 
@@ -19,8 +17,7 @@ export function sshUploadPack(deps: SshDeps) {
     const { repository, gitConfigOptions, gitProtocol } = await firstMessage(messages, stdinOf, "non-empty stdin in first request");
     const name = targetRepository(repository, deps.storageNames);
     const open = openToFetches(repository, gitConfigOptions);
-    const caller = await sshCaller(deps, call, name, "read");
-    const request = { name, gitProtocol, signal: call.signal, caller, ...open, ...staleness(call) };
+    const request = { ...call, name, gitProtocol, ...open };
     yield* programMessages("upload-pack", () => deps.conversations.uploadPack(request, bodyAfterFirst(messages, stdinOf)));
   };
 }

@@ -5,8 +5,9 @@ import { messageCodec, methodRoute } from "../../../src/proto/index.ts";
 import type { Ring } from "../../../src/ring/index.ts";
 import { type MemberView, ringKey } from "../../../src/routing/index.ts";
 import { callStatusOf, statusTrailers } from "../../../src/rpc/errors.ts";
-import { redirect } from "../../../src/rpc/interceptors/redirect.ts";
+import { redirect } from "../../../src/rpc/redirect.ts";
 import type { ServerCall } from "../../../src/rpc/server-call.ts";
+import { targetOf } from "../../../src/rpc/target-repository.ts";
 import { MemberViews, toMemberView } from "../../../src/server/membership/member-view.ts";
 import type { RingSettings } from "../../../src/server/membership/ring-settings.ts";
 import { watchRing } from "../../../src/services/cluster/watch-ring.ts";
@@ -43,8 +44,9 @@ export class RoutingNode {
     publish();
     const [service, shortName] = readMethod.split("/") as [string, string];
     const method = { name: readMethod, service, shortName, type: "unary", route: methodRoute(readMethod) } as const;
-    const deps = { view: () => this.view, placementOf: () => defaultPlacement, storageNames: ["default"], metrics: noMetrics };
-    this.#redirect = redirect({ unawareClients: "serve" }, { ...deps, relayToOwners: async () => false })(method, async () => {});
+    const deps = { view: () => this.view, placementOf: () => defaultPlacement, metrics: noMetrics };
+    const route = redirect({ unawareClients: "serve" }, { ...deps, relayToOwners: async () => false })(method);
+    this.#redirect = async (call) => void (await route(call, targetOf(call.first() as object, method.route, ["default"])));
   }
 
   get view(): MemberView {

@@ -7,6 +7,7 @@ describe("what a client is told", () => {
     const error = new CodedError("repository_not_found", "repository not found");
     expect(httpError(error, "group/a.git")).toEqual({
       status: 404,
+      code: "repository_not_found",
       message: "repository not found; create it with: gitaly repo create group/a.git",
       headers: {},
     });
@@ -43,7 +44,12 @@ describe("what a client is told", () => {
 
   test("nothing of an unexpected error is shown", () => {
     for (const error of [new Error("/var/secret"), new CodedError("internal", "in /var/secret"), "text", undefined]) {
-      expect(httpError(error, "a")).toEqual({ status: 500, message: "internal error", headers: {} });
+      expect(httpError(error, "a")).toEqual({
+        status: 500,
+        code: CodedError.is(error) ? error.code : "internal",
+        message: "internal error",
+        headers: {},
+      });
     }
   });
 });

@@ -45,7 +45,7 @@ describe("a raw target", () => {
     "/a/%2e/info/refs",
     "/a//b/info/refs",
     "//a/info/refs",
-    "/a//info/refs",
+    "/a///info/refs",
     "/info/refs",
     "/-/hop/1//info/refs",
     "/-/storage/a%2fb/c/info/refs",

@@ -1,15 +1,25 @@
 import { expect, test } from "vitest";
-import { CodedError, defaultPlacement, type Placement } from "../../../src/base/index.ts";
+import { CodedError, defaultPlacement, type Placement, systemClock } from "../../../src/base/index.ts";
+import { CallLimits, noCallLimits } from "../../../src/limits/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { methodRoute } from "../../../src/proto/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../../src/routing/index.ts";
 import { RedirectStatus } from "../../../src/rpc/errors.ts";
-import { redirect } from "../../../src/rpc/interceptors/redirect.ts";
+import { admission } from "../../../src/rpc/interceptors/admission.ts";
+import { redirect } from "../../../src/rpc/redirect.ts";
 import type { ServerCall } from "../../../src/rpc/server-call.ts";
 import { memberOf } from "../../support/rpc-nodes.ts";
+import { testPipeline } from "../../support/test-pipeline.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
+
+const admissionDeps = {
+  pipeline: testPipeline({ limits: new CallLimits(noCallLimits, { clock: systemClock, metrics: noMetrics }) }),
+  storageNames: ["default"],
+  admitSshUser: async (user: string, address: string) => ({ user, address }),
+  permitsOf: () => () => undefined,
+};
 
 function callOf(
   metadata: Record<string, string>,
@@ -44,19 +54,18 @@ function viewOf(owners: string[], members: MemberInfo[]): MemberView {
 }
 
 async function outcome(call: ServerCall, view: MemberView, unawareClients: "serve" | "refuse" = "serve", own: Partial<Placement> = {}) {
-  let served = false;
-  const interceptor = redirect(
+  const router = redirect(
     { unawareClients },
     {
       view: () => view,
       placementOf: () => ({ ...defaultPlacement, ...own }),
-      storageNames: ["default"],
       metrics: noMetrics,
       relayToOwners: async () => false,
     },
   );
   try {
-    const step = interceptor(call.method, async () => {
+    let served = false;
+    const step = admission({ ...admissionDeps, router })(call.method, async () => {
       served = true;
     });
     await step(call);

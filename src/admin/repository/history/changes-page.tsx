@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import { displayText, type RepositoryName } from "../../../base/index.ts";
-import type { RepositoryChange } from "../../../repository/index.ts";
+import { openForRead, type RepositoryChange } from "../../../repository/index.ts";
 import type { WebAnswer, WebRequest } from "../../../web/index.ts";
 import { documentAnswer } from "../../layout/document.tsx";
 import { Moment } from "../../layout/moment.tsx";
@@ -9,7 +9,7 @@ import { plainText } from "../../layout/plain-text.ts";
 import { TableHead } from "../../layout/table-head.tsx";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
-import { openNewest, repositoryOf } from "../repository-view.ts";
+import { repositoryOf } from "../repository-view.ts";
 
 const pageSize = 50;
 const maxRefs = 10;
@@ -19,8 +19,7 @@ type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
 /** Who changed the repository and when, the newest change first. */
 export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
   const repository = repositoryOf(request);
-  // The record of a repository is found by its name, and the caller's token may be for another one.
-  await using _version = await openNewest(request, deps);
+  await using version = await openForRead(deps, repository, request);
   const { clock, repositories } = deps;
   const { generations } = repositories.value;
   const title = `Changes · ${repository.relativePath}`;
@@ -36,7 +35,10 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   }
   const asked = request.query.get("from") ?? "";
   const from = /^\d{1,15}$/.test(asked) ? Number(asked) : undefined;
-  const changes = await generations.history(repository, from, pageSize + 1, request.signal);
+  const ofName = await generations.history(repository, from, pageSize + 1, request.signal);
+  // The history of a name includes the repositories that had it before. A damaged record shows only its number.
+  const end = ofName.findIndex(({ repoId }) => repoId !== undefined && repoId !== version.repoId);
+  const changes = end < 0 ? ofName : ofName.slice(0, end);
   const next = changes[pageSize];
   return await documentAnswer(
     { title, repository },

@@ -1,5 +1,6 @@
 import type { Child } from "hono/jsx";
 import { toByteString } from "../../../base/index.ts";
+import { readPolicy } from "../../../policy/index.ts";
 import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
 import { streamedAnswer } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
@@ -22,7 +23,7 @@ const prefixes = { branches: "refs/heads/", tags: "refs/tags/" } as const;
 /** The page of all branches, or of all tags. */
 export function refsPage(kind: Kind): Page {
   return {
-    access: "read",
+    policy: readPolicy(kind === "branches" ? "RefService/FindLocalBranches" : "RefService/FindAllTags"),
     serve: async (request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> =>
       await answerFrom(await openView(request, "", deps), async (view) => {
         const { repository } = view;

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { CodedError } from "../../../../src/base/index.ts";
 import { authenticateLargeFiles } from "../../../../src/services/cluster/authenticate-large-files.ts";
 import { repositoryMessage, ServicesFixture } from "../../../support/services-fixture.ts";
 
@@ -12,9 +11,8 @@ function scene(user = "ada") {
   const fixture = new ServicesFixture();
   fixture.tokenKeys = ["k1"];
   fixture.add("a.git", {}, { repoId: "0a1b" });
-  const call = { ...fixture.call(), metadata: (key: string) => (key === "gitaly-ssh-user" ? user : undefined) };
-  const ask = (write: boolean, deps = fixture.deps) =>
-    authenticateLargeFiles(deps)({ repository: repositoryMessage("a.git"), write }, call);
+  const call = { ...fixture.call(), caller: { user } };
+  const ask = (write: boolean) => authenticateLargeFiles(fixture.deps)({ repository: repositoryMessage("a.git"), write }, call);
   return { fixture, ask };
 }
 
@@ -31,14 +29,4 @@ test("a user of SSH gets a token for this repository alone, for an hour", async 
 
 test("where HTTP asks for no password, there is only the name", async () => {
   expect(credentialsOf((await scene().ask(true)).authorization)).toEqual(["ada", ""]);
-});
-
-test("who may not push gets nothing for uploads", async () => {
-  const { fixture, ask } = scene();
-  const admitSshUser = async (user: string, address: string, { access }: { access: string }) => {
-    if (access === "write") throw new CodedError("permission_denied", "reading only");
-    return { user, address };
-  };
-  await expect(ask(true, { ...fixture.deps, admitSshUser })).rejects.toMatchObject({ code: "permission_denied" });
-  await ask(false, { ...fixture.deps, admitSshUser });
 });

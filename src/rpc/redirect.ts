@@ -1,7 +1,5 @@
-import { CodedError, grpcUrl, type Placement } from "../../base/index.ts";
-import type { Metrics } from "../../observability/index.ts";
-import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
-import { valueAt } from "../../proto/index.ts";
+import { CodedError, grpcUrl, type Placement } from "../base/index.ts";
+import type { Metrics } from "../observability/index.ts";
 import {
   callPlacement,
   type Decision,
@@ -10,10 +8,9 @@ import {
   type MemberView,
   type ReadSpread,
   type RoutingOptions,
-} from "../../routing/index.ts";
-import { RedirectStatus } from "../errors.ts";
-import { type Interceptor, metadataText, type ServerCall } from "../server-call.ts";
-import { targetRepository } from "../target-repository.ts";
+} from "../routing/index.ts";
+import { RedirectStatus } from "./errors.ts";
+import { metadataText, type Router, type ServerCall } from "./server-call.ts";
 
 export interface RedirectDeps {
   readonly view: () => MemberView;
@@ -21,7 +18,6 @@ export interface RedirectDeps {
   readonly placementOf: (relativePath: string) => Placement;
   /** Chooses the owners that reads are sent to. Default: the first one. */
   readonly spread?: ReadSpread | undefined;
-  readonly storageNames: readonly string[];
   readonly metrics: Metrics;
   /** Streams a call through the first of the owners that takes it. Returns false if none did. */
   readonly relayToOwners: (call: ServerCall, owners: readonly MemberInfo[]) => Promise<boolean>;
@@ -30,23 +26,11 @@ export interface RedirectDeps {
 /** The most owners in a redirect, so that it fits into the response's trailers. */
 const maxOwners = 16;
 
-/**
- * Redirects or relays calls to the owners of their repository. It reads the first message and decides before the handler starts.
- */
-export function redirect(options: RoutingOptions, deps: RedirectDeps): Interceptor {
+/** Redirects or relays calls to the owners of their repository. */
+export function redirect(options: RoutingOptions, deps: RedirectDeps): Router {
   const decisions = deps.metrics.counter("gitaly_cluster_route_decisions_total", "Repository calls by routing decision.", ["decision"]);
-  return ({ route: { target, fallback, intercepted, kind } }, next) => {
-    if (target === undefined || intercepted) return next;
-    return async (call) => {
-      const first = await call.first();
-      // Gitaly's proxy says the same of every stream without a request.
-      if (!first) throw new CodedError("internal", "EOF");
-      const at = (path: readonly string[]) => valueAt(first, path) as Repository__Output | null;
-      const storageName = at(target)?.storageName;
-      const isForeign = !!storageName && !deps.storageNames.includes(storageName);
-      call.repository = targetRepository(at(isForeign && fallback ? fallback : target), deps.storageNames);
-      // Only this node has the quarantine, whoever owns the repository.
-      if (call.isCallback) return await next(call);
+  return ({ route: { kind } }) => {
+    return async (call, repository) => {
       const aware = metadataText(call.metadata, "gitaly-redirect") === "follow";
       const hops = numberIn(call, "gitaly-redirect-hops", 0) ?? 0;
       const replicas = numberIn(call, "gitaly-replicas", 1);
@@ -55,11 +39,11 @@ export function redirect(options: RoutingOptions, deps: RedirectDeps): Intercept
       const callerZone = metadataText(call.metadata, "gitaly-zone");
       // A zone without nodes says nothing about where to serve the call.
       const zone = callerZone !== undefined && view.ring.zones.has(callerZone) ? callerZone : undefined;
-      const placement = callPlacement(deps.placementOf(call.repository.relativePath), { kind, replicas, zone });
-      const decision = reachable(decide(view, call.repository, { kind, aware, hops, placement, zone, knownOwners }, options, deps.spread));
+      const placement = callPlacement(deps.placementOf(repository.relativePath), { kind, replicas, zone });
+      const decision = reachable(decide(view, repository, { kind, aware, hops, placement, zone, knownOwners }, options, deps.spread));
       decisions.add(1, { decision: decision.kind });
       if (decision.kind === "redirect" || decision.kind === "refuse") throw statusFor(decision, view);
-      if (decision.kind === "local" || !(await deps.relayToOwners(call, decision.owners))) await next(call);
+      return decision.kind !== "local" && (await deps.relayToOwners(call, decision.owners));
     };
   };
 }

@@ -1,0 +1,93 @@
+import type { IncomingMessage } from "node:http";
+import { type Operation, readCredentials, relayHeader, type Visitor } from "../access/index.ts";
+import { type Caller, CodedError, plainHost, type RepositoryName } from "../base/index.ts";
+import { type AdmittedRequest, type IncomingRequest, localRead, type RoutePolicy } from "../policy/index.ts";
+import type { Exchange, Exchanges } from "./exchanges.ts";
+import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import type { RepositoryPlace } from "./repository-url.ts";
+
+/** What a handler tells about a request, besides its route's policy. */
+export interface HttpTarget extends Partial<Pick<IncomingRequest, "acquirePermit">> {
+  /** The repositories that the address can mean. */
+  readonly names: readonly RepositoryName[];
+  /** What the audit log calls the request. */
+  readonly action: string;
+  /** Required if the route is routed. See `IncomingRequest.forward`. */
+  readonly forward?: (repository: RepositoryName) => Promise<boolean>;
+}
+
+/** Takes HTTP requests through the pipeline. */
+export class Admission {
+  readonly #options: GatewayOptions;
+  readonly #deps: GatewayDeps;
+  readonly #exchanges: Exchanges;
+
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges) {
+    this.#options = options;
+    this.#deps = deps;
+    this.#exchanges = exchanges;
+  }
+
+  /** The name in a URL, unresolved. */
+  nameOf({ storageName = this.#options.storageNames[0] ?? "", path }: RepositoryPlace): RepositoryName {
+    return { storageName, relativePath: path };
+  }
+
+  /** See `Pipeline.run`. */
+  async run(
+    policy: RoutePolicy,
+    target: HttpTarget,
+    exchange: Exchange,
+    serve: (admitted: AdmittedRequest) => Promise<void>,
+  ): Promise<void> {
+    const { request, response, signal } = exchange;
+    const isRelayed = request.headers[relayHeader] !== undefined;
+    const incoming: IncomingRequest = {
+      ...this.#sender(request, target.action, signal),
+      // The relaying node has resolved the name, and its credential holds for no other.
+      names: isRelayed ? target.names.slice(0, 1) : target.names,
+      authorize: async (operation) => {
+        exchange.visitor = await this.#authorize(request, operation, signal);
+        // The node that relays the request sends its body only now.
+        if (isRelayed) response.writeContinue();
+        return exchange.visitor;
+      },
+      forward: async (repository, principal) => {
+        exchange.visitor = principal as Visitor;
+        return (await target.forward?.(repository)) ?? false;
+      },
+      acquirePermit: target.acquirePermit ?? (() => this.#exchanges.takePlace(exchange)),
+      markStale: (seconds) => void (response.headersSent || response.setHeader("Gitaly-Stale", seconds)),
+    };
+    await this.#deps.pipeline.run(policy, incoming, serve);
+  }
+
+  /** Authorizes a request that a route of the server itself serves, such as `/metrics`. Errors: those of `HttpAccess.admit`. */
+  async admitToNode(request: IncomingMessage, action: string, signal: AbortSignal): Promise<void> {
+    const incoming: IncomingRequest = {
+      ...this.#sender(request, action, signal),
+      names: [],
+      authorize: (operation) => this.#authorize(request, operation, signal),
+      forward: async () => false,
+      acquirePermit: () => undefined,
+      markStale: () => {},
+    };
+    await this.#deps.pipeline.run(localRead, incoming, async () => {});
+  }
+
+  #sender({ headers: { authorization }, socket }: IncomingMessage, action: string, signal: AbortSignal) {
+    const user = readCredentials(authorization)?.user ?? "";
+    const caller: Caller = { user, protocol: "http", address: plainHost(socket.remoteAddress ?? ""), action };
+    return { caller, hasCredentials: authorization !== undefined, signal, maxStalenessMs: undefined };
+  }
+
+  async #authorize(request: IncomingMessage, operation: Operation, signal: AbortSignal): Promise<Visitor> {
+    const { access } = this.#deps;
+    const { repository } = operation;
+    if (!repository) return await access.admitToNode(request, signal, operation.access);
+    const visitor = await access.admit(request, operation, signal);
+    if (!this.#options.storageNames.includes(repository.storageName))
+      throw new CodedError("not_found", "this node has no storage of that name");
+    return visitor;
+  }
+}
