@@ -33,14 +33,45 @@ export async function mapInSlices<T, U>(items: Iterable<T>, convert: (item: T, i
   return converted;
 }
 
-/** As `items.toSorted(compare)`, but lets the event loop run between slices. */
-export async function sortInSlices<T>(items: readonly T[], compare: (a: T, b: T) => number): Promise<T[]> {
+/** A computation that can pause. It yields the work since its last pause, in ordinary items. */
+export type Steps<T> = Generator<number, T, undefined>;
+
+/** Runs a computation without a pause, for inputs that are known to be small. */
+export function runSteps<T>(steps: Steps<T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Runs a computation, and lets the event loop run between slices. */
+export async function runInSlices<T>(steps: Steps<T>): Promise<T> {
+  const slices = new Slices();
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+    if (slices.isOver(step.value)) await endOfTurn();
+  }
+}
+
+/** As `items.toSorted(compare)`. */
+export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => number): Steps<T[]> {
   if (items.length <= 4 * itemsPerSlice) return items.toSorted(compare);
   const middle = items.length >> 1;
-  const first = await sortInSlices(items.slice(0, middle), compare);
-  await endOfTurn();
-  const second = await sortInSlices(items.slice(middle), compare);
-  await endOfTurn();
+  const first = yield* sortSteps(items.slice(0, middle), compare);
+  yield middle;
+  const second = yield* sortSteps(items.slice(middle), compare);
+  yield middle;
   // The engine's sort finds the two sorted runs, and only merges them.
   return first.concat(second).sort(compare);
+}
+
+/** Lets the event loop run between items that each take long to make. */
+export async function* onePerTurn<T>(items: Iterable<T>): AsyncGenerator<T, void, undefined> {
+  let isFirst = true;
+  for (const item of items) {
+    if (!isFirst) await endOfTurn();
+    isFirst = false;
+    yield item;
+  }
 }

@@ -1,4 +1,4 @@
-import type { ByteString } from "../base/index.ts";
+import type { ByteString, Steps } from "../base/index.ts";
 import { type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
 import { isRefName } from "./ref-name.ts";
 import type { RefOverlay } from "./ref-overlay.ts";
@@ -17,32 +17,40 @@ export interface UpdatesToMerge {
  * Applies updates to `overlay`. Each ref must have the old value that its update names. `applied` counts the updates
  * that change a ref.
  */
-export function mergeUpdates(
+export function* mergeUpdates(
   overlay: RefOverlay,
   format: ObjectFormat,
   push: UpdatesToMerge,
-): { readonly results: readonly RefResult[]; readonly applied: number } {
+): Steps<{ readonly results: readonly RefResult[]; readonly applied: number }> {
   const zero = zeroOid(format);
   const { symbolicRefs } = overlay;
   const { updates, report } = followSymbolicRefs(push.updates, symbolicRefs);
   const disconnected = new Set([...push.disconnected].map((ref) => symbolicRefs.get(ref) ?? ref));
   const named = new Map<ByteString, number>();
-  for (const { ref } of updates) named.set(ref, (named.get(ref) ?? 0) + 1);
+  for (const { ref } of updates) {
+    named.set(ref, (named.get(ref) ?? 0) + 1);
+    yield 1;
+  }
   const reasons = new Map<RefUpdate, string>();
   const undo: (() => void)[] = [];
+  /** Returns the work that it took, which grows with the name. */
   const consider = (update: RefUpdate) => {
     const reason =
       (named.get(update.ref) ?? 0) > 1 ? "multiple updates for this ref in one push" : refusal(overlay, format, update, disconnected);
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
+    return 2 + (update.ref.length >> 3);
   };
   // Deletions come first, because they make room for refs that the same push creates. A symbolic ref goes while its target has its value.
   const deletions = updates.filter(({ newOid }) => newOid === zero);
-  for (const update of deletions) if (symbolicRefs.has(update.ref)) consider(update);
-  for (const update of deletions) if (!symbolicRefs.has(update.ref)) consider(update);
-  for (const update of updates) if (update.newOid !== zero) consider(update);
+  for (const update of deletions) if (symbolicRefs.has(update.ref)) yield consider(update);
+  for (const update of deletions) if (!symbolicRefs.has(update.ref)) yield consider(update);
+  for (const update of updates) if (update.newOid !== zero) yield consider(update);
   if (push.atomic && reasons.size > 0) {
-    for (const revert of undo.splice(0).reverse()) revert();
+    for (const revert of undo.splice(0).reverse()) {
+      revert();
+      yield 1;
+    }
     for (const update of updates) if (!reasons.has(update)) reasons.set(update, "atomic push failure");
   }
   const results = updates.map((update): RefResult => {

@@ -1,8 +1,9 @@
 import { type ByteString, CodedError } from "../base/index.ts";
-import { isZeroOid, type ObjectFormat, oidLength } from "./object-format.ts";
+import { type ObjectFormat, oidLength } from "./object-format.ts";
 import type { RefEntry, RefTable } from "./ref-table.ts";
 
 const header = Buffer.from("# pack-refs with: peeled fully-peeled sorted \n", "latin1");
+const refsPrefix = [...Buffer.from("refs/")];
 const LF = 0x0a;
 const SPACE = 0x20;
 const CARET = 0x5e;
@@ -35,9 +36,7 @@ export class PackedRefTable implements RefTable {
 
   get(name: ByteString): RefEntry | undefined {
     const at = this.lowerBound(name);
-    if (at === this.size) return undefined;
-    const entry = this.entry(at);
-    return entry.name === name ? entry : undefined;
+    return this.hasAt(at, name) ? this.entry(at) : undefined;
   }
 
   *withPrefix(prefix: ByteString): Generator<RefEntry> {
@@ -64,16 +63,19 @@ export class PackedRefTable implements RefTable {
 
   /** The number of refs whose name is less than `name`. */
   lowerBound(name: ByteString): number {
-    const wanted = Buffer.from(name, "latin1");
     let low = 0;
     let high = this.size;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const start = (this.#starts[middle] as number) + this.#oidLength + 1;
-      if (this.#bytes.compare(wanted, 0, wanted.length, start, this.#bytes.indexOf(LF, start)) < 0) low = middle + 1;
+      if (this.#compare(middle, name) < 0) low = middle + 1;
       else high = middle;
     }
     return low;
+  }
+
+  /** Whether there is a ref with this name at a position. */
+  hasAt(at: number, name: ByteString): boolean {
+    return at < this.size && this.#compare(at, name) === 0;
   }
 
   /** The ref at a position below `size`. */
@@ -93,8 +95,36 @@ export class PackedRefTable implements RefTable {
     return this.#bytes.subarray(offset(from), offset(to));
   }
 
+  /** The text without the entries that have an all-zero id. */
+  withoutDeletions(): Uint8Array[] {
+    const parts: Uint8Array[] = [];
+    let from = 0;
+    for (let at = 0; at < this.size; at++) {
+      if (!this.#isDeletion(this.#starts[at] as number)) continue;
+      if (from < at) parts.push(this.slice(from, at));
+      from = at + 1;
+    }
+    parts.push(this.slice(from, this.size));
+    return parts;
+  }
+
+  /** Negative if the ref at a position comes before `name`. A loop takes a fraction of the time of a call to `Buffer`'s methods. */
+  #compare(at: number, name: ByteString): number {
+    const bytes = this.#bytes;
+    const start = (this.#starts[at] as number) + this.#oidLength + 1;
+    for (let offset = 0; ; offset++) {
+      const byte = bytes[start + offset] as number;
+      if (byte === LF) return offset - name.length;
+      if (offset === name.length) return 1;
+      const difference = byte - (name.charCodeAt(offset) & 0xff);
+      if (difference !== 0) return difference;
+    }
+  }
+
   #isDeletion(start: number): boolean {
-    return this.#bytes[start] === ZERO && isZeroOid(this.#bytes.toString("latin1", start, start + this.#oidLength));
+    let at = start;
+    while (this.#bytes[at] === ZERO) at++;
+    return at === start + this.#oidLength;
   }
 }
 
@@ -127,7 +157,7 @@ export function parseRefTable(bytes: Uint8Array, format: ObjectFormat): PackedRe
     } else {
       const name = at + hexLength + 1;
       ensure(end > name + 5 && text[name - 1] === SPACE && isHex(text, at, name - 1), "line is malformed", at);
-      ensure(isPrintable(text, name, end) && text.toString("latin1", name, name + 5) === "refs/", "name is malformed", at);
+      ensure(isPrintable(text, name, end) && refsPrefix.every((byte, offset) => text[name + offset] === byte), "name is malformed", at);
       ensure(starts.length === 0 || text.compare(text, lastName, lastEnd, name, end) > 0, "names are not in order", at);
       starts.push(at);
       lastName = name;
@@ -145,15 +175,18 @@ export const packedRefsHeader: Uint8Array = header;
 /** Builds a table from parts of packed-refs text that are already in order. */
 export function joinRefTable(parts: readonly Uint8Array[], format: ObjectFormat): PackedRefTable {
   const text = Buffer.concat([header, ...parts]);
-  if (text.length > maxRefTableBytes) throw new CodedError("limit_exceeded", "the ref table is too large", { sizeBytes: text.length });
+  if (text.length > maxRefTableBytes)
+    throw new CodedError("limit_exceeded", `the refs of a repository may take at most ${maxRefTableBytes} bytes`, {
+      sizeBytes: text.length,
+    });
   const starts: number[] = [];
   for (let at = header.length; at < text.length; at = text.indexOf(LF, at) + 1) if (text[at] !== CARET) starts.push(at);
   return new PackedRefTable(text, Uint32Array.from(starts), oidLength(format));
 }
 
 /** Formats one ref as packed-refs text. */
-export function formatRef(entry: RefEntry): Uint8Array {
-  return Buffer.from(`${entry.oid} ${entry.name}\n${entry.peeled === undefined ? "" : `^${entry.peeled}\n`}`, "latin1");
+export function formatRef(entry: RefEntry): ByteString {
+  return `${entry.oid} ${entry.name}\n${entry.peeled === undefined ? "" : `^${entry.peeled}\n`}`;
 }
 
 function isHex(text: Buffer, from: number, to: number): boolean {

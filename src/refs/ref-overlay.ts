@@ -1,14 +1,15 @@
-import type { ByteString } from "../base/index.ts";
+import type { ByteString, Steps } from "../base/index.ts";
 import type { RefView, SymbolicRefs } from "./ref-table.ts";
 import type { RefUpdate } from "./ref-update.ts";
+import { SortedNames } from "./sorted-names.ts";
 
 /** A ref table with changes that are not written yet. */
 export class RefOverlay {
   readonly #table: RefView;
   readonly #zero: string;
   readonly #changes = new Map<ByteString, RefUpdate>();
-  /** Maps directories (`refs/heads/a/`) to the number of existing changed refs below them. */
-  readonly #dirs = new Map<ByteString, number>();
+  /** The changed refs that exist, each with a slash at its end. Then two that conflict are neighbours, however deep they are. */
+  readonly #existing = new SortedNames();
   #symbolicRefs: SymbolicRefs;
 
   constructor(table: RefView, zero: string, symbolicRefs: SymbolicRefs) {
@@ -44,40 +45,37 @@ export class RefOverlay {
 
   /** Returns a ref that cannot exist together with `ref`, because the name of one is a directory of the other. */
   conflictWith(ref: ByteString): ByteString | undefined {
-    for (const dir of parentDirs(ref)) {
-      const name = dir.slice(0, -1);
-      if (this.#symbolicRefs.has(name) || this.oid(name) !== this.#zero) return name;
-    }
     const below = `${ref}/`;
-    for (const name of this.#symbolicRefs.keys()) if (name.startsWith(below)) return name;
+    for (const name of this.#symbolicRefs.keys())
+      if (name.startsWith(below) || (ref[name.length] === "/" && ref.startsWith(name))) return name;
+    for (let at = ref.indexOf("/", "refs/".length); at !== -1; at = ref.indexOf("/", at + 1)) {
+      const name = ref.slice(0, at);
+      if (this.#table.get(name) && this.oid(name) !== this.#zero) return name;
+    }
+    const [before, after] = this.#existing.around(below);
+    if (before !== undefined && below.startsWith(before)) return before.slice(0, -1);
     for (const entry of this.#table.withPrefix(below)) {
       if (this.oid(entry.name) !== this.#zero) return entry.name;
     }
-    if (!this.#dirs.has(below)) return undefined;
-    for (const [name, { newOid }] of this.#changes) if (newOid !== this.#zero && name.startsWith(below)) return name;
-    return undefined;
+    return after !== below && after?.startsWith(below) ? after.slice(0, -1) : undefined;
   }
 
   /** The differences from the table. */
-  changes(): RefUpdate[] {
-    return [...this.#changes.values()].filter((change) => change.newOid !== (this.#table.get(change.ref)?.oid ?? this.#zero));
+  *changes(): Steps<RefUpdate[]> {
+    const changes: RefUpdate[] = [];
+    for (const change of this.#changes.values()) {
+      if (change.newOid !== (this.#table.get(change.ref)?.oid ?? this.#zero)) changes.push(change);
+      yield 1;
+    }
+    return changes;
   }
 
   #replace(ref: ByteString, before: RefUpdate | undefined, after: RefUpdate | undefined): void {
     const exists = (update: RefUpdate | undefined) => (update !== undefined && update.newOid !== this.#zero ? 1 : 0);
     const step = exists(after) - exists(before);
-    if (step !== 0) {
-      for (const dir of parentDirs(ref)) {
-        const count = (this.#dirs.get(dir) ?? 0) + step;
-        if (count === 0) this.#dirs.delete(dir);
-        else this.#dirs.set(dir, count);
-      }
-    }
+    if (step > 0) this.#existing.add(`${ref}/`);
+    else if (step < 0) this.#existing.delete(`${ref}/`);
     if (after) this.#changes.set(ref, after);
     else this.#changes.delete(ref);
   }
-}
-
-function* parentDirs(ref: ByteString): Generator<ByteString> {
-  for (let at = ref.indexOf("/"); at !== -1; at = ref.indexOf("/", at + 1)) yield ref.slice(0, at + 1);
 }

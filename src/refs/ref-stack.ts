@@ -1,8 +1,11 @@
-import type { ByteString } from "../base/index.ts";
+import { type ByteString, runSteps, type Steps, sortSteps } from "../base/index.ts";
 import { isZeroOid, type ObjectFormat } from "./object-format.ts";
 import { emptyRefTable, formatRef, joinRefTable, type PackedRefTable, packedRefsHeader } from "./packed-refs.ts";
 import type { RefEntry, RefTable } from "./ref-table.ts";
 import type { RefUpdate } from "./ref-update.ts";
+
+/** New entries that follow each other are encoded together, up to this size. */
+const maxTextBytes = 64 * 1024;
 
 /** A ref whose value differs between two stacks. Undefined where it does not exist. */
 export interface RefChange {
@@ -39,12 +42,17 @@ export class RefStack implements RefTable {
 
   /** Puts a table on top. Looks up each of its entries, to count the refs. */
   push(table: PackedRefTable): RefStack {
-    return new RefStack(table, this, this.size + this.#growth(table.withPrefix("")), this.#format);
+    return runSteps(this.pushSteps(table));
+  }
+
+  /** As `push`, for a table of any size. */
+  *pushSteps(table: PackedRefTable): Steps<RefStack> {
+    return new RefStack(table, this, this.size + (yield* this.#growth(table.withPrefix(""))), this.#format);
   }
 
   get(name: ByteString): RefEntry | undefined {
-    for (const table of this.#tables()) {
-      const entry = table.get(name);
+    for (let level: RefStack | undefined = this; level; level = level.older) {
+      const entry = level.newest.get(name);
       if (entry) return isZeroOid(entry.oid) ? undefined : entry;
     }
     return undefined;
@@ -57,17 +65,23 @@ export class RefStack implements RefTable {
   packedRefs(): readonly Uint8Array[] {
     // Pushes replace only the newest table, so what the older ones come to is computed once for many of them.
     if (!this.older || this.newest.size === 0) return (this.older ?? this).#flatten().packedRefs();
-    return [packedRefsHeader, ...splice(this.older.#flatten(), this.newest.withPrefix(""), () => false)];
+    return [packedRefsHeader, ...runSteps(splice(this.older.#flatten(), this.newest.withPrefix(""), () => false))];
   }
 
   /** The stack after `updates`, each for a different ref. Ignores their old values. */
   update(updates: readonly RefUpdate[]): RefStack {
+    return runSteps(this.updateSteps(updates));
+  }
+
+  /** As `update`, for any number of updates. */
+  *updateSteps(updates: readonly RefUpdate[]): Steps<RefStack> {
     if (updates.length === 0) return this;
-    const entries = toEntries(updates);
+    const entries = yield* toEntries(updates);
     const older = this.older;
     // A ref that only the newest table has needs no entry that deletes it.
-    const text = splice(this.newest, entries, (name) => older?.get(name) !== undefined);
-    return new RefStack(joinRefTable(text, this.#format), older, this.size + this.#growth(entries), this.#format);
+    const text = yield* splice(this.newest, entries, (name) => older?.get(name) !== undefined);
+    const table = joinRefTable(text, this.#format);
+    return new RefStack(table, older, this.size + (yield* this.#growth(entries)), this.#format);
   }
 
   /** The same refs, with the `count` newest tables merged into one. */
@@ -125,9 +139,12 @@ export class RefStack implements RefTable {
   }
 
   /** How many refs more there are after these changes. */
-  #growth(changes: Iterable<RefEntry>): number {
+  *#growth(changes: Iterable<RefEntry>): Steps<number> {
     let growth = 0;
-    for (const { name, oid } of changes) growth += (isZeroOid(oid) ? 0 : 1) - (this.get(name) ? 1 : 0);
+    for (const { name, oid } of changes) {
+      growth += (isZeroOid(oid) ? 0 : 1) - (this.get(name) ? 1 : 0);
+      yield workOf(name);
+    }
     return growth;
   }
 }
@@ -137,32 +154,45 @@ export class RefStack implements RefTable {
  * that delete refs.
  */
 function mergeRefTables(tables: readonly PackedRefTable[], atBottom: boolean, format: ObjectFormat): PackedRefTable {
-  const [oldest = emptyRefTable(format), ...newer] = tables;
-  return joinRefTable(mergedText(oldest, newer, atBottom), format);
+  // From the newest, so that the largest is copied once.
+  const merged = tables.reduceRight((newer, older) => mergeTwo(older, newer, format), emptyRefTable(format));
+  return atBottom && merged.deletions > 0 ? joinRefTable(merged.withoutDeletions(), format) : merged;
+}
+
+/** Copies runs of entries without decoding them. Of two entries with the same name, the newer one counts. */
+function mergeTwo(older: PackedRefTable, newer: PackedRefTable, format: ObjectFormat): PackedRefTable {
+  if (older.size === 0 || newer.size === 0) return older.size === 0 ? newer : older;
+  const parts: Uint8Array[] = [];
+  let copied = 0;
+  for (let from = 0; from < newer.size; ) {
+    const { name } = newer.entry(from);
+    const at = older.lowerBound(name);
+    if (copied < at) parts.push(older.slice(copied, at));
+    copied = older.hasAt(at, name) ? at + 1 : at;
+    const to = copied < older.size ? newer.lowerBound(older.entry(copied).name) : newer.size;
+    parts.push(newer.slice(from, to));
+    from = to;
+  }
+  parts.push(older.slice(copied, older.size));
+  return joinRefTable(parts, format);
 }
 
 /** Returns the table after `updates`, each for a different ref. Ignores their old values. */
 export function applyUpdates(table: PackedRefTable, updates: readonly RefUpdate[], format: ObjectFormat): PackedRefTable {
-  return updates.length === 0
-    ? table
-    : joinRefTable(
-        splice(table, toEntries(updates), () => false),
-        format,
-      );
+  if (updates.length === 0) return table;
+  return joinRefTable(runSteps(splice(table, runSteps(toEntries(updates)), () => false)), format);
 }
 
-function toEntries(updates: readonly RefUpdate[]): RefEntry[] {
+function* toEntries(updates: readonly RefUpdate[]): Steps<RefEntry[]> {
   const entries = updates.map(
-    ({ ref, newOid, peeledOid }): RefEntry => ({ name: ref, oid: newOid, ...(peeledOid === undefined ? {} : { peeled: peeledOid }) }),
+    ({ ref: name, newOid: oid, peeledOid: peeled }): RefEntry => (peeled === undefined ? { name, oid } : { name, oid, peeled }),
   );
-  return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+  return yield* sortSteps(entries, (a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function mergedText(oldest: PackedRefTable, newer: readonly PackedRefTable[], atBottom: boolean): readonly Uint8Array[] {
-  // The oldest table's own deletions count as changes of it.
-  const own = atBottom && oldest.deletions > 0 ? [...oldest.withPrefix("")].filter(({ oid }) => isZeroOid(oid)) : [];
-  const changes = newer.reduce<Iterable<RefEntry>>((entries, table) => overlay(entries, table.withPrefix("")), own);
-  return splice(oldest, changes, () => !atBottom);
+/** Of a lookup, in ordinary items. */
+function workOf(name: ByteString): number {
+  return 1 + (name.length >> 5);
 }
 
 /** The entries of both, in order. Of two with the same name, the newer one counts. */
@@ -177,15 +207,27 @@ function* overlay(older: Iterable<RefEntry>, newer: Iterable<RefEntry>): Generat
 }
 
 /** The text of a table after `changes`, which are in order, without the header. An all-zero id stays as an entry where `keeps` says so. */
-function splice(table: PackedRefTable, changes: Iterable<RefEntry>, keeps: (deleted: ByteString) => boolean): readonly Uint8Array[] {
+function* splice(
+  table: PackedRefTable,
+  changes: Iterable<RefEntry>,
+  keeps: (deleted: ByteString) => boolean,
+): Steps<readonly Uint8Array[]> {
   const parts: Uint8Array[] = [];
   let copied = 0;
+  let text = "";
+  const addText = () => {
+    if (text !== "") parts.push(Buffer.from(text, "latin1"));
+    text = "";
+  };
   for (const change of changes) {
     const at = table.lowerBound(change.name);
-    parts.push(table.slice(copied, at));
-    copied = at < table.size && table.entry(at).name === change.name ? at + 1 : at;
-    if (!isZeroOid(change.oid) || keeps(change.name)) parts.push(formatRef(change));
+    if (copied < at || text.length > maxTextBytes) addText();
+    if (copied < at) parts.push(table.slice(copied, at));
+    copied = table.hasAt(at, change.name) ? at + 1 : at;
+    if (!isZeroOid(change.oid) || keeps(change.name)) text += formatRef(change);
+    yield workOf(change.name);
   }
+  addText();
   parts.push(table.slice(copied, table.size));
   return parts;
 }

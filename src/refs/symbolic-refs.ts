@@ -21,7 +21,7 @@ export function resolveSymbolicRefs(refs: RefStack, symbolicRefs: SymbolicRefs):
 
 /** The updates of a push as they concern the refs themselves. */
 export interface FollowedUpdates {
-  /** An update of a symbolic ref is one of its target, and equal updates of one ref are one. */
+  /** An update of a symbolic ref is one of its target, and equal updates of one target are one. */
   readonly updates: readonly RefUpdate[];
   /** Turns the results of `updates` into those of the push, under the names that the client used. */
   readonly report: (results: readonly RefResult[]) => readonly RefResult[];
@@ -29,12 +29,14 @@ export interface FollowedUpdates {
 
 /** Finds out which refs a push changes. Deleting a symbolic ref removes only that, and leaves its target alone. */
 export function followSymbolicRefs(updates: readonly RefUpdate[], symbolicRefs: SymbolicRefs): FollowedUpdates {
-  if (symbolicRefs.size === 0) return { updates, report: (results) => results };
+  if (symbolicRefs.size === 0 || !updates.some(({ ref }) => symbolicRefs.has(ref))) return { updates, report: (results) => results };
+  const targets = new Set(symbolicRefs.values());
   const followed: RefUpdate[] = [];
   const positions = new Map<string, number>();
   const positionOf = updates.map((update) => {
-    const target = isZeroOid(update.newOid) ? undefined : symbolicRefs.get(update.ref);
+    const target = symbolicRefs.has(update.ref) && !isZeroOid(update.newOid) ? symbolicRefs.get(update.ref) : undefined;
     const ref = target ?? update.ref;
+    if (!targets.has(ref)) return followed.push(update) - 1;
     const key = `${update.oldOid} ${update.newOid} ${ref}`;
     const known = positions.get(key);
     if (known !== undefined) return known;
@@ -42,6 +44,9 @@ export function followSymbolicRefs(updates: readonly RefUpdate[], symbolicRefs: 
     return followed.push(target === undefined ? update : { ...update, ref }) - 1;
   });
   const report = (results: readonly RefResult[]) =>
-    updates.map(({ ref }, index): RefResult => ({ ...(results[positionOf[index] as number] as RefResult), ref }));
+    updates.map(({ ref }, index): RefResult => {
+      const result = results[positionOf[index] as number] as RefResult;
+      return result.ref === ref ? result : { ...result, ref };
+    });
   return { updates: followed, report };
 }

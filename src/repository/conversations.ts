@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type Late, linkSignals, sharedAbortController, startDeadline } from "../base/index.ts";
+import { type Clock, CodedError, type Late, linkSignals, onePerTurn, sharedAbortController, startDeadline } from "../base/index.ts";
 import { type GitService, Negotiation, type ProgramOutput, RequestSplitter, readArchiveRequest, untilAborted } from "../git/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { held } from "./held.ts";
@@ -69,9 +69,10 @@ export function createConversations(repositories: Late<Repositories>, { clock, l
   };
 }
 
-function* greeting(version: RepositoryVersion, service: GitService, request: SmartHttpRequest): Generator<ProgramOutput> {
+async function* greeting(version: RepositoryVersion, service: GitService, request: SmartHttpRequest): AsyncGenerator<ProgramOutput> {
   const { gitProtocol, hideRefs } = request;
-  for (const bytes of version.advertise(service, knownProtocol(gitProtocol), { staysOpen: true, hideRefs })) yield { to: "stdout", bytes };
+  for await (const bytes of onePerTurn(version.advertise(service, knownProtocol(gitProtocol), { staysOpen: true, hideRefs })))
+    yield { to: "stdout", bytes };
 }
 
 /** Serves a fetch, or several in protocol version 2. */

@@ -1,4 +1,4 @@
-import type { ByteString, CodedError, KnownRepository, Late } from "../base/index.ts";
+import { type ByteString, type CodedError, type KnownRepository, type Late, onePerTurn } from "../base/index.ts";
 import type { GitService } from "../git/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import { held } from "./held.ts";
@@ -40,7 +40,7 @@ export function createSmartHttp(repositories: Late<Repositories>, { limits }: Sm
     async infoRefs(service, request) {
       const { gitProtocol, signal, hideRefs } = request;
       const version = await openForRead(deps, request.name, request, { toWrite: service === "git-receive-pack" });
-      return held(inTurn(version.advertise(service, knownProtocol(gitProtocol), { hideRefs })), signal, () =>
+      return held(onePerTurn(version.advertise(service, knownProtocol(gitProtocol), { hideRefs })), signal, () =>
         version[Symbol.asyncDispose](),
       );
     },
@@ -64,8 +64,4 @@ export function createSmartHttp(repositories: Late<Repositories>, { limits }: Sm
 /** Reads the requested protocol version. As in git, any unknown value means the oldest one. */
 export function knownProtocol(gitProtocol: string): string {
   return gitProtocol === "version=1" || gitProtocol === "version=2" ? gitProtocol : "";
-}
-
-async function* inTurn(chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield* chunks;
 }

@@ -1,4 +1,4 @@
-import { type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
+import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { firstHead, type RefStack, type RefUpdate } from "../refs/index.ts";
 import { uploadBytes } from "./artifacts.ts";
@@ -164,9 +164,11 @@ export class GroupCommit {
     );
     const able = looked.filter((found) => found !== undefined);
     this.#members = able.map(({ member }) => member);
-    const merged = mergeGroup(
-      { refs, symbolicRefs: base.symbolicRefs, objectFormat: base.objectFormat },
-      able.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
+    const merged = await runInSlices(
+      mergeGroup(
+        { refs, symbolicRefs: base.symbolicRefs, objectFormat: base.objectFormat },
+        able.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
+      ),
     );
     const isEmpty = merged.isEmpty && !this.#members.some(({ movesNothing }) => movesNothing);
     return { base, members: this.#members, refs, merged, isEmpty };
@@ -185,14 +187,14 @@ export class GroupCommit {
   async #build({ base, members, refs, merged }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
     // Each slot gets a new transaction id. It distinguishes this record from one that arrives late.
     const transaction = this.#transaction("push");
-    const next = refs.update(merged.changes);
+    const next = await runInSlices(refs.updateSteps(merged.changes));
     const { refTables, inlineRefTable, stack } = await storeRefs(base, next, this.#options.inlineRefTableBytes, (table) =>
       uploadBytes(this.#deps.store, { ...base, txid: transaction.txid }, "refs", table, signal),
     );
     const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.movesNothing ? member.packs : []));
     // Computed for each slot, since the winner of a lost race may have brought the first branches.
     const choosesHead = !base.headChosen && firstHead(refs) === undefined;
-    const head = choosesHead ? firstHead(refs.update(changesForHead(merged, members))) : undefined;
+    const head = choosesHead ? firstHead(await runInSlices(refs.updateSteps(changesForHead(merged, members)))) : undefined;
     const draft = successor(base, transaction, {
       refTables,
       inlineRefTable,

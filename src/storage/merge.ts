@@ -1,3 +1,4 @@
+import type { Steps } from "../base/index.ts";
 import {
   mergeUpdates,
   RefOverlay,
@@ -20,16 +21,17 @@ export interface MergedGroup {
 }
 
 /** Applies pushes, one after the other, to refs. Pure. */
-export function mergeGroup(
+export function* mergeGroup(
   { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
   pushes: readonly UpdatesToMerge[],
-): MergedGroup {
+): Steps<MergedGroup> {
   const overlay = new RefOverlay(refs, zeroOid(objectFormat), symbolicRefs);
-  const merged = pushes.map((push) => {
-    const { results, applied } = mergeUpdates(overlay, objectFormat, push);
-    return { results, changes: applied > 0 };
-  });
-  const changes = overlay.changes();
+  const merged: MergedGroup["pushes"][number][] = [];
+  for (const push of pushes) {
+    const { results, applied } = yield* mergeUpdates(overlay, objectFormat, push);
+    merged.push({ results, changes: applied > 0 });
+  }
+  const changes = yield* overlay.changes();
   const isEmpty = changes.length === 0 && overlay.symbolicRefs === symbolicRefs;
   return { pushes: merged, changes, symbolicRefs: overlay.symbolicRefs, isEmpty };
 }

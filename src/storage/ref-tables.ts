@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { SingleFlight } from "../base/index.ts";
+import { runInSlices, SingleFlight } from "../base/index.ts";
 import { parseRefTable, RefStack, resolveSymbolicRefs } from "../refs/index.ts";
 import { type ArtifactDeps, readArtifact } from "./artifacts.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
@@ -75,7 +75,7 @@ export class RefTables {
     let stack = shared;
     for (const artifact of refTables.slice(common)) {
       const table = parseRefTable(await readArtifact(this.#deps, poolId, artifact, signal), objectFormat);
-      stack = stack?.push(table) ?? RefStack.of(table, objectFormat);
+      stack = stack ? await runInSlices(stack.pushSteps(table)) : RefStack.of(table, objectFormat);
     }
     return stack;
   }

@@ -1,4 +1,4 @@
-import { type ByteString, endOfTurn, forEachInSlices, Slices, sortInSlices } from "../../base/index.ts";
+import { type ByteString, endOfTurn, forEachInSlices, runInSlices, Slices, sortSteps } from "../../base/index.ts";
 import { type NewObject, objectIdOf, type TreeEntry, treeContent } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import { StoredTree, sortKey } from "./stored-tree.ts";
@@ -85,7 +85,7 @@ export class OpenTree {
       if (from < end) parts.push(stored.slice(from, end));
       from = end;
     };
-    await forEachInSlices(await sortInSlices(entries, (a, b) => (a.key < b.key ? -1 : 1)), ({ entry, key }) => {
+    await forEachInSlices(await runInSlices(sortSteps(entries, (a, b) => (a.key < b.key ? -1 : 1))), ({ entry, key }) => {
       copyUpTo(stored.countBefore(key));
       parts.push(treeContent([entry]));
     });

@@ -14,9 +14,9 @@ const uploadPackCapabilities =
 const receivePackCapabilities = "report-status report-status-v2 delete-refs side-band-64k quiet atomic ofs-delta push-options";
 
 /** Bodies are kept as long as the refs that they were made from. */
-const cache = new WeakMap<RefView, Map<string, Buffer>>();
+const cache = new WeakMap<RefView, Map<string, readonly Buffer[]>>();
 
-/** The refs and what the server can do, in pieces of at most 128 KiB. */
+/** The refs and what the server can do, in pieces of at most 128 KiB. Each is made when it is asked for. */
 export function* advertiseRefs(
   view: RefSnapshot,
   service: GitService,
@@ -26,46 +26,56 @@ export function* advertiseRefs(
 ): Generator<Uint8Array, void, undefined> {
   const version = protocolVersion(gitProtocol);
   const key = [service, version, view.head, view.objectFormat, agent, staysOpen, ...fetchFeatures].join("\0");
-  const known = cache.get(view.refs) ?? new Map<string, Buffer>();
+  const known = cache.get(view.refs) ?? new Map<string, readonly Buffer[]>();
   cache.set(view.refs, known);
-  let body = known.get(key);
-  if (!body) {
-    const start = staysOpen ? "" : `${encodePktString(`# service=${service}\n`)}0000`;
-    body = Buffer.from(start + advertisement(view, service, version, agent, { fetchFeatures, staysOpen }), "latin1");
-    known.set(key, body);
+  const cached = known.get(key);
+  if (cached) return yield* cached;
+  const chunks: Buffer[] = [];
+  let text = staysOpen ? "" : `${encodePktString(`# service=${service}\n`)}0000`;
+  const take = () => {
+    const chunk = Buffer.from(text, "latin1");
+    chunks.push(chunk);
+    text = "";
+    return chunk;
+  };
+  for (const packet of advertisement(view, service, version, agent, { fetchFeatures, staysOpen })) {
+    if (text.length + packet.length > chunkBytes) yield take();
+    text += packet;
   }
-  for (let offset = 0; offset < body.length; offset += chunkBytes) yield body.subarray(offset, offset + chunkBytes);
+  const last = take();
+  known.set(key, chunks);
+  yield last;
 }
 
-function advertisement(
+function* advertisement(
   view: RefSnapshot,
   service: GitService,
   version: 0 | 1 | 2,
   agent: string,
   { fetchFeatures, staysOpen }: Required<Pick<AdvertiseOptions, "fetchFeatures" | "staysOpen">>,
-): string {
+): Generator<string, void, undefined> {
   const upload = service === "git-upload-pack";
   // Git spares a client over HTTP the request in which it says "done".
   const uploadCapabilities = staysOpen ? uploadPackCapabilities : `${uploadPackCapabilities} no-done`;
-  if (version === 2 && upload) return capabilitiesV2(view, agent, fetchFeatures);
-  const lines = upload ? uploadPackLines(view) : [...view.refs.withPrefix("")].map((ref) => `${ref.oid} ${ref.name}`);
+  if (version === 2 && upload) return yield* [capabilitiesV2(view, agent, fetchFeatures)];
+  const lines = refLines(view, upload);
   const symref = upload && view.head !== "HEAD" && view.refs.get(view.head) ? ` symref=HEAD:${view.head}` : "";
   const capabilities = `${upload ? uploadCapabilities : receivePackCapabilities}${symref} object-format=${view.objectFormat} agent=${agent}`;
-  const first = lines.shift() ?? `${zeroOid(view.objectFormat)} capabilities^{}`;
-  const body = [version === 1 ? encodePktString("version 1\n") : "", encodePktString(`${first}\0${capabilities}\n`)];
-  for (const line of lines) body.push(encodePktString(`${line}\n`));
-  return `${body.join("")}0000`;
+  const first = lines.next().value ?? `${zeroOid(view.objectFormat)} capabilities^{}`;
+  if (version === 1) yield encodePktString("version 1\n");
+  yield encodePktString(`${first}\0${capabilities}\n`);
+  for (const line of lines) yield encodePktString(`${line}\n`);
+  yield "0000";
 }
 
-function uploadPackLines(view: RefSnapshot): string[] {
-  const lines: string[] = [];
-  const head = view.refs.get(view.head);
-  if (head) lines.push(`${head.oid} HEAD`);
+/** A client that pushes gets neither HEAD nor peeled tags. */
+function* refLines(view: RefSnapshot, upload: boolean): Generator<string, undefined, undefined> {
+  const head = upload ? view.refs.get(view.head) : undefined;
+  if (head) yield `${head.oid} HEAD`;
   for (const { name, oid, peeled } of view.refs.withPrefix("")) {
-    lines.push(`${oid} ${name}`);
-    if (peeled) lines.push(`${peeled} ${name}^{}`);
+    yield `${oid} ${name}`;
+    if (upload && peeled) yield `${peeled} ${name}^{}`;
   }
-  return lines;
 }
 
 function capabilitiesV2(view: RefSnapshot, agent: string, fetchFeatures: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { runSteps } from "../../base/index.ts";
 import type { SmallPush } from "../../git/index.ts";
 import { mergeUpdates, RefOverlay, type RefResult, type RefSnapshot, zeroOid } from "../../refs/index.ts";
 
@@ -25,7 +26,7 @@ export function arrangePushes<T extends { readonly push: SmallPush }>(
   const [together, later, alone]: [T[], T[], T[]] = [[], [], []];
   const refused = new Map<T, readonly RefResult[]>();
   const merge = (onto: RefOverlay, { push }: T, atomic: boolean) =>
-    mergeUpdates(onto, objectFormat, { updates: push.commands, atomic, disconnected: new Set() }).results;
+    runSteps(mergeUpdates(onto, objectFormat, { updates: push.commands, atomic, disconnected: new Set() })).results;
   for (const member of members) {
     const results = merge(new RefOverlay(refs, zero, symbolicRefs), member, member.push.atomic);
     const accepted = results.filter(({ status }) => status === "ok").length;

@@ -1,4 +1,4 @@
-import { type ByteString, neverAborted } from "../../base/index.ts";
+import { type ByteString, forEachInSlices, neverAborted, runInSlices } from "../../base/index.ts";
 import type { CheckedPush } from "../../git/index.ts";
 import {
   defaultHead,
@@ -56,7 +56,7 @@ export class PushSettlement {
     let failure: RefMoveFailure | undefined;
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       const pending = commands.filter((update) => !this.#results.has(update));
-      const { results, live } = merge(newest, pending, atomic);
+      const { results, live } = await merge(newest, pending, atomic);
       const isLive = new Set(live);
       for (const [index, update] of pending.entries()) if (!isLive.has(update)) this.#results.set(update, results[index] as RefResult);
       if (live.length === 0) return;
@@ -134,14 +134,17 @@ export class PushSettlement {
 }
 
 /** Checks `updates` against the refs in `view`. `live` are the updates that git has to make. */
-export function merge(
+export async function merge(
   view: RefSnapshot,
   updates: readonly RefUpdate[],
   atomic: boolean,
-): { readonly results: readonly RefResult[]; readonly live: readonly RefUpdate[] } {
+): Promise<{ readonly results: readonly RefResult[]; readonly live: readonly RefUpdate[] }> {
   const overlay = new RefOverlay(view.refs, zeroOid(view.objectFormat), view.symbolicRefs);
-  const { results } = mergeUpdates(overlay, view.objectFormat, { updates, atomic, disconnected: new Set() });
-  const live = updates.filter((update, index) => results[index]?.status === "ok" && oidOf(view, update.ref) !== update.newOid);
+  const { results } = await runInSlices(mergeUpdates(overlay, view.objectFormat, { updates, atomic, disconnected: new Set() }));
+  const live: RefUpdate[] = [];
+  await forEachInSlices(updates, (update, index) => {
+    if (results[index]?.status === "ok" && oidOf(view, update.ref) !== update.newOid) live.push(update);
+  });
   return { results, live };
 }
 

@@ -277,7 +277,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     if (!(await this.exists(name))) return;
     const { repository } = await this.#find(name);
     const view = await repository.look(neverAborted);
-    const { live } = merge(view, updates, false);
+    const { live } = await merge(view, updates, false);
     if (live.length === 0 || live.length === updates.length) return;
     const target = await moveTarget(view, relativePath, storage);
     await using move = await RefMove.begin(target, { updates: live, atomic: true }, this.#deps);

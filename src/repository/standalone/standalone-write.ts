@@ -115,7 +115,7 @@ export class StandaloneWrite implements RepositoryWrite {
 
   async #moveRefs(view: DiskView, push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { repository, relativePath, journalDir } = this.#target;
-    const first = merge(view, push.commands, push.atomic);
+    const first = await merge(view, push.commands, push.atomic);
     if (first.live.length === 0) return first.results;
     const { refStorage } = view.config;
     const target = { repository, relativePath, journalDir, refStorage, snapshot: await view.snapshot(signal) };

@@ -1,7 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { runSteps } from "../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, type RefResult, type RefUpdate, type RefView, type SymbolicRefs } from "../../../src/refs/index.ts";
-import { mergeGroup } from "../../../src/storage/merge.ts";
+import { mergeGroup as mergeSteps } from "../../../src/storage/merge.ts";
+
+const mergeGroup = (...given: Parameters<typeof mergeSteps>) => runSteps(mergeSteps(...given));
 
 const oid = (digit: string) => digit.repeat(40);
 const table = (refs: Readonly<Record<string, string>>) =>

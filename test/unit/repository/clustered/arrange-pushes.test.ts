@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { runSteps } from "../../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, mergeUpdates, RefOverlay, type SymbolicRefs, zeroOid } from "../../../../src/refs/index.ts";
 import { arrangePushes } from "../../../../src/repository/clustered/arrange-pushes.ts";
 
@@ -68,11 +69,13 @@ test("every push gets a place, and the chosen ones succeed as one atomic push", 
       // Otherwise a group could wait for ever.
       if (later.length > 0) expect(together.length).toBeGreaterThan(0);
       const updates = together.flatMap(({ push }) => push.commands);
-      const { results } = mergeUpdates(new RefOverlay(refs, zero, symbolicRefs), "sha1", {
-        updates,
-        atomic: true,
-        disconnected: new Set(),
-      });
+      const { results } = runSteps(
+        mergeUpdates(new RefOverlay(refs, zero, symbolicRefs), "sha1", {
+          updates,
+          atomic: true,
+          disconnected: new Set(),
+        }),
+      );
       expect(results.filter(({ status }) => status !== "ok")).toEqual([]);
     }),
   );
