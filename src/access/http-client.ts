@@ -1,6 +1,4 @@
-import { type IncomingMessage, request as requestHttp } from "node:http";
-import { request as requestHttps } from "node:https";
-import { abortable, CodedError } from "../base/index.ts";
+import { abortable, CodedError, readWholeBody, sendHttpRequest } from "../base/index.ts";
 import { secureContextOf } from "../network/index.ts";
 
 /** The answer to a POST. */
@@ -41,7 +39,9 @@ const maxAnswerBytes = 65_536;
 export const postJson: HttpPost = async (url, body, headers, signal, route) => {
   const sent = send(url, { method: "POST", headers: { ...headers, "Content-Type": "application/json" }, body }, signal, route);
   const response = await sent.response;
-  return { status: response.statusCode ?? 0, body: await abortable(readBody(response), signal) };
+  const tooLarge = () => new CodedError("protocol_error", "the response is too large", { maxAnswerBytes });
+  const bytes = await abortable(readWholeBody(response, maxAnswerBytes, tooLarge), signal);
+  return { status: response.statusCode ?? 0, body: bytes.toString("utf8") };
 };
 
 export const startDownload: StartDownload = (url, headers, signal, route) => {
@@ -59,30 +59,7 @@ interface Message {
   readonly body?: string;
 }
 
-function send(url: URL, { body, ...head }: Message, signal: AbortSignal, { ca, ...way }: HttpRoute = {}) {
-  signal.throwIfAborted();
-  // A kept connection may end in the moment in which it is used again.
-  const options = { ...way, ...head, agent: false };
-  const request =
-    url.protocol === "https:"
-      ? requestHttps(url, { ...options, ...{ secureContext: secureContextOf(ca === undefined ? {} : { ca }) } })
-      : requestHttp(url, options);
-  const close = () => void request.destroy();
-  signal.addEventListener("abort", close, { once: true });
-  request.once("close", () => signal.removeEventListener("abort", close));
-  const response = new Promise<IncomingMessage>((resolve, reject) => request.on("error", reject).once("response", resolve));
-  request.end(body);
-  return { response: abortable(response, signal), close };
-}
-
-async function readBody(response: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let size = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    size += chunk.length;
-    // Leaving the loop closes the connection.
-    if (size > maxAnswerBytes) throw new CodedError("protocol_error", "the response is too large", { maxAnswerBytes });
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString("utf8");
+function send(url: URL, message: Message, signal: AbortSignal, { ca, ...route }: HttpRoute = {}) {
+  const tls = url.protocol === "https:" && { secureContext: secureContextOf(ca === undefined ? {} : { ca }) };
+  return sendHttpRequest(url, { ...route, ...message, ...tls }, signal);
 }

@@ -1,5 +1,5 @@
 import { timingSafeEqual } from "node:crypto";
-import { CodedError, type Random, randomHex } from "../../base/index.ts";
+import { CodedError, type Random, randomHex, readWholeBody } from "../../base/index.ts";
 import type { WebRequest } from "../../web/index.ts";
 
 const cookieName = "gitaly-form";
@@ -25,14 +25,8 @@ export function formToken({ headers, baseUrl }: WebRequest, random: Random): For
 
 /** Reads the fields of a form that one of the node's pages sent. Errors: `permission_denied` if another page did, `limit_exceeded`. */
 export async function readForm(request: WebRequest): Promise<URLSearchParams> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  for await (const chunk of request.body()) {
-    size += chunk.length;
-    if (size > maxFormBytes) throw new CodedError("limit_exceeded", "the form is too large");
-    chunks.push(chunk);
-  }
-  const fields = new URLSearchParams(Buffer.concat(chunks).toString("utf8"));
+  const bytes = await readWholeBody(request.body(), maxFormBytes, () => new CodedError("limit_exceeded", "the form is too large"));
+  const fields = new URLSearchParams(bytes.toString("utf8"));
   const expected = cookieOf(request.headers.cookie);
   const given = Buffer.from(fields.get("token") ?? "");
   if (expected === undefined || given.length !== expected.length || !timingSafeEqual(given, Buffer.from(expected))) {
