@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import type { HttpAccess } from "../access/index.ts";
-import type { Clock, Late, Placement, RepositoryName } from "../base/index.ts";
+import type { Clock, Late, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
 import type { LargeFileService } from "../lfs/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
@@ -58,6 +58,8 @@ export interface StoredFile {
 export interface GatewayDeps {
   readonly access: HttpAccess;
   readonly pipeline: Pipeline;
+  /** What the JSON bodies of LFS draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
   readonly smartHttp: SmartHttp;
   readonly largeFiles: Pick<Late<LargeFileService>, "value">;
   /**

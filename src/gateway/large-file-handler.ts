@@ -1,4 +1,12 @@
-import { CodedError, type KnownRepository, parseJson, type RepositoryName } from "../base/index.ts";
+import {
+  CodedError,
+  type KnownRepository,
+  type MemoryReservation,
+  outlineJson,
+  parseJson,
+  type RepositoryName,
+  readWholeBody,
+} from "../base/index.ts";
 import type { LargeFileService, NodeLinks, Pointer } from "../lfs/index.ts";
 import { lfsNames, type RoutePolicy } from "../policy/index.ts";
 import type { Admission } from "./admission.ts";
@@ -15,6 +23,8 @@ interface Call {
   readonly url: LargeFileUrl;
   readonly name: KnownRepository;
   readonly files: LargeFileService;
+  /** What a JSON body draws on. */
+  readonly memory: MemoryReservation | undefined;
   /** The name under which the sender owns locks. */
   readonly user: string;
 }
@@ -28,6 +38,8 @@ interface Route {
 }
 
 const maxJsonBytes = 4 * 1024 * 1024;
+/** A full batch has about 3,000. */
+const maxJsonValues = 20_000;
 const tusVersion = { "Tus-Resumable": "1.0.0" };
 
 /** The type of every message to and from git-lfs. */
@@ -80,19 +92,21 @@ export class LargeFileHandler {
     const forward = (repository: RepositoryName) =>
       this.#forwarder.relayIfWithdrawn({ access, repository, redirected: url.redirected }, tail, exchange);
     const named = { names: lfsNames(this.#admission.nameOf(url)), action: `${method} info/lfs/${url.resource}`, forward };
-    await this.#admission.run(policy, named, exchange, ({ repository, caller }) => {
+    await this.#admission.run(policy, named, exchange, async ({ repository, caller }) => {
+      using memory = this.#deps.memory?.reserve();
       const call = {
+        memory,
         exchange,
         url,
         name: repository as KnownRepository,
         files: this.#deps.largeFiles.value,
         user: caller.user || "anonymous",
       };
-      return route.serve(call, resource.exec(url.resource)?.slice(1) ?? []);
+      await route.serve(call, resource.exec(url.resource)?.slice(1) ?? []);
     });
   }
 
-  async #batch({ exchange, url, name, files }: Call): Promise<void> {
+  async #batch({ exchange, memory, url, name, files }: Call): Promise<void> {
     const root = clientBaseUrl(exchange.request, this.#options.advertisedUrl) + url.root;
     const links: NodeLinks = {
       download: (oid) => `${root}/objects/${oid}`,
@@ -100,15 +114,15 @@ export class LargeFileHandler {
       verify: `${root}/objects/verify`,
       authorization: exchange.request.headers.authorization,
     };
-    const body = await this.#json(exchange);
+    const body = await this.#json({ exchange, memory });
     if ((body as { readonly operation?: unknown } | null)?.operation === "upload") {
       await this.#deps.access.admit(exchange.request, { access: "write", repository: name }, exchange.signal);
     }
     sendJson(exchange, 200, await files.batch(name, body, links, exchange.signal));
   }
 
-  async #verify({ exchange, name, files }: Call): Promise<void> {
-    await files.verify(name, await this.#json(exchange), exchange.signal);
+  async #verify({ exchange, memory, name, files }: Call): Promise<void> {
+    await files.verify(name, await this.#json({ exchange, memory }), exchange.signal);
     sendJson(exchange, 200, {});
   }
 
@@ -140,13 +154,13 @@ export class LargeFileHandler {
     exchange.response.writeHead(204, { ...exchange.headers, ...tusVersion, "Upload-Offset": String(received) }).end();
   }
 
-  async #lock({ exchange, name, files, user }: Call): Promise<void> {
-    const { created, lock } = await files.lock(name, await this.#json(exchange), user, exchange.signal);
+  async #lock({ exchange, memory, name, files, user }: Call): Promise<void> {
+    const { created, lock } = await files.lock(name, await this.#json({ exchange, memory }), user, exchange.signal);
     sendJson(exchange, created ? 201 : 409, created ? { lock } : { lock, message: `${lock.owner.name} has locked this file already` });
   }
 
-  async #unlock({ exchange, name, files, user }: Call, id: string): Promise<void> {
-    sendJson(exchange, 200, { lock: await files.unlock(name, id, await this.#json(exchange), user, exchange.signal) });
+  async #unlock({ exchange, memory, name, files, user }: Call, id: string): Promise<void> {
+    sendJson(exchange, 200, { lock: await files.unlock(name, id, await this.#json({ exchange, memory }), user, exchange.signal) });
   }
 
   async #listLocks({ exchange, url, name, files }: Call): Promise<void> {
@@ -160,23 +174,27 @@ export class LargeFileHandler {
     sendJson(exchange, 200, { locks, next_cursor: next });
   }
 
-  async #locksBeforePush({ exchange, name, files, user }: Call): Promise<void> {
-    const { locks, next } = await files.locksBeforePush(name, await this.#json(exchange), exchange.signal);
+  async #locksBeforePush({ exchange, memory, name, files, user }: Call): Promise<void> {
+    const { locks, next } = await files.locksBeforePush(name, await this.#json({ exchange, memory }), exchange.signal);
     const isOwn = ({ owner }: (typeof locks)[0]) => owner.name === user;
     sendJson(exchange, 200, { ours: locks.filter(isOwn), theirs: locks.filter((lock) => !isOwn(lock)), next_cursor: next });
   }
 
-  async #json(exchange: Exchange): Promise<unknown> {
-    const chunks: Uint8Array[] = [];
-    let length = 0;
-    for await (const chunk of this.#exchanges.body(exchange)) {
-      chunks.push(chunk);
-      length += chunk.length;
-      if (length > maxJsonBytes) throw new CodedError("limit_exceeded", "the request is too large", { maxJsonBytes });
-    }
-    const json = parseJson(Buffer.concat(chunks).toString("utf8"));
+  async #json({ exchange, memory }: Pick<Call, "exchange" | "memory">): Promise<unknown> {
+    const tooLarge = () => new CodedError("limit_exceeded", "an LFS request may have at most 4 MiB of JSON", { maxJsonBytes });
+    const bytes = await readWholeBody(counted(this.#exchanges.body(exchange), memory), maxJsonBytes, tooLarge);
+    await outlineJson(bytes, maxJsonValues);
+    const json = parseJson(bytes.toString("utf8"));
     if (json === undefined) throw new CodedError("invalid_argument", "the request is not JSON");
     return json;
+  }
+}
+
+/** A body is in memory as chunks, joined, as text and as parsed strings. */
+async function* counted(body: AsyncIterable<Uint8Array>, memory: MemoryReservation | undefined): AsyncGenerator<Uint8Array> {
+  for await (const chunk of body) {
+    memory?.grow(4 * chunk.length);
+    yield chunk;
   }
 }
 

@@ -172,6 +172,7 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
       metrics,
       tracer: deps.tracer,
       largeFiles,
+      memory: services.memory,
       tls: deps.tls.forCalls,
       smartHttp: services.smartHttp,
       openObject: (path, query, signal) => publicObjects.value.open(path, query, signal),
