@@ -145,6 +145,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       receivePack: (view, body, receiveOptions) => receivePack.serve(view, body, receiveOptions),
       checkTogether: (view, check, signal) =>
         checkTogether(view, check, { ...pushDeps, packer, maxNewObjectBytes: all.maxNewObjectBytes }, signal),
+      push: (view, push, pushOptions) => receivePack.push(view, push, pushOptions),
       takePack: (view, quarantineDir, pack, signal, how) => receivePack.takePack(view, quarantineDir, pack, signal, how),
       disconnected: (view, quarantineDir, commands, signal) => receivePack.disconnected(view, quarantineDir, commands, signal),
       isAncestor: (view, quarantineDir, commits, signal) => receivePack.isAncestor(view, quarantineDir, commits, signal),

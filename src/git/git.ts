@@ -1,5 +1,5 @@
 import type { ByteString, CodedError, MemoryBudget } from "../base/index.ts";
-import type { LocalPack, ObjectFormat, RefResult, RefUpdate } from "../refs/index.ts";
+import type { LocalPack, ObjectFormat, RefResult, RefUpdate, Rejection } from "../refs/index.ts";
 import type { HistoryFilter } from "./filter-history.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
@@ -28,6 +28,15 @@ export interface CheckedPush {
   readonly pushOptions?: readonly ByteString[];
   /** Default true. Otherwise what the repository's configuration forbids to pushes is allowed, and HEAD stays even if the first branch comes. */
   readonly isPush?: boolean;
+}
+
+/** A push that the server makes itself. It moves all its refs or none. */
+export interface ServerPush {
+  readonly updates: readonly RefUpdate[];
+  /** The objects that the repository may lack. Default: none. */
+  readonly pack?: AsyncIterable<Uint8Array> | undefined;
+  /** As with `git push -o`. Default: none. */
+  readonly pushOptions?: readonly ByteString[];
 }
 
 /** A small push whose objects nobody has checked. */
@@ -82,10 +91,10 @@ export interface QuarantinedPush extends CheckedPush {
 
 /** Others who have a say in a push. */
 export interface PushInspection {
-  /** Called first. `say` may be called until `followUp` has resolved. */
+  /** Called first, if a client waits. `say` may be called until `followUp` has resolved. */
   begin(say: Say): void;
   /** Returns for each command why it must be refused; undefined, or nothing at all, if it need not be. */
-  inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (string | undefined)[]>;
+  inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]>;
   /** Does what is left to do once the client has the results of its refs. The answer stays open until then. */
   followUp(): Promise<void>;
 }
@@ -237,6 +246,9 @@ export interface Git extends AsyncDisposable {
 
   /** Serves one request of `git-receive-pack`: reads the commands, checks the pack in quarantine, publishes, reports on each ref. */
   receivePack(view: RepositoryView, body: AsyncIterable<Uint8Array>, options: ReceivePackOptions): AsyncIterable<Uint8Array>;
+
+  /** The same without the protocol. The results are in the order of the updates. Errors: `limit_exceeded`, `git_failed`, those of the pack. */
+  push(view: RepositoryView, push: ServerPush, options: ReceivePackOptions): Promise<readonly RefResult[]>;
 
   /**
    * Checks the objects of pushes to different refs together. Errors: `git_failed` if git refuses them all because of one, or because it is too

@@ -24,6 +24,7 @@ export type {
   ReadingCommand,
   ReceivePackOptions,
   Say,
+  ServerPush,
   SmallPush,
   UploadPackOptions,
 } from "./git.ts";
@@ -43,10 +44,10 @@ export { refusal } from "./protocol/refusal.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";
 export { sideBand } from "./protocol/side-band.ts";
 export { untilAborted } from "./protocol/until-aborted.ts";
-export { type BundleHeader, type OpenBundle, openBundle, pushOf } from "./push/bundle.ts";
+export { type BundleHeader, type OpenBundle, openBundle } from "./push/bundle.ts";
 export type { Severity } from "./push/fsck-flags.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
-export { mayHaveMoved } from "./push/push-report.ts";
+export { mayHaveMoved, reportOf } from "./push/push-report.ts";
 export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";

@@ -46,3 +46,24 @@ export function parseNotice(text: string): Notice | undefined {
     [notice.commands, notice.listeners, notice.pushOptions].every(Array.isArray);
   return isWhole ? (notice as Notice) : undefined;
 }
+
+/** Nodes read no larger notice from the store. */
+export const maxNoticeBytes = 64 * 1024 ** 2;
+/** Leaves room for the other fields. */
+const maxCommandBytes = maxNoticeBytes - 4 * 1024 ** 2;
+
+/** Splits the commands of a push or an import so that each part fits into a notice. There is at least one part. */
+export function splitForNotices(commands: Notice["commands"]): readonly Notice["commands"][] {
+  const parts: Notice["commands"][] = [];
+  let [start, bytes] = [0, 0];
+  for (const [index, { ref, oldOid }] of commands.entries()) {
+    // In JSON, a byte of a ref name takes at most two.
+    const size = 2 * (ref.length + oldOid.length) + 36;
+    if (bytes + size > maxCommandBytes) {
+      parts.push(commands.slice(start, index));
+      [start, bytes] = [index, 0];
+    }
+    bytes += size;
+  }
+  return [...parts, commands.slice(start)];
+}

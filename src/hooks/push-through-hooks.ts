@@ -1,9 +1,10 @@
-import type { Caller, RepositoryName } from "../base/index.ts";
+import { type Caller, mapInSlices, type RepositoryName } from "../base/index.ts";
 import type { CheckedPush, PushInspection, QuarantinedPush, Say, SmallPush } from "../git/index.ts";
-import { followSymbolicRefs, type RefResult, type RefUpdate, type SymbolicRefs } from "../refs/index.ts";
-import type { HookedPush, ShownObjects, ToldRefusal } from "./hooked-push.ts";
+import { followSymbolicRefs, type RefResult, type RefUpdate, type Rejection, type SymbolicRefs } from "../refs/index.ts";
+import type { HookedPush, Refusal, ShownObjects } from "./hooked-push.ts";
 import type { RepositoryHooks } from "./hooks.ts";
-import type { Notice } from "./notices.ts";
+import { HooksRefused } from "./hooks-refused.ts";
+import { type Notice, splitForNotices } from "./notices.ts";
 
 /** Where a push comes from and where it goes. */
 export interface PushOrigin {
@@ -12,8 +13,6 @@ export interface PushOrigin {
   /** The generation that the push builds on; 0 on a plain disk. */
   readonly base: number;
   readonly symbolicRefs: SymbolicRefs;
-  /** Called if the push is refused, or one of its refs. */
-  readonly onRefusal?: ((refusal: ToldRefusal) => void) | undefined;
 }
 
 /** Sees to it that hooks hear of a push. */
@@ -63,7 +62,7 @@ export class PushThroughHooks implements PushInspection {
     this.#say = say;
   }
 
-  async inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (string | undefined)[]> {
+  async inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]> {
     const { hooks, showObjects } = this.#deps;
     if (!hooks.mayRefuse) return [];
     const directories = await push.open();
@@ -73,11 +72,18 @@ export class PushThroughHooks implements PushInspection {
       said[stream].push(text);
       this.#say(text, stream);
     };
-    const { facts, positions } = this.#expand(push);
+    const { facts, positions } = await this.#expand(push);
     const refusals = await hooks.inspect(facts, { ...directories, shownAs: shown?.path }, say, signal);
-    const refusal = refusals.find((one) => one !== undefined);
-    if (refusal) this.#from.onRefusal?.({ ...refusal, stdout: Buffer.concat(said.stdout), stderr: Buffer.concat(said.stderr) });
-    return positions.map((own) => own.map((at) => refusals[at]?.reason).find((reason) => reason !== undefined));
+    const output = { stdout: Buffer.concat(said.stdout), stderr: Buffer.concat(said.stderr) };
+    // A pre-receive hook rejects all commands with one refusal, and they share its error.
+    const rejections = new Map<Refusal, Rejection>();
+    return push.commands.map((command, index) => {
+      const refusal = positions[index]?.map((at) => refusals[at]).find((one) => one !== undefined);
+      if (refusal && !rejections.has(refusal)) {
+        rejections.set(refusal, { problem: "other", reason: refusal.reason, error: new HooksRefused({ ...refusal, ...output }, command) });
+      }
+      return refusal && rejections.get(refusal);
+    });
   }
 
   /** Lets `write` commit a push, and begins to tell hooks of the refs that have moved. `write` returns undefined if it has written nothing. */
@@ -87,19 +93,24 @@ export class PushThroughHooks implements PushInspection {
     return async (push, signal) => {
       const { hooks, announcer } = this.#deps;
       if (hooks.listeners.length === 0) return await write(push, signal);
-      const { facts, positions } = this.#expand(push);
-      const notice = await announcer.announce(facts, this.#from.base, hooks, signal);
+      const { facts, positions } = await this.#expand(push);
+      const notices: Notice[] = [];
       let written: { readonly results: R } | undefined;
       try {
+        for (const commands of splitForNotices(facts.commands)) {
+          notices.push(await announcer.announce({ ...facts, commands }, this.#from.base, hooks, signal));
+        }
         written = { results: await write(push, signal) };
         return written.results;
       } finally {
         const results = written?.results ?? [];
-        const isKnown = written && results.every(({ status }) => status !== "unknown");
-        const moved = new Set(positions.filter((_, at) => results[at]?.status === "ok").flat());
-        const commands = notice.commands.filter((_, at) => moved.has(at));
-        if (isKnown) this.#heard = announcer.tell({ ...notice, commands, moved: true }, hooks, this.#say);
-        else announcer.leave(notice);
+        const moved = new Set(
+          positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])),
+        );
+        const tell = (notice: Notice) =>
+          announcer.tell({ ...notice, commands: notice.commands.filter((one) => moved.has(one)), moved: true }, hooks, this.#say);
+        if (written && results.every(({ status }) => status !== "unknown")) this.#heard = Promise.all(notices.map(tell));
+        else for (const notice of notices) announcer.leave(notice);
       }
     };
   }
@@ -109,7 +120,7 @@ export class PushThroughHooks implements PushInspection {
   }
 
   /** An update of a symbolic ref is shown under that name and under its target's, so that no alias gets around a rule for either. */
-  #expand({ commands, pushOptions = [] }: PushFacts): ExpandedPush {
+  async #expand({ commands, pushOptions = [] }: PushFacts): Promise<ExpandedPush> {
     const { repository, caller, symbolicRefs } = this.#from;
     const shown: HookedPush["commands"][number][] = [];
     const known = new Map<string, number>();
@@ -119,7 +130,9 @@ export class PushThroughHooks implements PushInspection {
       known.set(key, position);
       return position;
     };
-    const positions = commands.map((command) => [command, ...followSymbolicRefs([command], symbolicRefs).updates].map(positionOf));
+    const positions = await mapInSlices(commands, (command) =>
+      [command, ...followSymbolicRefs([command], symbolicRefs).updates].map(positionOf),
+    );
     return { facts: { repository, caller, commands: shown, pushOptions }, positions };
   }
 }

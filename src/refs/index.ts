@@ -6,7 +6,7 @@ export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-forma
 export { emptyRefTable, maxRefTableBytes, type PackedRefTable, parseRefTable } from "./packed-refs.ts";
 export { isRefName, maxRefNameBytes, refNameExcess } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
-export { type RefProblem, refProblemOf } from "./ref-problem.ts";
+export { atomicFailure, badName, missingObjects, otherRejection, type RefProblem, type Rejection } from "./ref-problem.ts";
 export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";
 export type { RefEntry, RefSnapshot, RefTable, RefView, SymbolicRefs } from "./ref-table.ts";
 export type { RefResult, RefUpdate } from "./ref-update.ts";

@@ -2,6 +2,7 @@ import type { ByteString, Steps } from "../base/index.ts";
 import { type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
 import { isRefName } from "./ref-name.ts";
 import type { RefOverlay } from "./ref-overlay.ts";
+import { atomicFailure, badName, missingObjects, otherRejection, type Rejection } from "./ref-problem.ts";
 import type { RefResult, RefUpdate } from "./ref-update.ts";
 import { followSymbolicRefs } from "./symbolic-refs.ts";
 
@@ -31,12 +32,14 @@ export function* mergeUpdates(
     named.set(ref, (named.get(ref) ?? 0) + 1);
     yield 1;
   }
-  const reasons = new Map<RefUpdate, string>();
+  const reasons = new Map<RefUpdate, Rejection>();
   const undo: (() => void)[] = [];
   /** Returns the work that it took, which grows with the name. */
   const consider = (update: RefUpdate) => {
     const reason =
-      (named.get(update.ref) ?? 0) > 1 ? "multiple updates for this ref in one push" : refusal(overlay, format, update, disconnected);
+      (named.get(update.ref) ?? 0) > 1
+        ? otherRejection("multiple updates for this ref in one push")
+        : refusal(overlay, format, update, disconnected);
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
     return 2 + (update.ref.length >> 3);
@@ -51,11 +54,11 @@ export function* mergeUpdates(
       revert();
       yield 1;
     }
-    for (const update of updates) if (!reasons.has(update)) reasons.set(update, "atomic push failure");
+    for (const update of updates) if (!reasons.has(update)) reasons.set(update, atomicFailure);
   }
   const results = updates.map((update): RefResult => {
     const reason = reasons.get(update);
-    return reason === undefined ? { ref: update.ref, status: "ok" } : { ref: update.ref, status: "rejected", reason };
+    return reason === undefined ? { ref: update.ref, status: "ok" } : { ref: update.ref, status: "rejected", ...reason };
   });
   return { results: report(results), applied: undo.length };
 }
@@ -65,20 +68,25 @@ export function* mergeUpdates(
  * client names, even if it has the new value already. Otherwise two clients that create the same ref would both get
  * `ok`.
  */
-function refusal(overlay: RefOverlay, format: ObjectFormat, update: RefUpdate, disconnected: ReadonlySet<ByteString>): string | undefined {
+function refusal(
+  overlay: RefOverlay,
+  format: ObjectFormat,
+  update: RefUpdate,
+  disconnected: ReadonlySet<ByteString>,
+): Rejection | undefined {
   const { ref, oldOid, newOid, peeledOid } = update;
   const zero = zeroOid(format);
   const isOid = (oid: string) => oid.length === oidLength(format) && /^[0-9a-f]+$/.test(oid);
-  if (!isOid(oldOid) || !isOid(newOid) || (peeledOid !== undefined && !isOid(peeledOid))) return "malformed object id";
-  if (newOid !== zero && !isRefName(ref)) return "funny refname";
+  if (!isOid(oldOid) || !isOid(newOid) || (peeledOid !== undefined && !isOid(peeledOid))) return otherRejection("malformed object id");
+  if (newOid !== zero && !isRefName(ref)) return badName;
   const current = overlay.oid(ref);
   if (current !== oldOid) {
-    if (oldOid === zero) return "failed to update ref: reference already exists; fetch first";
-    if (current === zero) return `failed to update ref: expected ${oldOid} but it does not exist; fetch first`;
-    return `failed to update ref: expected ${oldOid} but is at ${current}; fetch first`;
+    if (oldOid === zero) return { problem: "exists", reason: "failed to update ref: reference already exists; fetch first" };
+    const actual = current === zero ? "it does not exist" : `is at ${current}`;
+    return { problem: "elsewhere", reason: `failed to update ref: expected ${oldOid} but ${actual}; fetch first` };
   }
   if (newOid === zero || newOid === current) return undefined;
   const conflict = current === zero ? overlay.conflictWith(ref) : undefined;
-  if (conflict !== undefined) return `directory/file conflict with ${conflict}`;
-  return disconnected.has(ref) ? "missing necessary objects" : undefined;
+  if (conflict !== undefined) return { problem: "name conflict", reason: `directory/file conflict with ${conflict}` };
+  return disconnected.has(ref) ? missingObjects : undefined;
 }

@@ -1,3 +1,5 @@
+import type { CodedError } from "../base/index.ts";
+
 /** Why a ref cannot get its new value. */
 export type RefProblem =
   /** It exists, but the writer wants to create it. */
@@ -16,19 +18,21 @@ export type RefProblem =
   | "bad object"
   | "other";
 
-/** What the reasons of refused updates have in common, in our own words and in those of `git update-ref`. */
-const patterns: readonly (readonly [RefProblem, RegExp])[] = [
-  ["exists", /reference already exists/],
-  ["locked", /\.lock exists|\.lock': File exists/],
-  ["elsewhere", /expected [0-9a-f]+ but |is at [0-9a-f]+ but expected|unable to resolve reference/],
-  ["name conflict", /directory\/file conflict|exists; cannot create|at the same time/],
-  ["bad name", /funny refname|bad name|invalid ref format/],
-  ["bad object", /^object [0-9a-f]+: /],
-  ["no commit", /must point at a commit|non-commit object/],
-  ["missing object", /missing necessary objects|nonexistent object|shallow update not allowed/],
-];
+/** Why an update is rejected. */
+export interface Rejection {
+  /** "atomic": only because another update of the same atomic write is. */
+  readonly problem: RefProblem | "atomic";
+  /** What git's client shows beside the ref. */
+  readonly reason: string;
+  /** What to throw at a caller who is no git client, if that says more than `problem`. */
+  readonly error?: CodedError;
+}
 
-/** Finds the kind of problem in the reason of a refused update. */
-export function refProblemOf(reason: string): RefProblem {
-  return patterns.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";
+export const atomicFailure: Rejection = { problem: "atomic", reason: "atomic push failure" };
+export const badName: Rejection = { problem: "bad name", reason: "funny refname" };
+export const missingObjects: Rejection = { problem: "missing object", reason: "missing necessary objects" };
+
+/** A rejection that no caller tells apart from others. */
+export function otherRejection(reason: string): Rejection {
+  return { problem: "other", reason };
 }

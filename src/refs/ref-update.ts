@@ -1,4 +1,5 @@
 import type { ByteString } from "../base/index.ts";
+import type { Rejection } from "./ref-problem.ts";
 
 /** One ref change of a push. Object ids are lower-case hex; all zeros means "absent". */
 export interface RefUpdate {
@@ -12,4 +13,5 @@ export interface RefUpdate {
 /** The result of one ref update. `unknown`: the store did not report whether the update was committed. */
 export type RefResult =
   | { readonly ref: ByteString; readonly status: "ok" }
-  | { readonly ref: ByteString; readonly status: "rejected" | "unknown"; readonly reason: string };
+  | ({ readonly ref: ByteString; readonly status: "rejected" } & Rejection)
+  | { readonly ref: ByteString; readonly status: "unknown"; readonly reason: string };

@@ -15,6 +15,7 @@ import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
 import type {
   CreateOptions,
+  DraftOptions,
   ForkOptions,
   OpenOptions,
   Repositories,
@@ -69,14 +70,12 @@ export class AuditedRepositories implements Repositories {
     return this.#repositories.open(name, signal, options);
   }
 
-  async write(name: RepositoryName, signal: AbortSignal, caller = unknownCaller): Promise<RepositoryWrite> {
-    const event = { access: "write", caller, repository: name } as const;
-    try {
-      return new AuditedWrite(await this.#repositories.write(name, signal, caller), event, this.#audit);
-    } catch (error) {
-      this.#audit.write({ ...event, error });
-      throw error;
-    }
+  write(name: RepositoryName, signal: AbortSignal, caller = unknownCaller): Promise<RepositoryWrite> {
+    return this.#auditedWrite(name, caller, this.#repositories.write(name, signal, caller));
+  }
+
+  draft(name: RepositoryName, options: DraftOptions, signal: AbortSignal, caller = unknownCaller): Promise<RepositoryWrite> {
+    return this.#auditedWrite(name, caller, this.#repositories.draft(name, options, signal, caller));
   }
 
   exists(name: RepositoryName, signal: AbortSignal): Promise<boolean> {
@@ -158,6 +157,16 @@ export class AuditedRepositories implements Repositories {
         return this.#change({ name, caller, details }, () => generations.setPlacement(name, change, signal), signal);
       },
     };
+  }
+
+  async #auditedWrite(name: RepositoryName, caller: Caller, beginning: Promise<RepositoryWrite>): Promise<RepositoryWrite> {
+    const event = { access: "write", caller, repository: name } as const;
+    try {
+      return new AuditedWrite(await beginning, event, this.#audit);
+    } catch (error) {
+      this.#audit.write({ ...event, error });
+      throw error;
+    }
   }
 
   async #change<T>({ name, caller = unknownCaller, details }: Change, work: () => Promise<T>, signal: AbortSignal): Promise<T> {

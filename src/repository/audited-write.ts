@@ -1,22 +1,26 @@
 import type { AuditEvent, AuditLog } from "../audit/index.ts";
-import { type CheckedPush, mayHaveMoved, type PushReport } from "../git/index.ts";
-import type { RefResult } from "../refs/index.ts";
+import { type CheckedPush, type PushReport, reportOf, type ServerPush } from "../git/index.ts";
+import type { RefResult, RefUpdate } from "../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 /** A write whose result is in the audit log. */
 export class AuditedWrite implements RepositoryWrite {
   readonly #write: RepositoryWrite;
-  readonly #event: AuditEvent;
+  readonly #origin: AuditEvent;
   readonly #audit: AuditLog;
 
   constructor(write: RepositoryWrite, event: AuditEvent, audit: AuditLog) {
     this.#write = write;
-    this.#event = { ...event, repository: event.repository && { ...event.repository, id: write.base.repoId } };
+    this.#origin = event;
     this.#audit = audit;
   }
 
   get base(): RepositoryVersion {
     return this.#write.base;
+  }
+
+  get repoId(): string | undefined {
+    return this.#write.repoId;
   }
 
   quarantineDir(): Promise<string> {
@@ -42,25 +46,30 @@ export class AuditedWrite implements RepositoryWrite {
     }
   }
 
+  push(push: ServerPush, signal: AbortSignal, options?: PushOptions): Promise<readonly RefResult[]> {
+    return this.#noted(push.updates, this.#write.push(push, signal, options));
+  }
+
   async keep(pack: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
     await this.#write.keep(pack, signal, options);
   }
 
-  async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
-    try {
-      const results = await this.#write.commit(push, signal);
-      const reasons = results.map((result) => (result.status === "ok" ? undefined : result.reason));
-      const isUnknown = results.some(({ status }) => status === "unknown");
-      this.#note({ changes: push.commands, reasons, error: isUnknown ? mayHaveMoved() : undefined });
-      return results;
-    } catch (error) {
-      this.#note({ changes: push.commands, reasons: [], error });
-      throw error;
-    }
+  commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+    return this.#noted(push.commands, this.#write.commit(push, signal));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#write[Symbol.asyncDispose]();
+  }
+
+  get #event(): AuditEvent {
+    const { repository } = this.#origin;
+    return { ...this.#origin, repository: repository && { ...repository, id: this.repoId } };
+  }
+
+  async #noted(changes: readonly RefUpdate[], writing: Promise<readonly RefResult[]>): Promise<readonly RefResult[]> {
+    this.#note(await reportOf(changes, writing));
+    return await writing;
   }
 
   #note({ changes, reasons, error }: PushReport): void {

@@ -1,13 +1,8 @@
 import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
-import { type BundleHeader, type OpenBundle, openBundle, type PushReport, pushOf } from "../git/index.ts";
+import { type BundleHeader, type OpenBundle, openBundle } from "../git/index.ts";
 import { defaultHead, maxRefTableBytes, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
-import { createFilled, type NewRepository } from "./create-filled.ts";
-import { refBatches } from "./ref-batches.ts";
+import { batchesOf, pushImport } from "./import-refs.ts";
 import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
-
-interface BundleTarget extends NewRepository {
-  readonly repositories: Repositories;
-}
 
 const branches = "refs/heads/";
 
@@ -28,11 +23,15 @@ export async function fetchBundle(
   await using base = await repositories.open(name, signal, { toWrite: true });
   const open = await openBundle(bundle, maxRefTableBytes);
   const head = updatesHead ? headOf(open, base.refs) : undefined;
-  await push({ repositories, name, caller }, base, open, signal);
+  for (const [index, updates] of batchesOf(await updatesOf(base, open, signal)).entries()) {
+    await using write = await repositories.write(name, signal, caller);
+    // The first batch has the objects of all, so they are checked before any ref moves.
+    await pushImport(write, { updates, pack: index === 0 ? open.pack : undefined }, "bundle", signal);
+  }
   if (head !== undefined) await repositories.setHead(name, head, signal, caller);
 }
 
-/** Creates a repository with all that a git bundle has. Errors: those of `createFilled` and `fetchBundle`. */
+/** Creates a repository with all that a git bundle has, atomically. Errors: those of `Repositories.draft` and `fetchBundle`. */
 export async function createFromBundle(
   repositories: Repositories,
   name: RepositoryName,
@@ -46,20 +45,12 @@ export async function createFromBundle(
   const open = await openBundle(bundle, maxRefTableBytes);
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
-  const target = { repositories, name, caller };
-  const fill = async () => {
-    await using base = await repositories.open(name, signal, { toWrite: true });
-    await push(target, base, open, signal);
-  };
-  await createFilled(target, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, fill, signal);
+  await using draft = await repositories.draft(name, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, signal, caller);
+  await pushImport(draft, { updates: await updatesOf(draft.base, open, signal), pack: open.pack }, "bundle", signal);
 }
 
-async function push(
-  { repositories, name, caller }: BundleTarget,
-  base: RepositoryVersion,
-  open: OpenBundle,
-  signal: AbortSignal,
-): Promise<void> {
+/** The updates that a bundle brings to a version. If there are none, its pack has been read. */
+async function updatesOf(base: RepositoryVersion, open: OpenBundle, signal: AbortSignal): Promise<readonly RefUpdate[]> {
   const { refs, objectFormat, prerequisites, pack } = open;
   if (base.objectFormat !== objectFormat) {
     throw new CodedError("invalid_argument", "the bundle and the repository have ids of different formats", { objectFormat });
@@ -72,13 +63,7 @@ async function push(
   }
   // Clients expect that the whole bundle is read, even if it brings nothing new.
   if (updates.length === 0) for await (const _unread of pack) signal.throwIfAborted();
-  for (const batch of refBatches({ updates, pack }, objectFormat)) {
-    await using write = await repositories.write(name, signal, caller);
-    const reports: PushReport[] = [];
-    const options = { onReport: (report: PushReport) => void reports.push(report), isImport: true };
-    for await (const _text of write.receivePack(pushOf(batch.updates, objectFormat, batch.pack), signal, options));
-    for (const report of reports) checkReport(report, "bundle");
-  }
+  return updates;
 }
 
 async function checkPrerequisites(base: RepositoryVersion, oids: readonly string[], signal: AbortSignal): Promise<void> {
@@ -86,16 +71,6 @@ async function checkPrerequisites(base: RepositoryVersion, oids: readonly string
     if (await base.describeObject(oid, {}, signal)) continue;
     throw new CodedError("failed_precondition", "the repository lacks a commit on which the bundle builds", { oid });
   }
-}
-
-/** Throws unless all refs of an atomic import have moved. Errors: `failed_precondition`, that of the report. */
-export function checkReport({ changes, reasons, error }: PushReport, source: "bundle" | "source"): void {
-  if (error !== undefined) throw error;
-  // In an atomic push, the others are refused because of one.
-  const refused = reasons.findIndex((reason) => reason !== undefined && reason !== "atomic push failure");
-  if (refused === -1) return;
-  const reason = reasons[refused];
-  throw new CodedError("failed_precondition", `the repository refuses a ref of the ${source}: ${reason}`, { ref: changes[refused]?.ref });
 }
 
 /** A bundle has only the commit of HEAD. The branch is found as `git clone` finds it: `main`, else `master`, else any branch with that commit. */

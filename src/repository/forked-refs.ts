@@ -1,5 +1,13 @@
 import { type ByteString, CodedError } from "../base/index.ts";
-import { noSymbolicRefs, type RefEntry, type RefSnapshot, type SymbolicRefs } from "../refs/index.ts";
+import {
+  noSymbolicRefs,
+  type ObjectFormat,
+  type RefEntry,
+  type RefSnapshot,
+  type RefUpdate,
+  type SymbolicRefs,
+  zeroOid,
+} from "../refs/index.ts";
 
 /** What a fork starts with. */
 export interface ForkedRefs {
@@ -21,4 +29,15 @@ export function forkedRefs({ refs, symbolicRefs }: Omit<RefSnapshot, "head">, br
   const forked = single ? noSymbolicRefs : new Map([...symbolicRefs].filter((names) => names.every(isForked)));
   const entries = found.filter(({ name }) => !forked.has(name));
   return { entries, symbolicRefs: forked, oids: new Set(entries.map(({ oid }) => oid)), isAll: found.length === refs.size };
+}
+
+/** The updates that create these refs. */
+export function creationsOf(entries: readonly RefEntry[], format: ObjectFormat): readonly RefUpdate[] {
+  const oldOid = zeroOid(format);
+  return entries.map(({ name, oid, peeled }) => ({
+    ref: name,
+    oldOid,
+    newOid: oid,
+    ...(peeled === undefined ? {} : { peeledOid: peeled }),
+  }));
 }

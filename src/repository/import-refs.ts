@@ -1,9 +1,10 @@
-import { type Caller, CodedError, neverAborted, type RepositoryName } from "../base/index.ts";
-import { emptyPack, maxPushChanges, type PushReport, pushOf } from "../git/index.ts";
+import { type Caller, CodedError, displayText, neverAborted, type RepositoryName } from "../base/index.ts";
+import { maxPushChanges, type ServerPush } from "../git/index.ts";
+import { HooksRefused } from "../hooks/index.ts";
 import { isZeroOid, type RefUpdate } from "../refs/index.ts";
-import { checkReport } from "./bundles.ts";
 import { checkHistory } from "./check-history.ts";
-import type { Repositories } from "./repositories.ts";
+import { checkMoved, RefRefused } from "./ref-refused.ts";
+import type { PushOptions, Repositories, RepositoryWrite } from "./repositories.ts";
 
 /** A repository whose refs are imported. */
 export interface RefTarget {
@@ -71,22 +72,41 @@ async function transact(
   signal: AbortSignal,
 ): Promise<void> {
   await using write = await repositories.write(name, signal, caller);
-  const { objectFormat } = write.base;
+  await importInto(write, updates, objects, signal);
+}
+
+/** Imports in one transaction, without hooks. In a draft, that creates the repository. Errors: those of `pushImport`. */
+export async function importInto(
+  write: RepositoryWrite,
+  updates: readonly RefUpdate[],
+  objects: ImportedObjects | undefined,
+  signal: AbortSignal,
+): Promise<void> {
   const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
-  const pack = async function* (): AsyncGenerator<Uint8Array> {
-    if (kept.length > 0) yield* typeof objects === "function" ? objects(kept) : [emptyPack(objectFormat)];
-  };
-  const reports: PushReport[] = [];
-  const options = {
-    runsHooks: false,
-    isPush: false,
-    isImport: true,
-    hideRefs: [],
-    known: objects === "stored" ? ("history" as const) : undefined,
-    onReport: (one: PushReport) => void reports.push(one),
-  };
-  for await (const _text of write.receivePack(pushOf(updates, objectFormat, pack()), signal, options));
-  for (const report of reports) checkReport(report, "source");
+  const pack = kept.length > 0 && typeof objects === "function" ? objects(kept) : undefined;
+  const options = { runsHooks: false, isPush: false, hideRefs: [], known: objects === "stored" ? ("history" as const) : undefined };
+  await pushImport(write, { updates, pack }, "source", signal, options);
+}
+
+/** Pushes existing history. Errors: those of `RepositoryWrite.push`, `failed_precondition` if a ref is rejected, `outcome_unknown`. */
+export async function pushImport(
+  write: RepositoryWrite,
+  push: ServerPush,
+  source: "bundle" | "source",
+  signal: AbortSignal,
+  options: PushOptions = {},
+): Promise<void> {
+  // A draft without refs becomes an empty repository.
+  if (push.updates.length === 0) return void (await write.commit({ commands: [], atomic: true, pack: undefined }, signal));
+  const results = await write.push(push, signal, { ...options, isImport: true });
+  try {
+    checkMoved(push.updates, results);
+  } catch (error) {
+    if (!(error instanceof RefRefused || error instanceof HooksRefused)) throw error;
+    const { ref } = error.update;
+    const reason = error instanceof HooksRefused ? error.message : error.fields["reason"];
+    throw new CodedError("failed_precondition", `the repository refuses a ref of the ${source}: ${reason} (${displayText(ref)})`, { ref });
+  }
 }
 
 /** Recreates deleted refs, also after a cancellation. The repository refuses that if their successors have arrived. */
@@ -108,7 +128,8 @@ function parentsOf(ref: string): readonly string[] {
   return Array.from(ref.matchAll(/\//g), ({ index }) => ref.slice(0, index));
 }
 
-function batchesOf(updates: readonly RefUpdate[], size: number): readonly (readonly RefUpdate[])[] {
+/** Splits more updates than one transaction takes. */
+export function batchesOf(updates: readonly RefUpdate[], size: number = maxPushChanges): readonly (readonly RefUpdate[])[] {
   const batches: (readonly RefUpdate[])[] = [];
   for (let at = 0; at < updates.length; at += size) batches.push(updates.slice(at, at + size));
   return batches;

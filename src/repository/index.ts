@@ -1,3 +1,4 @@
+export { HooksRefused } from "../hooks/index.ts";
 export { AuditedRepositories } from "./audited-repositories.ts";
 export { createFromBundle, fetchBundle } from "./bundles.ts";
 export {
@@ -19,7 +20,8 @@ export type { Generations, RepositoryChange } from "./generations.ts";
 export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
 export { openForRead, openForWrite } from "./open-for-caller.ts";
-export { HooksRefused, type PushRefOptions, pushRef } from "./push-ref.ts";
+export { type PushRefOptions, pushRef } from "./push-ref.ts";
+export { RefRefused } from "./ref-refused.ts";
 export { createFromRemote, fetchRemote } from "./remote-imports.ts";
 export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate } from "./replicate.ts";
 export type {
@@ -43,4 +45,4 @@ export {
 } from "./standalone/standalone-repositories.ts";
 export type { PackFacts, RepackOptions, RepositoryUpkeep, StoredVersion } from "./upkeep.ts";
 export { writeRef } from "./write-ref.ts";
-export { RefRefused, type WantedRef, writeRefs } from "./write-refs.ts";
+export { type WantedRef, writeRefs } from "./write-refs.ts";

@@ -1,8 +1,7 @@
 import { CodedError } from "../base/index.ts";
 import type { Git, Remote, RemoteFetch } from "../git/index.ts";
 import { defaultHead, isRefName, type RefUpdate } from "../refs/index.ts";
-import { createFilled } from "./create-filled.ts";
-import { importRefs, type RefTarget } from "./import-refs.ts";
+import { importInto, importRefs, type RefTarget } from "./import-refs.ts";
 
 /** A repository that gets refs from a remote. */
 export interface ImportTarget extends RefTarget {
@@ -27,8 +26,8 @@ export async function fetchRemote(
 }
 
 /**
- * Creates a repository with the branches and tags of a remote, or with `mirror` all its refs. A failure leaves no repository. Errors:
- * those of `createFilled` and `fetchRemote`.
+ * Creates a repository with the branches and tags of a remote, or with `mirror` all its refs, atomically. Errors:
+ * those of `Repositories.draft` and `fetchRemote`.
  */
 export async function createFromRemote(
   target: ImportTarget,
@@ -36,7 +35,7 @@ export async function createFromRemote(
   { mirror }: { readonly mirror: boolean },
   signal: AbortSignal,
 ): Promise<void> {
-  const { repositories, openRemote, name } = target;
+  const { repositories, openRemote, name, caller } = target;
   if (await repositories.exists(name, signal)) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
@@ -51,6 +50,6 @@ export async function createFromRemote(
   const head = targets.get("HEAD") ?? [...refs].find(([ref, oid]) => ref.startsWith("refs/heads/") && oid === refs.get("HEAD"))?.[0];
   const headChosen = head !== undefined && isRefName(head);
   const updates = fetched.filter(({ ref }) => isRefName(ref));
-  const fill = () => importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
-  await createFilled(target, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, fill, signal);
+  await using draft = await repositories.draft(name, { objectFormat, head: headChosen ? head : defaultHead, headChosen }, signal, caller);
+  await importInto(draft, updates, (kept) => session.pack(kept, signal), signal);
 }

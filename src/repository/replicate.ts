@@ -1,9 +1,8 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import type { OpenBundle } from "../git/index.ts";
 import { defaultHead, isRefName, type RefUpdate, zeroOid } from "../refs/index.ts";
-import { createFilled } from "./create-filled.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
-import { type ImportedObjects, importRefs, type RefTarget } from "./import-refs.ts";
+import { type ImportedObjects, importInto, importRefs, type RefTarget } from "./import-refs.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
 
 /** Moves a repository's refs to `refs`. */
@@ -40,16 +39,13 @@ export async function replicate(target: ReplicaTarget, replica: Replica, signal:
   if (replica.hooks) await repositories.customHooks.set(name, replica.hooks, signal, caller);
 }
 
-/** Creates a repository from a replica. A failure leaves no repository. Errors: those of `createFilled` and `importRefs`. */
+/** Creates a repository from a replica, atomically. Errors: those of `Repositories.draft` and `importRefs`. */
 export async function createReplica(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
   const { objectFormat, expiresAtMs, hooks = [] } = replica;
-  const options = { objectFormat, head: headOf(replica), headChosen: true, ...(expiresAtMs !== undefined && { expiresAtMs }) };
-  const fill = async () => {
-    if (hooks.length > 0) await repositories.customHooks.set(name, hooks, signal, caller);
-    await copyRefs(target, replica, signal);
-  };
-  await createFilled(target, options, fill, signal);
+  const options = { objectFormat, head: headOf(replica), headChosen: true, hooks, ...(expiresAtMs !== undefined && { expiresAtMs }) };
+  await using draft = await repositories.draft(name, options, signal, caller);
+  await replica.withContent(draft.base, (refs, objects) => importInto(draft, updatesTo(draft.base, refs), objects, signal));
 }
 
 function headOf({ head }: Replica): ByteString {

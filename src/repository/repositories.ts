@@ -13,11 +13,11 @@ import type {
   PushReport,
   ReadingCommand,
   RepositoryView,
+  ServerPush,
   UploadPackOptions,
 } from "../git/index.ts";
-import type { ToldRefusal } from "../hooks/index.ts";
 import type { ObjectFormat, RefResult, RefSnapshot } from "../refs/index.ts";
-import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
+import type { CustomHooks, HookFile } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
 import type { RepositoryLayout } from "./repository-layout.ts";
@@ -102,8 +102,6 @@ export interface PushOptions {
   readonly hideRefs?: readonly ByteString[] | undefined;
   /** Gets the result of the push. */
   readonly onReport?: (report: PushReport) => void;
-  /** Gets what hooks say against the push. */
-  readonly onRefusal?: (refusal: ToldRefusal) => void;
   /** Whether hooks run, GitLab's among them. Default true. */
   readonly runsHooks?: boolean;
   /** Default true. Otherwise a program changes the repository for a user: hooks run, but what is forbidden to pushes is allowed, and HEAD stays. */
@@ -122,11 +120,17 @@ export interface RepositoryWrite extends AsyncDisposable {
   /** The version that the write builds on. */
   readonly base: RepositoryVersion;
 
+  /** The repository's id. Undefined on a plain disk, and in a draft until it is committed. */
+  readonly repoId?: string | undefined;
+
   /** A private directory on the same disk as the repository's objects. It is made when it is first needed, and is empty then. */
   quarantineDir(): Promise<string>;
 
   /** Serves one push of `git-receive-pack`: takes the objects into the quarantine, checks them, commits, and reports on each ref. */
   receivePack(body: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: PushOptions): AsyncIterable<Uint8Array>;
+
+  /** The same for a push that the server makes itself. The results are in the order of its updates. Errors: those of `commit`. */
+  push(push: ServerPush, signal: AbortSignal, options?: PushOptions): Promise<readonly RefResult[]>;
 
   /**
    * Makes the objects of a pack durable although no ref reaches them. They stay until the repository is pruned. Errors: `git_failed`, those of
@@ -150,6 +154,11 @@ export interface CreateOptions {
   readonly headChosen: boolean;
   /** When the repository is to be removed, in milliseconds since 1970. Default: never. Only in a cluster. */
   readonly expiresAtMs?: number;
+}
+
+export interface DraftOptions extends CreateOptions {
+  /** The repository's custom hooks. They do not run for its creation. Default: none. */
+  readonly hooks?: readonly HookFile[];
 }
 
 export interface ForkOptions {
@@ -218,6 +227,12 @@ export interface Repositories {
 
   /** Errors: `repository_exists`, `store_refuses_writes`, `outcome_unknown`. */
   create(name: RepositoryName, options: CreateOptions, signal: AbortSignal, caller?: Caller): Promise<void>;
+
+  /**
+   * Begins a write whose commit creates the repository, with all its content at once and any number of refs. Until then nobody sees it, and
+   * a crash leaves none. Errors, also of the commit: those of `create`.
+   */
+  draft(name: RepositoryName, options: DraftOptions, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite>;
 
   /**
    * Creates a repository with the content of another one, and no later change of one shows in the other. Errors: `repository_exists`,

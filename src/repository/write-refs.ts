@@ -1,6 +1,7 @@
-import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
-import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refProblemOf, zeroOid } from "../refs/index.ts";
+import type { ByteString, Caller, RepositoryName } from "../base/index.ts";
+import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
 import { checkHistory } from "./check-history.ts";
+import { checkMoved, RefRefused } from "./ref-refused.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A ref with the value that it is to have. An id of zeros stands for "no ref". */
@@ -9,25 +10,6 @@ export interface WantedRef {
   readonly newOid: string;
   /** The value that the ref must have. Undefined: any. */
   readonly oldOid: string | undefined;
-}
-
-/** A ref cannot get its new value. */
-export class RefRefused extends CodedError {
-  readonly problem: RefProblem;
-  readonly update: RefUpdate;
-  /** The value that the ref has, if that is known. */
-  readonly actualOid: string | undefined;
-
-  constructor(
-    problem: RefProblem,
-    update: RefUpdate,
-    { reason, actualOid }: { readonly reason?: string; readonly actualOid?: string } = {},
-  ) {
-    super("conflict", "the ref cannot be written", { ref: update.ref, problem, reason });
-    this.problem = problem;
-    this.update = update;
-    this.actualOid = actualOid;
-  }
 }
 
 /** Others may move the refs this often before the write gives up. */
@@ -52,9 +34,8 @@ export async function writeRefs(
     if (commands.length === 0) return;
     const results = await write.commit({ commands, atomic: true, pack: undefined, isPush: false }, signal);
     if (results.every(({ status }) => status === "ok")) return;
-    if (results.some(({ status }) => status === "unknown")) throw new CodedError("outcome_unknown", "the refs may or may not have moved");
     const seen = commands.map(({ oldOid }) => oldOid).join();
-    if (seen === lastSeen || races === maxRaces) throw refusalOf(commands, results);
+    if (seen === lastSeen || races === maxRaces || results.some(({ status }) => status === "unknown")) return checkMoved(commands, results);
     lastSeen = seen;
   }
 }
@@ -96,13 +77,4 @@ async function peel(base: RepositoryVersion, updates: readonly RefUpdate[], sign
     types.set(newOid, type);
   }
   return peeled;
-}
-
-/** Of an atomic write, most refs are refused because of one. */
-function refusalOf(commands: readonly RefUpdate[], results: readonly RefResult[]): RefRefused {
-  const reasons = results.map((result) => (result.status === "ok" ? undefined : result.reason));
-  const found = reasons.findIndex((reason) => reason !== undefined && reason !== "atomic push failure");
-  const at = Math.max(0, found);
-  const reason = reasons[at] ?? "";
-  return new RefRefused(refProblemOf(reason), commands[at] as RefUpdate, { reason });
 }

@@ -39,10 +39,7 @@ export interface Beginning {
 export async function beginLife(beginning: Beginning, options: ChangeOptions, deps: ChangeDeps, signal: AbortSignal): Promise<Generation> {
   const { path, kind, actor = "" } = beginning;
   for (;;) {
-    const before = await deps.reader.newest(path, signal);
-    if (before?.state === "live") throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
-    // Only a later version knows which of its fields outlast a repository.
-    if (before?.later) throw needsUpgrade(before);
+    const before = await lastOfEndedLife(path, deps, signal);
     const n = (before?.n ?? 0) + 1;
     const scope = newScope(beginning.poolId, deps.random);
     await using marker = await keepMarker({ ...scope, n, encodedPath: encodeRepositoryPath(path) }, beginning, deps, signal);
@@ -60,7 +57,17 @@ export async function beginLife(beginning: Beginning, options: ChangeOptions, de
   }
 }
 
-function newScope(poolId: string | undefined, random: Random): UploadScope {
+/** The newest record of a path where a repository may begin; undefined if there is none. Errors: `repository_exists`. */
+export async function lastOfEndedLife(path: string, { reader }: ChangeDeps, signal: AbortSignal): Promise<Generation | undefined> {
+  const before = await reader.newest(path, signal);
+  if (before?.state === "live") throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
+  // Only a later version knows which of its fields outlast a repository.
+  if (before?.later) throw needsUpgrade(before);
+  return before;
+}
+
+/** New ids for a life, in a new pool unless one is given. */
+export function newScope(poolId: string | undefined, random: Random): UploadScope {
   const id = () => randomHex(random, idByteCount);
   return { repoId: id(), poolId: poolId ?? id(), gcEpoch: 0, txid: id() };
 }

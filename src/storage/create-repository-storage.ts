@@ -25,7 +25,7 @@ import { checksumFormat, encodeGeneration, newestRecordFormat } from "./generati
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./generation-reader.ts";
 import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./history.ts";
 import { poolsPrefix } from "./keys.ts";
-import { changeExpiry, changeHead, changeSettings, createRepository, removeRepository } from "./life.ts";
+import { changeExpiry, changeHead, changeSettings, createRepository, draftRepository, removeRepository } from "./life.ts";
 import { listPaths } from "./list-paths.ts";
 import { mergeStoredRefTables } from "./merge-ref-tables.ts";
 import type { ObjectStore } from "./object-store.ts";
@@ -161,6 +161,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     const generation = this.#reader.known(path);
     const ageMs = this.#reader.ageMs(path);
     return generation?.state === "live" && ageMs !== undefined ? { generation, ageMs } : undefined;
+  }
+
+  draft(path: string, options: CreateOptions, signal: AbortSignal): Promise<Generation> {
+    return this.#write(path, signal, (linked) => draftRepository(path, options, this.#options, this.#deps, linked));
   }
 
   create(path: string, options: CreateOptions, signal: AbortSignal): Promise<Generation> {

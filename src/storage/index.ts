@@ -16,6 +16,7 @@ export { newestRecordFormat } from "./generation-codec.ts";
 export type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
 export { type ArtifactExt, type ArtifactNameParts, noticesPrefix, parseArtifactName } from "./keys.ts";
 export { digestOfObject } from "./large-files/digest-of-object.ts";
+export type { PoolLife } from "./large-files/large-file-keys.ts";
 export { largeFileKey, largeFileLocksPrefix, largeFileUploadsPrefix } from "./large-files/large-file-keys.ts";
 export { LargeFiles } from "./large-files/large-files.ts";
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";

@@ -1,22 +1,48 @@
 import { type ByteString, CodedError } from "../base/index.ts";
-import { isRefName, noSymbolicRefs } from "../refs/index.ts";
-import { beginLife } from "./begin-life.ts";
-import { type ChangeDeps, type ChangeOptions, changeRepository } from "./change-repository.ts";
+import { isRefName, noSymbolicRefs, RefStack } from "../refs/index.ts";
+import { type UploadScope, uploadBytes, uploadPack } from "./artifacts.ts";
+import { beginLife, lastOfEndedLife, newScope } from "./begin-life.ts";
+import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "./change-repository.ts";
+import { firstGeneration } from "./first-generation.ts";
 import type { Generation } from "./generation.ts";
 import type { CreateOptions } from "./repository-storage.ts";
+import { storeRefs } from "./store-refs.ts";
 import type { Content } from "./successor.ts";
+import { together } from "./together.ts";
 
 /** Creates a repository with a new id and a new pool. */
 export async function createRepository(
   path: string,
-  { objectFormat, head, headChosen = false, expiresAtMs = 0, actor = "" }: CreateOptions,
+  { objectFormat, head, headChosen = false, expiresAtMs = 0, actor = "", content: initial }: CreateOptions,
+  options: ChangeOptions & { readonly inlineRefTableBytes: number },
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  checkHead(path, head);
+  const content = async (scope: UploadScope, limited: AbortSignal) => {
+    if (!initial) return { head, headChosen, expiresAtMs };
+    await initial.attach(scope, limited);
+    const upload = (table: Uint8Array) => uploadBytes(deps.store, scope, "refs", table, limited);
+    const stack = RefStack.of(initial.refs, objectFormat);
+    const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, stack, options.inlineRefTableBytes, upload);
+    const uploads = initial.packs.map((pack) => (own: AbortSignal) => uploadPack(deps.store, scope, pack, own));
+    return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await together(uploads, limited) };
+  };
+  return await beginLife({ path, kind: "create", actor, objectFormat, content }, options, deps, signal);
+}
+
+/** See `RepositoryStorage.draft`. */
+export async function draftRepository(
+  path: string,
+  { objectFormat, head }: CreateOptions,
   options: ChangeOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   checkHead(path, head);
-  const content = { head, headChosen, expiresAtMs };
-  return await beginLife({ path, kind: "create", actor, objectFormat, content: async () => content }, options, deps, signal);
+  const before = await lastOfEndedLife(path, deps, signal);
+  const life = { path, n: before?.n ?? 0, parentDigest: "", ...newScope(undefined, deps.random), objectFormat };
+  return { ...firstGeneration(life, newTransaction({ kind: "create", actor: "" }, options, deps)), head, digest: life.repoId };
 }
 
 /**

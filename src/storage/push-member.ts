@@ -38,7 +38,7 @@ export class PushMember {
   }
 
   /** Gives every update the same result. */
-  settleAll(generation: Generation, status: "rejected" | "unknown", reason: string): void {
+  settleAll(generation: Generation, status: "unknown", reason: string): void {
     this.settle(
       generation,
       this.request.updates.map(({ ref }) => ({ ref, status, reason })),

@@ -1,9 +1,10 @@
 import type { ByteString, Code } from "../base/index.ts";
-import type { LocalPack, ObjectFormat, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
+import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
 import type { Collected } from "./collect/collected.ts";
 import type { ForkRequest } from "./fork.ts";
 import type { Artifact, Generation, Pack } from "./generation.ts";
 import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
+import type { PoolLife } from "./large-files/large-file-keys.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
 import type { PackReplacement } from "./replace-packs.ts";
@@ -64,6 +65,17 @@ export interface CreateOptions {
   readonly expiresAtMs?: number;
   /** The user who creates it, as far as the node knows. */
   readonly actor?: string;
+  /** Default: the repository is empty. */
+  readonly content?: InitialContent;
+}
+
+/** The content of a repository's first generation. */
+export interface InitialContent {
+  readonly refs: PackedRefTable;
+  /** They hold the whole history of the refs. */
+  readonly packs: readonly LocalPack[];
+  /** Stores what belongs to the new life outside its generations. Called before the commit, and again after a lost race. */
+  readonly attach: (life: PoolLife, signal: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -82,6 +94,12 @@ export interface RepositoryStorage extends AsyncDisposable {
    * milliseconds. Undefined if the node knows none, or if it is in state `deleted`.
    */
   lastKnown(path: string): { readonly generation: Generation; readonly ageMs: number } | undefined;
+
+  /**
+   * An empty generation that is not stored, against which the content of a new repository can be checked. Its number is that of the path's
+   * newest record. Errors: `repository_exists`, `store_refuses_writes`.
+   */
+  draft(path: string, options: CreateOptions, signal: AbortSignal): Promise<Generation>;
 
   /** Errors: `repository_exists`, `store_refuses_writes`, `outcome_unknown`. */
   create(path: string, options: CreateOptions, signal: AbortSignal): Promise<Generation>;

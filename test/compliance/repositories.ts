@@ -1,8 +1,10 @@
 import { rm } from "node:fs/promises";
+import { Readable } from "node:stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, type RepositoryName, toByteString } from "../../src/base/index.ts";
 import type { RefResult, RefUpdate } from "../../src/refs/index.ts";
-import type { Repositories } from "../../src/repository/index.ts";
+import type { Repositories, RepositoryWrite } from "../../src/repository/index.ts";
+import { packOf } from "../support/git-fixture-push.ts";
 import { codeOf, named, plain, type RepositoriesUnderTest, repositoryScenes } from "../support/repository-scenes.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 
@@ -51,6 +53,38 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
         const removed = await Promise.all([1, 2, 3].map(() => codeOf(repositories.remove(name, neverAborted))));
         expect(removed.sort()).toEqual(["repository_not_found", "repository_not_found", undefined]);
       }
+    });
+
+    test("a draft appears with all its refs and hooks when it is committed, unless a ref is rejected or the name is taken by then", async () => {
+      await using work = await TempRepo.create();
+      const newOid = await work.commit("a", "1");
+      await work.git("tag", "-m", "Tag", "v1");
+      const tag = { ref: "refs/tags/v1", oldOid: zero, newOid: await work.git("rev-parse", "v1") };
+      const pack = await packOf(work, tag.newOid, newOid, ...(await work.git("rev-parse", "HEAD^{tree}", "HEAD:a")).split("\n"));
+      const name = named("life/draft.git");
+      const hooks = [{ path: "pre-receive", type: "file", mode: 0o755, content: Buffer.from("#!/bin/sh\nexit 1\n") }] as const;
+      const draft = () => repositories.draft(name, { ...plain, hooks }, neverAborted);
+      const push = (write: RepositoryWrite, ...branches: string[]) => {
+        const updates = [...branches.map((branch) => ({ ref: `refs/heads/${branch}`, oldOid: zero, newOid })), tag];
+        return write.push({ updates, pack: Readable.from([pack]) }, neverAborted, { isImport: true, runsHooks: false });
+      };
+      await using rejected = await draft();
+      await using winner = await draft();
+      await using loser = await draft();
+      expect(await push(rejected, "a", "a/b")).toMatchObject([{ problem: "atomic" }, { problem: "name conflict" }, { problem: "atomic" }]);
+      expect(await repositories.exists(name, neverAborted)).toBe(false);
+      expect(reasons(await push(winner, "trunk"))).toEqual(["ok", "ok"]);
+      expect(await push(loser, "late")).toMatchObject([{ error: { code: "repository_exists" } }, { status: "rejected" }]);
+      expect(await codeOf(draft())).toBe("repository_exists");
+
+      await using version = await repositories.open(name, neverAborted);
+      expect([version.head, ...version.refs.withPrefix("refs/")]).toEqual([
+        "refs/heads/trunk",
+        { name: "refs/heads/trunk", oid: newOid },
+        { name: tag.ref, oid: tag.newOid, peeled: newOid },
+      ]);
+      expect(await version.complaints(neverAborted)).toBe("");
+      expect(await repositories.customHooks.get(name, neverAborted)).toEqual(hooks);
     });
 
     test("an empty repository can be cloned, and the clone starts on its branch", async () => {

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
-import { pushOf } from "../../src/git/index.ts";
 import { joinPacks } from "../../src/git/push/join-packs.ts";
 import { zeroOid } from "../../src/refs/index.ts";
 import type { Generation } from "../../src/storage/index.ts";
@@ -185,16 +184,11 @@ test("a large push on a commit that came without its files is refused", async ()
   expect(await isKnown()).toBe(false);
   await work.git("rm", "-q", "two");
   const child = await work.commit("large", large);
-  const body = pushOf(
-    [{ ref: "refs/heads/x", oldOid: zeroOid("sha1"), newOid: child }],
-    "sha1",
-    Readable.from([await packOf(work, ...(await newIn(work, child)))]),
-  );
+  const updates = [{ ref: "refs/heads/x", oldOid: zeroOid("sha1"), newOid: child }];
+  const objects = Readable.from([await packOf(work, ...(await newIn(work, child)))]);
   const before = await walks();
   await using write = await node.deps.repositories.value.write(repository, neverAborted);
-  const answer: Uint8Array[] = [];
-  for await (const chunk of write.receivePack(body, neverAborted)) answer.push(chunk);
-  expect(Buffer.concat(answer).toString("latin1")).toContain("ng refs/heads/x missing necessary objects");
+  expect(await write.push({ updates, pack: objects }, neverAborted)).toMatchObject([{ status: "rejected", problem: "missing object" }]);
   expect(await walks()).toBeGreaterThan(before);
 });
 

@@ -72,3 +72,18 @@ test("a large commit may bring back an old tree with a fault that pushes may hav
   await using version = await node.deps.repositories.value.open(name, neverAborted);
   expect(version.refs.get(ref)?.oid).toBe(newOid);
 });
+
+test("a server-side commit over the size limit fails with that limit, and one that fsck rejects as a bad object", async () => {
+  await using dir = await tempDir();
+  await using node = await startServicesNode(dir.path, "n1");
+  await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+  const tree = treeOf({});
+  const push = async (content: Uint8Array) => {
+    await using write = await node.deps.repositories.value.write(name, neverAborted);
+    const commit = { type: "commit", content } as const;
+    await pushRef(write, { ref: "refs/heads/main", oldOid: "0".repeat(40), newOid: idOf(commit) }, [tree, commit], neverAborted);
+  };
+  const long = Buffer.concat([commitOf(idOf(tree)).content, Buffer.alloc(16 * 1024 ** 2, "a")]);
+  await expect(push(long)).rejects.toMatchObject({ code: "limit_exceeded", message: expect.stringContaining("at most 16777216") });
+  await expect(push(Buffer.from(`tree ${idOf(tree)}\n\nNo author\n`))).rejects.toMatchObject({ problem: "bad object" });
+});

@@ -274,7 +274,12 @@ test("a ref that another program moves during a push does not fail the other ref
   await using write = await racing.repositories.write(named("race.git"), neverAborted);
   const commands = ["a", "b"].map((ref) => ({ ref: `refs/heads/${ref}`, oldOid: before, newOid: after }));
   expect(await write.commit({ commands, atomic: false, pack: undefined }, neverAborted)).toEqual([
-    { ref: "refs/heads/a", status: "rejected", reason: expect.stringContaining(`expected ${before} but is at ${theirs}`) },
+    {
+      ref: "refs/heads/a",
+      status: "rejected",
+      problem: "elsewhere",
+      reason: expect.stringContaining(`expected ${before} but is at ${theirs}`),
+    },
     { ref: "refs/heads/b", status: "ok" },
   ]);
 });

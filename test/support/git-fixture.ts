@@ -107,13 +107,13 @@ export class GitFixture implements AsyncDisposable {
     for (const [index, command] of inOrder) {
       const { ref, oldOid, newOid, peeledOid } = command;
       const reason = (next.get(ref)?.oid ?? "0".repeat(oldOid.length)) !== oldOid ? "stale info" : isZero(newOid) ? "" : clash(next, ref);
-      if (reason) results[index] = { ref, status: "rejected", reason };
+      if (reason) results[index] = { ref, status: "rejected", problem: "other", reason };
       else if (isZero(newOid)) next.delete(ref);
       else next.set(ref, { name: ref, oid: newOid, ...(peeledOid ? { peeled: peeledOid } : {}) });
     }
     if (push.atomic && results.some((result) => result.status !== "ok")) {
       return results.map((result) =>
-        result.status === "ok" ? { ref: result.ref, status: "rejected", reason: "atomic push failure" } : result,
+        result.status === "ok" ? { ref: result.ref, status: "rejected", problem: "atomic", reason: "atomic push failure" } : result,
       );
     }
     if (push.pack) {

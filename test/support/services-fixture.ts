@@ -259,6 +259,7 @@ export class ServicesFixture {
     };
     return {
       changeSettings: notFaked,
+      draft: notFaked,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
       historyPastDamage: notFaked,
       repair: {
@@ -334,6 +335,7 @@ export class ServicesFixture {
       ...{ createDraft: none, takePack: none },
       ...{ negotiatedFetch: none, uploadArchive: none },
       receivePack: none,
+      push: none,
       checkTogether: none,
       disconnected: none,
       readObject: async (_view, revision) => this.objects.get(revision),

@@ -68,7 +68,10 @@ async function* bounded(archive: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
 }
 
 function tooLarge(): CodedError {
-  return new CodedError("limit_exceeded", "the custom hooks are too large", { maxHookBytes, maxHookFiles });
+  return new CodedError("limit_exceeded", `custom hooks may have at most ${maxHookBytes} bytes in ${maxHookFiles} files`, {
+    maxHookBytes,
+    maxHookFiles,
+  });
 }
 
 async function* each<T>(items: readonly T[]): AsyncGenerator<T> {

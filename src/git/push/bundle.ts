@@ -1,6 +1,5 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { isZeroOid, type ObjectFormat, oidLength, type RefUpdate } from "../../refs/index.ts";
-import { encodePktString, flushPkt } from "../protocol/pkt-line.ts";
+import { isZeroOid, type ObjectFormat, oidLength } from "../../refs/index.ts";
 
 /** What a git bundle says before its pack. */
 export interface BundleHeader {
@@ -30,21 +29,6 @@ export async function openBundle(source: AsyncIterable<Uint8Array>, maxHeaderByt
     await iterator.return?.();
     throw error;
   }
-}
-
-/** What a client of `git receive-pack` sends to move refs with the objects of `pack`: all of them or none. */
-export async function* pushOf(
-  updates: readonly RefUpdate[],
-  objectFormat: ObjectFormat,
-  pack: AsyncIterable<Uint8Array>,
-  pushOptions: readonly ByteString[] = [],
-): AsyncGenerator<Uint8Array, void, undefined> {
-  const hasOptions = pushOptions.length > 0;
-  const capabilities = `\0report-status atomic object-format=${objectFormat}${hasOptions ? " push-options" : ""}`;
-  const lines = updates.map(({ oldOid, newOid, ref }, at) => encodePktString(`${oldOid} ${newOid} ${ref}${at === 0 ? capabilities : ""}`));
-  yield Buffer.concat([Buffer.from(lines.join(""), "latin1"), flushPkt]);
-  if (hasOptions) yield Buffer.concat([Buffer.from(pushOptions.map(encodePktString).join(""), "latin1"), flushPkt]);
-  yield* pack;
 }
 
 /** The header ends with an empty line. */

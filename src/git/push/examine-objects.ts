@@ -1,5 +1,5 @@
 import { forEachInSlices } from "../../base/index.ts";
-import type { RefUpdate } from "../../refs/index.ts";
+import type { RefUpdate, Rejection } from "../../refs/index.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { Connectivity } from "./connectivity.ts";
 import { inspectTips, type PushedObjects, type TipsDeps } from "./tips.ts";
@@ -7,7 +7,7 @@ import { inspectTips, type PushedObjects, type TipsDeps } from "./tips.ts";
 /** What is wrong with the objects that updates point refs at. The other updates are right. */
 export interface Examined<T> {
   /** Objects that exist but that the ref must not point at, each with the reason. */
-  readonly unfit: ReadonlyMap<T, string>;
+  readonly unfit: ReadonlyMap<T, Rejection>;
   /** Updates that need an object which neither the repository nor the push has. */
   readonly lacking: readonly T[];
   /** The peeled object of each annotated tag. */
@@ -24,7 +24,7 @@ export async function examineObjects<T extends RefUpdate>(
   deps: TipsDeps,
   signal: AbortSignal,
 ): Promise<Examined<T>> {
-  const unfit = new Map<T, string>();
+  const unfit = new Map<T, Rejection>();
   const peeled = new Map<string, string>();
   const lacking: T[] = [];
   const left: T[] = [];
@@ -36,7 +36,7 @@ export async function examineObjects<T extends RefUpdate>(
     const tip = tips.get(update.newOid);
     if (!tip) lacking.push(update);
     else if ((view.symbolicRefs.get(update.ref) ?? update.ref).startsWith("refs/heads/") && tip.type !== "commit")
-      unfit.set(update, "a branch must point at a commit");
+      unfit.set(update, { problem: "no commit", reason: "a branch must point at a commit" });
     else {
       left.push(update);
       if (tip.peeledOid !== undefined) peeled.set(update.newOid, tip.peeledOid);

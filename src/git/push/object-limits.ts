@@ -77,7 +77,9 @@ async function checkSizes(view: RepositoryView, pushed: NewObjects, { gate, pool
       const maxBytes = Math.min(maxNewObjectBytes, (origin === "import" ? undefined : maxBytesByType[type]) ?? maxNewObjectBytes);
       if (sizeBytes <= maxBytes || (await pool.with(view, signal, (catfile) => catfile.info(oid, signal)))) continue;
       const each = maxBytes === maxNewObjectBytes ? "object" : type;
-      throw new BadPack(`object ${oid} has ${sizeBytes} bytes, and the server takes at most ${maxBytes} for each ${each}`);
+      const message = `object ${oid} has ${sizeBytes} bytes, and the server takes at most ${maxBytes} for each ${each}`;
+      // Released clients know an excess of `git.max_object_bytes` as a rejected ref.
+      throw each === "object" ? new BadPack(message) : new BadPack(message, "limit_exceeded");
     }
     const oids = objects.filter(({ type }) => type === "commit" || type === "tag").map(({ oid }) => oid);
     commitsAndTags.push(Buffer.from(oids.join(""), "hex"));
@@ -110,9 +112,10 @@ async function* listObjects(gate: ProcessGate, pushed: NewObjects, signal: Abort
 async function checkDepths(roots: readonly string[], hashBytes: number, read: ReadTrees, depths: TreeDepths): Promise<void> {
   const verdict = await depths.check(roots, hashBytes, read);
   if (verdict === "too deep")
-    throw new BadPack(`a tree is nested too deeply: the server takes at most ${maxTreeDepth} levels of directories`);
+    throw new BadPack(`a tree is nested too deeply: the server takes at most ${maxTreeDepth} levels of directories`, "limit_exceeded");
   if (verdict === "ok") return;
-  if (roots.length === 1) throw new BadPack(`a tree is too large: the server takes at most ${maxDirectories} new directories in a commit`);
+  if (roots.length === 1)
+    throw new BadPack(`a tree is too large: the server takes at most ${maxDirectories} new directories in a commit`, "limit_exceeded");
   for (const root of roots) await checkDepths([root], hashBytes, read, depths);
 }
 

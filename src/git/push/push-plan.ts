@@ -1,5 +1,15 @@
 import { type ByteString, forEachInSlices, mapInSlices } from "../../base/index.ts";
-import { hidingRule, isRefName, isZeroOid, type RefUpdate, refNameExcess } from "../../refs/index.ts";
+import {
+  atomicFailure,
+  badName,
+  hidingRule,
+  isRefName,
+  isZeroOid,
+  otherRejection,
+  type RefUpdate,
+  type Rejection,
+  refNameExcess,
+} from "../../refs/index.ts";
 import type { ReceivePackOptions } from "../git.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { PushRequest } from "./push-request.ts";
@@ -9,7 +19,7 @@ export interface PlannedChange extends RefUpdate {
   readonly isDelete: boolean;
   /** The client deletes a ref that neither it nor the repository has: nothing changes, and the result is `ok`. */
   readonly isNoop: boolean;
-  refusal: string | undefined;
+  refusal: Rejection | undefined;
 }
 
 /** Checks the commands of a push as far as that is possible without its objects. */
@@ -25,13 +35,14 @@ export async function planPush(
     const isDelete = isZeroOid(change.newOid);
     // Refs that exist, here or in imported history, keep their names.
     const excess = isImport || isDelete ? undefined : refNameExcess(change.ref);
-    let refusal: string | undefined;
-    if (excess !== undefined && !view.refs.get(change.ref)) refusal = `funny refname: ${excess}`;
-    else if (!isRefName(change.ref, isDelete)) refusal = "funny refname";
-    else if ((seen.get(change.ref) ?? 0) > 1) refusal = "multiple updates for ref not allowed";
-    else if (isHidden?.(change.ref)) refusal = isDelete ? "deny deleting a hidden ref" : "deny updating a hidden ref";
+    let refusal: Rejection | undefined;
+    if (excess !== undefined && !view.refs.get(change.ref)) refusal = { ...badName, reason: `${badName.reason}: ${excess}` };
+    else if (!isRefName(change.ref, isDelete)) refusal = badName;
+    else if ((seen.get(change.ref) ?? 0) > 1) refusal = otherRejection("multiple updates for ref not allowed");
+    else if (isHidden?.(change.ref) || (!isDelete && isHidden?.(view.symbolicRefs.get(change.ref) ?? change.ref)))
+      refusal = otherRejection(isDelete ? "deny deleting a hidden ref" : "deny updating a hidden ref");
     else if (isDelete && isPush && change.ref === view.head && view.refs.get(change.ref))
-      refusal = "deletion of the current branch prohibited";
+      refusal = otherRejection("deletion of the current branch prohibited");
     const isNoop = refusal === undefined && isDelete && isZeroOid(change.oldOid) && view.refs.get(change.ref) === undefined;
     return { ref: change.ref, oldOid: change.oldOid, newOid: change.newOid, isDelete, isNoop, refusal };
   });
@@ -40,5 +51,5 @@ export async function planPush(
 /** In an atomic push, one refused command refuses all others. */
 export function spreadRefusals(changes: readonly PlannedChange[], atomic: boolean): void {
   if (!atomic || changes.every((change) => change.refusal === undefined)) return;
-  for (const change of changes) change.refusal ??= "atomic push failure";
+  for (const change of changes) change.refusal ??= atomicFailure;
 }

@@ -1,14 +1,16 @@
-import { type ByteString, CodedError, endOfTurn } from "../../base/index.ts";
+import { CodedError, endOfTurn } from "../../base/index.ts";
+import type { RefResult, RefUpdate } from "../../refs/index.ts";
+import type { PushReport } from "../git.ts";
 import { encodePktString } from "../protocol/pkt-line.ts";
 import { sideBand } from "../protocol/side-band.ts";
-import type { PushRequest } from "./push-request.ts";
+import type { WireRequest } from "./push-request.ts";
 
 /** The results of a push. */
 export interface PushOutcome {
   /** Undefined if the objects were accepted. */
   readonly unpackError: string | undefined;
-  /** In the order of the commands. `reason` is undefined if the ref moved. */
-  readonly refs: readonly { readonly ref: ByteString; readonly reason: string | undefined }[];
+  /** In the order of the commands. */
+  readonly results: readonly RefResult[];
 }
 
 /** The reason of a ref that may have moved all the same. */
@@ -19,17 +21,28 @@ export function mayHaveMoved(): CodedError {
   return new CodedError("outcome_unknown", "some refs may have moved");
 }
 
+/** How a write ended. Never rejects. */
+export async function reportOf(changes: readonly RefUpdate[], writing: Promise<readonly RefResult[]>): Promise<PushReport> {
+  try {
+    const results = await writing;
+    const reasons = results.map((result) => (result.status === "ok" ? undefined : result.reason));
+    return { changes, reasons, error: results.some(({ status }) => status === "unknown") ? mayHaveMoved() : undefined };
+  } catch (error) {
+    return { changes, reasons: [], error };
+  }
+}
+
 const reportChunkBytes = 256 * 1024;
 
 /** The report on a push, in the form that the client's capabilities ask for. */
-export async function* pushReport(request: PushRequest, outcome: PushOutcome): AsyncGenerator<Uint8Array, void, undefined> {
+export async function* pushReport(request: WireRequest, outcome: PushOutcome): AsyncGenerator<Uint8Array, void, undefined> {
   const { capabilities } = request;
   const sideBanded = capabilities.has("side-band-64k");
   if (!capabilities.has("report-status") && !capabilities.has("report-status-v2")) return;
   const framed = (text: string) => (sideBanded ? sideBand(1, Buffer.from(text, "latin1")) : [Buffer.from(text, "latin1")]);
   let text = encodePktString(`unpack ${oneLine(outcome.unpackError ?? "ok")}\n`);
-  for (const { ref, reason } of outcome.refs) {
-    text += encodePktString(reason === undefined ? `ok ${ref}\n` : `ng ${ref} ${oneLine(reason)}\n`);
+  for (const result of outcome.results) {
+    text += encodePktString(result.status === "ok" ? `ok ${result.ref}\n` : `ng ${result.ref} ${oneLine(result.reason)}\n`);
     if (text.length < reportChunkBytes) continue;
     yield* framed(text);
     text = "";

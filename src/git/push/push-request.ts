@@ -5,11 +5,17 @@ import type { PktReader } from "../protocol/pkt-line.ts";
 /** The part of a push before its pack. */
 export interface PushRequest {
   readonly changes: readonly RefUpdate[];
-  readonly capabilities: ReadonlySet<string>;
+  readonly atomic: boolean;
+  readonly showsProgress: boolean;
   /** Undefined if the client names none. */
   readonly objectFormat: string | undefined;
   readonly shallowOids: readonly string[];
   readonly pushOptions: readonly ByteString[];
+}
+
+/** The request of a git client. */
+export interface WireRequest extends PushRequest {
+  readonly capabilities: ReadonlySet<string>;
 }
 
 /** The most refs that one push may change. */
@@ -20,14 +26,14 @@ const maxPushOptionBytes = 32 * 1024;
 /** Small enough for the result of each ref to fit into one packet. */
 const maxRefBytes = 8192;
 /** What a command takes in memory until the push ends, beside three copies of its text. */
-const commandOverheadBytes = 600;
+export const commandOverheadBytes = 600;
 
 /** Reads a push up to its pack. Undefined if the client only asks whether it may push. Errors: `protocol_error`, `limit_exceeded`. */
 export async function readPushRequest(
   reader: PktReader,
   objectFormat: ObjectFormat,
   memory?: MemoryReservation,
-): Promise<PushRequest | undefined> {
+): Promise<WireRequest | undefined> {
   const changes: RefUpdate[] = [];
   const shallowOids: string[] = [];
   let capabilities: ReadonlySet<string> | undefined;
@@ -66,7 +72,8 @@ export async function readPushRequest(
   const said = [...known].find((word) => word.startsWith("object-format="))?.slice("object-format=".length);
   const wrongLength = changes.some((change) => change.oldOid.length !== oidLength(objectFormat));
   const format = said ?? (wrongLength ? "another one" : undefined);
-  return { changes, capabilities: known, objectFormat: format, shallowOids, pushOptions };
+  const showsProgress = known.has("side-band-64k") && !known.has("quiet");
+  return { changes, capabilities: known, atomic: known.has("atomic"), showsProgress, objectFormat: format, shallowOids, pushOptions };
 }
 
 function parseChange(line: string): RefUpdate {
@@ -87,13 +94,16 @@ async function readPushOptions(reader: PktReader): Promise<ByteString[]> {
     const pkt = await reader.next();
     if (pkt?.type === "flush") return pushOptions;
     if (pkt?.type !== "data") throw new CodedError("protocol_error", "push ends inside its options");
-    if (pushOptions.length >= maxPushOptions)
-      throw new CodedError("limit_exceeded", `a push may have at most ${maxPushOptions} push options`, { maxPushOptions });
     bytes += pkt.payload.length;
-    if (bytes > maxPushOptionBytes)
-      throw new CodedError("limit_exceeded", `the push options may have at most ${maxPushOptionBytes} bytes together`, {
-        maxPushOptionBytes,
-      });
+    checkPushOptions(pushOptions.length + 1, bytes);
     pushOptions.push(pkt.payload.toString("latin1").replace(/\n$/, ""));
   }
+}
+
+/** Errors: `limit_exceeded`. */
+export function checkPushOptions(count: number, bytes: number): void {
+  if (count > maxPushOptions)
+    throw new CodedError("limit_exceeded", `a push may have at most ${maxPushOptions} push options`, { maxPushOptions });
+  if (bytes <= maxPushOptionBytes) return;
+  throw new CodedError("limit_exceeded", `the push options may have at most ${maxPushOptionBytes} bytes together`, { maxPushOptionBytes });
 }

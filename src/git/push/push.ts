@@ -1,7 +1,7 @@
 import { access } from "node:fs/promises";
 import { type Clock, CodedError, displayText, type MemoryBudget, mapInSlices } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
+import { type LocalPack, missingObjects, otherRejection, type RefResult, type RefUpdate, type Rejection } from "../../refs/index.ts";
 import type { CheckedPush, ReceivePackOptions } from "../git.ts";
 import type { CatfilePool } from "../objects/catfile-pool.ts";
 import type { TreeDepths } from "../objects/tree-depths.ts";
@@ -44,7 +44,7 @@ export interface PushDeps {
 
 /** The results of checking the objects that a push's commands need. */
 interface Findings {
-  readonly refusals: ReadonlyMap<PlannedChange, string>;
+  readonly refusals: ReadonlyMap<PlannedChange, Rejection>;
   /** The peeled object of each annotated tag. */
   readonly peeled: ReadonlyMap<string, string>;
   readonly lacksObjects: boolean;
@@ -89,7 +89,7 @@ export class Push {
     const { objectFormat } = this.#request;
     if (objectFormat !== undefined && objectFormat !== this.#view.objectFormat) {
       await body.drain(this.#limits.maxPackBytes);
-      return this.#allRefused(`the push has ${objectFormat} ids, but the repository has ${this.#view.objectFormat} ids`);
+      return this.#allRefused(otherRejection(`the push has ${objectFormat} ids, but the repository has ${this.#view.objectFormat} ids`));
     }
     this.#warnOfNoops();
     const joined = await this.#join(body);
@@ -102,14 +102,21 @@ export class Push {
     } catch (error) {
       return await this.#refusePack(error, body);
     }
-    spreadRefusals(this.#changes, this.#request.capabilities.has("atomic"));
+    spreadRefusals(this.#changes, this.#request.atomic);
     await this.#inspect(pack, peeled);
-    await this.#publish(pack, peeled);
-    return this.#outcome;
+    return this.#outcome(await this.#publish(pack, peeled));
   }
 
-  get #outcome(): PushOutcome {
-    return { unpackError: undefined, refs: this.#changes.map(({ ref, refusal }) => ({ ref, reason: refusal })) };
+  /** `published` are the results of the commands that are still live. */
+  #outcome(published: readonly RefResult[]): PushOutcome {
+    let next = 0;
+    const results = this.#changes.map(({ ref, refusal, isNoop }): RefResult => {
+      if (refusal) return { ref, status: "rejected", ...refusal };
+      if (isNoop) return { ref, status: "ok" };
+      const result = published[next++];
+      return result?.ref === ref && result.status !== "unknown" ? result : { ref, status: "unknown", reason: unknownOutcome };
+    });
+    return { unpackError: undefined, results };
   }
 
   get #live(): PlannedChange[] {
@@ -129,12 +136,9 @@ export class Push {
     const pack = bytes && openWholePack(bytes, this.#view.objectFormat);
     if (!pack) return undefined;
     const commands = live.map(({ ref, oldOid, newOid }): RefUpdate => ({ ref, oldOid, newOid }));
-    const atomic = this.#request.capabilities.has("atomic");
-    const { pushOptions } = this.#request;
+    const { atomic, pushOptions } = this.#request;
     const results = await this.#published(join({ commands, atomic, pack, pushOptions, isPush }, signal), commands);
-    if (!results) return undefined;
-    this.#settle(live, results);
-    return this.#outcome;
+    return results && this.#outcome(results);
   }
 
   #warnOfNoops(): void {
@@ -143,9 +147,9 @@ export class Push {
   }
 
   /** Refuses all refs with the reason, because some clients show only the results of refs. */
-  #allRefused(unpackError: string): PushOutcome {
-    const refs = this.#changes.map(({ ref, refusal }) => ({ ref, reason: refusal ?? unpackError }));
-    return { unpackError, refs };
+  #allRefused(rejection: Rejection): PushOutcome {
+    for (const change of this.#changes) change.refusal ??= rejection;
+    return { ...this.#outcome([]), unpackError: rejection.reason };
   }
 
   /** Refuses a push whose objects could not be accepted. Errors: `error` itself, if it gives no reason for a client. */
@@ -157,10 +161,11 @@ export class Push {
       this.#deps.logger.warn("this node could not take the objects of a push", { error });
     // A thin pack needs objects of the repository, which may be damaged. The pack was read already, so the client must push again.
     if ((problem.cause === "lost" || problem.cause === "unknown") && (await this.#repair())) {
-      return this.#allRefused("a damaged copy of the repository was removed; push again");
+      return this.#allRefused(otherRejection("a damaged copy of the repository was removed; push again"));
     }
     if (problem.complaints !== "") this.#outbox.put(Buffer.from(problem.complaints, "latin1"));
-    return this.#allRefused(problem.reason);
+    const excess = error instanceof BadPack && error.code === "limit_exceeded" ? { error } : {};
+    return this.#allRefused({ problem: problem.isBadObject ? "bad object" : "other", reason: problem.reason, ...excess });
   }
 
   /** Undefined if the push brings no objects, or if no ref needs them. */
@@ -176,12 +181,11 @@ export class Push {
       if (await body.takeEmptyPack(this.#view.objectFormat)) return undefined;
       throw new BadPack("pack is corrupted");
     }
-    const quiet = this.#request.capabilities.has("quiet") || !this.#request.capabilities.has("side-band-64k");
     const quarantine = await this.#quarantine();
     const pack = await quarantine.indexPack(body, {
       maxPackBytes,
       linksExist: this.#options.known !== undefined,
-      onStderr: quiet ? undefined : progressFilter(this.#outbox),
+      onStderr: this.#request.showsProgress ? progressFilter(this.#outbox) : undefined,
       signal: this.#options.signal,
     });
     await body.drain(maxPackBytes);
@@ -230,7 +234,7 @@ export class Push {
     const { unfit, lacking, peeled, trees } = await examineObjects(this.#view, pushed, wanted, this.#deps, signal);
     if (this.#origin === "client") await checkTreeTips(this.#view, directories, trees, this.#deps, signal);
     const refusals = new Map(unfit);
-    const missing = lacking.length > 0 ? await this.#missingReason() : "";
+    const missing = lacking.length > 0 ? await this.#missingReason() : missingObjects;
     for (const change of lacking) refusals.set(change, missing);
     return { refusals, peeled, lacksObjects: lacking.length > 0 };
   }
@@ -242,15 +246,15 @@ export class Push {
   }
 
   /** Why objects are missing: perhaps because the client has a shallow history that ends at an unknown commit. */
-  async #missingReason(): Promise<string> {
+  async #missingReason(): Promise<Rejection> {
     const { signal } = this.#options;
     const { shallowOids } = this.#request;
-    if (shallowOids.length === 0) return "missing necessary objects";
+    if (shallowOids.length === 0) return missingObjects;
     const known = await this.#deps.pool.with(this.#view, signal, async (catfile) => {
       for (const oid of shallowOids) if (!(await catfile.info(oid, signal))) return false;
       return true;
     });
-    return known ? "missing necessary objects" : "shallow update not allowed";
+    return known ? missingObjects : { ...missingObjects, reason: "shallow update not allowed" };
   }
 
   /** Lets others refuse commands. They see the objects of the push in the quarantine. */
@@ -269,36 +273,28 @@ export class Push {
     spreadRefusals(this.#changes, push.atomic);
   }
 
-  async #publish(pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<void> {
+  async #publish(pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<readonly RefResult[]> {
     const { signal, publish } = this.#options;
     const live = this.#live;
-    if (live.length === 0) return;
+    if (live.length === 0) return [];
     signal.throwIfAborted();
     const push = await this.#checked(live, pack, peeled);
-    this.#settle(live, await this.#published(publish(push, signal), push.commands));
+    return await this.#published(publish(push, signal), push.commands);
   }
 
   async #checked(live: readonly PlannedChange[], pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<CheckedPush> {
-    const { pushOptions, capabilities } = this.#request;
+    const { pushOptions, atomic } = this.#request;
     const commands = await mapInSlices(live, ({ ref, oldOid, newOid }): RefUpdate => {
       const peeledOid = peeled.get(newOid);
       return { ref, oldOid, newOid, ...(peeledOid === undefined ? {} : { peeledOid }) };
     });
     return {
       commands,
-      atomic: capabilities.has("atomic"),
+      atomic,
       pack: live.some(({ isDelete }) => !isDelete) ? pack : undefined,
       ...(pushOptions.length > 0 ? { pushOptions } : {}),
       ...(this.#options.isPush === false ? { isPush: false } : {}),
     };
-  }
-
-  #settle(live: readonly PlannedChange[], results: readonly RefResult[]): void {
-    for (const [index, change] of live.entries()) {
-      const result = results[index];
-      if (result?.ref !== change.ref || result.status === "unknown") change.refusal = unknownOutcome;
-      else if (result.status === "rejected") change.refusal = result.reason;
-    }
   }
 
   /** The results of publishing. A failure becomes a result for each ref, because the client still waits for its report. */
@@ -310,7 +306,7 @@ export class Push {
       this.#deps.logger.warn("push was not published", { error, refs: commands.slice(0, 10).map(({ ref }) => displayText(ref)) });
       const isKnown = CodedError.is(error) && error.code !== "outcome_unknown" && error.code !== "internal";
       return commands.map(({ ref }) =>
-        isKnown ? { ref, status: "rejected", reason: error.message } : { ref, status: "unknown", reason: unknownOutcome },
+        isKnown ? { ref, status: "rejected", ...otherRejection(error.message), error } : { ref, status: "unknown", reason: unknownOutcome },
       );
     }
   }

@@ -1,6 +1,7 @@
 import { abortable, type ByteString, CodedError } from "../../base/index.ts";
-import type { LocalPack, RefUpdate } from "../../refs/index.ts";
-import type { PushReport, ReceivePackOptions } from "../git.ts";
+import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
+import { emptyPack } from "../fetch/clone-answer.ts";
+import type { ReceivePackOptions, ServerPush } from "../git.ts";
 import { gitFailed } from "../processes/process-gate.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
 import { flushPkt, PktReader } from "../protocol/pkt-line.ts";
@@ -12,8 +13,8 @@ import { Push, type PushDeps, type PushLimits } from "./push.ts";
 import { PushBody } from "./push-body.ts";
 import { planPush } from "./push-plan.ts";
 import { pumpProgress } from "./push-progress.ts";
-import { mayHaveMoved, type PushOutcome, pushReport, unknownOutcome } from "./push-report.ts";
-import { readPushRequest } from "./push-request.ts";
+import { pushReport, reportOf } from "./push-report.ts";
+import { checkPushOptions, commandOverheadBytes, readPushRequest } from "./push-request.ts";
 import { Quarantine } from "./quarantine.ts";
 import { unpackProblem } from "./unpack-problem.ts";
 
@@ -34,6 +35,31 @@ export class ReceivePack {
 
   serve(view: RepositoryView, body: AsyncIterable<Uint8Array>, options: ReceivePackOptions): AsyncIterable<Uint8Array> {
     return abortOnReturn(options.signal, (signal) => this.#run(view, body, { ...options, signal }));
+  }
+
+  async push(
+    view: RepositoryView,
+    { updates, pack, pushOptions = [] }: ServerPush,
+    options: ReceivePackOptions,
+  ): Promise<readonly RefResult[]> {
+    const { signal, inspection } = options;
+    checkPushOptions(pushOptions.length, pushOptions.join("").length);
+    using memory = this.#deps.memory.reserve();
+    memory.grow(updates.length * commandOverheadBytes);
+    const request = { changes: updates, atomic: true, showsProgress: false, objectFormat: undefined, shallowOids: [], pushOptions };
+    const changes = await planPush(view, request, options);
+    const noObjects = async function* (): AsyncGenerator<Uint8Array> {
+      yield emptyPack(view.objectFormat);
+    };
+    const source = untilAborted(pack ?? noObjects(), signal)[Symbol.asyncIterator]();
+    try {
+      const body = new PushBody({ [Symbol.asyncIterator]: () => source }, this.#deps.clock);
+      const { results } = await new Push(this.#limits, this.#deps, { view, request, changes, outbox: new Outbox(), options }).run(body);
+      if (inspection) await abortable(inspection.followUp(), signal);
+      return results;
+    } finally {
+      await source.return?.();
+    }
   }
 
   async takePack(
@@ -102,7 +128,11 @@ export class ReceivePack {
       options.inspection?.begin((text) => outbox.put(text));
       const body = new PushBody(reader.rest(), this.#deps.clock, options.staysOpen);
       const work = new Push(this.#limits, this.#deps, { view, request, changes, outbox, options }).run(body);
-      if (options.onReport) report(request.changes, work, options.onReport);
+      if (options.onReport)
+        void reportOf(
+          request.changes,
+          work.then(({ results }) => results),
+        ).then(options.onReport);
       try {
         // Some clients read nothing before they have sent everything.
         await Promise.race([body.ended, work]);
@@ -121,14 +151,4 @@ export class ReceivePack {
       reader.close();
     }
   }
-}
-
-function report(changes: readonly RefUpdate[], work: Promise<PushOutcome>, onReport: (report: PushReport) => void): void {
-  work.then(
-    ({ refs }) => {
-      const reasons = refs.map(({ reason }) => reason);
-      onReport({ changes, reasons, error: reasons.includes(unknownOutcome) ? mayHaveMoved() : undefined });
-    },
-    (error: unknown) => onReport({ changes, reasons: [], error }),
-  );
 }

@@ -5,8 +5,8 @@ import { withoutLocalPaths } from "../processes/public-text.ts";
 
 /** A pack that is refused before git reads it. */
 export class BadPack extends CodedError {
-  constructor(message: string) {
-    super("protocol_error", message);
+  constructor(message: string, code: "protocol_error" | "limit_exceeded" = "protocol_error") {
+    super(code, message);
   }
 }
 
@@ -21,6 +21,8 @@ export interface UnpackProblem {
    * while git needed them. `unknown`: the repository may be damaged.
    */
   readonly cause: "pack" | "node" | "lost" | "unknown";
+  /** Whether fsck rejects an object. Default false. */
+  readonly isBadObject?: boolean;
 }
 
 const fsckComplaint = /^error: (object [0-9a-f]+: .*)$/m;
@@ -63,6 +65,7 @@ export function unpackProblem(error: unknown, directories: GitDirectories | unde
   return {
     reason: fsckComplaint.exec(text)?.[1] ?? fatal ?? "git index-pack failed",
     complaints: complaints.map((line) => `${line}\n`).join(""),
+    isBadObject: hasFsckComplaint(text),
     cause: hasFsckComplaint(text) || /pack exceeds maximum allowed size/.test(text) ? "pack" : noSpace.test(text) ? "node" : "unknown",
   };
 }

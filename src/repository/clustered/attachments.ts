@@ -1,6 +1,13 @@
 import { text } from "node:stream/consumers";
 import { CodedError, type RepositoryName } from "../../base/index.ts";
-import { attachmentKey, digestOfBytes, type Generation, type ObjectStore, type RepositoryStorage } from "../../storage/index.ts";
+import {
+  attachmentKey,
+  digestOfBytes,
+  type Generation,
+  type ObjectStore,
+  type PoolLife,
+  type RepositoryStorage,
+} from "../../storage/index.ts";
 
 export interface AttachmentsDeps {
   readonly store: Pick<ObjectStore, "get" | "open" | "put" | "delete">;
@@ -71,7 +78,7 @@ export class Attachments {
     return digest;
   }
 
-  async put(life: Generation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
+  async put(life: PoolLife, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
     const json = Buffer.from(JSON.stringify(value));
     await this.#deps.store.put(attachmentKey(life, kind), Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]), signal);
   }

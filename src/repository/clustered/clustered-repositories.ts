@@ -15,10 +15,12 @@ import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageUpkeep } from "../../storage/index.ts";
+import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import type { Generations } from "../generations.ts";
 import type { ObjectPools } from "../object-pools.ts";
 import type {
   CreateOptions,
+  DraftOptions,
   ForkOptions,
   OpenOptions,
   Repositories,
@@ -34,10 +36,11 @@ import { Attachments } from "./attachments.ts";
 import { BackgroundNotes } from "./background-notes.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { ClonesFromStore } from "./clones-from-store.ts";
+import { ClusteredDraft } from "./clustered-draft.ts";
 import { ClusteredGenerations } from "./clustered-generations.ts";
 import { clusteredHooks } from "./clustered-hooks.ts";
 import { ClusteredVersion } from "./clustered-version.ts";
-import { ClusteredWrite } from "./clustered-write.ts";
+import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
 import { JointPushes } from "./joint-pushes.ts";
@@ -187,14 +190,26 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     this.#checkWritable();
     const open = () => acquireToPush(relativePath, "receive", this.#deps, signal);
     const lease = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
-    const own = {
+    return new ClusteredWrite(lease, this.#writeDeps(caller));
+  }
+
+  async draft({ relativePath }: RepositoryName, options: DraftOptions, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
+    const { storage, cache } = this.#deps;
+    checkHookFiles(options.hooks ?? []);
+    const lease = await cache.acquireGeneration(await storage.draft(relativePath, options, signal), signal);
+    return new ClusteredDraft(lease, options, { ...this.#writeDeps(caller), customHooks: this.customHooks });
+  }
+
+  #writeDeps(caller: Caller | undefined): ClusteredWriteDeps {
+    return {
+      ...this.#deps,
       storageName: this.#options.storageName,
       joint: this.#joint,
       releasing: this.#releasing,
       pushHooks: this.#pushHooks,
       onCommitted: this.#onCommitted,
+      caller,
     };
-    return new ClusteredWrite(lease, { ...this.#deps, ...own, caller });
   }
 
   async exists({ relativePath }: RepositoryName, signal: AbortSignal): Promise<boolean> {

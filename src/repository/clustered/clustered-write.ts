@@ -1,6 +1,6 @@
 import { type ByteString, type Caller, CodedError, type Running, unknownCaller } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
-import type { CheckedPush, ReceivePackOptions, SmallPush } from "../../git/index.ts";
+import type { CheckedPush, ReceivePackOptions, ServerPush, SmallPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
 import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
@@ -13,7 +13,8 @@ import { objectsAsUpdates } from "./objects-as-updates.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
-  readonly joint: JointPushes;
+  /** Undefined if each push is served alone. */
+  readonly joint: JointPushes | undefined;
   readonly linkedPacks: LinkedPacks;
   /** What writes do after their end. */
   readonly releasing: Running;
@@ -44,6 +45,10 @@ export class ClusteredWrite implements RepositoryWrite {
     this.#damage = new DamageControl(lease, deps);
   }
 
+  get repoId(): string | undefined {
+    return this.#lease.generation.repoId;
+  }
+
   async quarantineDir(): Promise<string> {
     this.#quarantine ??= this.#deps.cache.quarantine();
     return (await this.#quarantine).dir;
@@ -52,20 +57,11 @@ export class ClusteredWrite implements RepositoryWrite {
   async *receivePack(
     body: AsyncIterable<Uint8Array>,
     signal: AbortSignal,
-    { onRefusal, runsHooks = true, ...options }: PushOptions = {},
+    options: PushOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    const { git } = this.#deps;
-    const steps = await this.#steps(onRefusal, runsHooks);
+    const steps = await this.#steps(options, signal);
     try {
-      yield* git.receivePack(this.#lease, body, {
-        quarantineDir: () => this.quarantineDir(),
-        maxPackBytes: this.#deps.caller?.maxPackBytes,
-        ...options,
-        signal,
-        isComplete: () => this.#isComplete(),
-        repair: (repairSignal) => this.#damage.hidObjects(repairSignal),
-        ...steps,
-      });
+      yield* this.#deps.git.receivePack(this.#lease, body, steps);
     } catch (error) {
       // The response has begun, so this push fails. The next push finds repaired files.
       await this.#damage.caused(error, signal);
@@ -73,20 +69,34 @@ export class ClusteredWrite implements RepositoryWrite {
     }
   }
 
+  async push(push: ServerPush, signal: AbortSignal, options: PushOptions = {}): Promise<readonly RefResult[]> {
+    return await this.#deps.git.push(this.#lease, push, await this.#steps(options, signal)).catch(async (error: unknown) => {
+      await this.#damage.caused(error, signal);
+      throw error;
+    });
+  }
+
   /** What a push does besides the checks of its objects. A push that a hook inspects is served alone. */
-  async #steps(
-    onRefusal: PushOptions["onRefusal"],
-    runsHooks: boolean,
-  ): Promise<Pick<ReceivePackOptions, "inspection" | "join" | "publish">> {
+  async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const { joint, pushHooks, storageName, caller = unknownCaller } = this.#deps;
     const { generation } = this.#lease;
-    const publish: ReceivePackOptions["publish"] = (push, signal) => this.commit(push, signal);
-    const join = (push: SmallPush, signal: AbortSignal) => joint.join(push, { generation, actor: caller.user }, signal);
     const { path: relativePath, n: base, symbolicRefs } = generation;
-    const from = { repository: { storageName, relativePath }, caller, base, symbolicRefs, onRefusal };
-    const inspection = runsHooks ? await pushHooks.begin(from) : undefined;
-    if (!inspection) return { publish, join };
-    return { inspection, publish: inspection.through(publish), ...(inspection.mayJoin ? { join: inspection.through(join) } : {}) };
+    const inspection = runsHooks
+      ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs })
+      : undefined;
+    const publish: ReceivePackOptions["publish"] = (push, limited) => this.commit(push, limited);
+    const join = joint && ((push: SmallPush, limited: AbortSignal) => joint.join(push, { generation, actor: caller.user }, limited));
+    return {
+      quarantineDir: () => this.quarantineDir(),
+      maxPackBytes: caller.maxPackBytes,
+      ...options,
+      signal,
+      isComplete: () => this.#isComplete(),
+      repair: (limited) => this.#damage.hidObjects(limited),
+      inspection,
+      publish: inspection?.through(publish) ?? publish,
+      ...(join && inspection?.mayJoin !== false && { join: inspection?.through(join) ?? join }),
+    };
   }
 
   async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {

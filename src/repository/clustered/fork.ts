@@ -1,8 +1,8 @@
 import { CodedError } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
-import { applyUpdates, emptyRefTable, type RefEntry, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import { applyUpdates, emptyRefTable, type RefEntry } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
-import { forkedRefs } from "../forked-refs.ts";
+import { creationsOf, forkedRefs } from "../forked-refs.ts";
 import type { ForkOptions } from "../repositories.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
 import { generationSizeBytes } from "./generation-size.ts";
@@ -44,13 +44,5 @@ export async function forkClustered(
 }
 
 function table(entries: readonly RefEntry[], { objectFormat }: Generation) {
-  const updates = entries.map(
-    ({ name, oid, peeled }): RefUpdate => ({
-      ref: name,
-      oldOid: zeroOid(objectFormat),
-      newOid: oid,
-      ...(peeled === undefined ? {} : { peeledOid: peeled }),
-    }),
-  );
-  return applyUpdates(emptyRefTable(objectFormat), updates, objectFormat);
+  return applyUpdates(emptyRefTable(objectFormat), creationsOf(entries, objectFormat), objectFormat);
 }

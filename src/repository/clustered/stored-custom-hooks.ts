@@ -1,8 +1,9 @@
 import { rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { type Clock, errnoOf, type Random, type RepositoryName, randomHex, startDeadline } from "../../base/index.ts";
+import { type Clock, CodedError, errnoOf, type Random, type RepositoryName, randomHex, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { PoolLife } from "../../storage/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { Attachments } from "./attachments.ts";
@@ -37,13 +38,19 @@ export class StoredCustomHooks implements CustomHooks {
   }
 
   async set(name: RepositoryName, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
-    const { attachments, storedHooksDir } = this.#deps;
+    const { attachments } = this.#deps;
     checkHookFiles(files);
     const life = await attachments.lifeOf(name, signal);
     if (files.length === 0) return await attachments.remove(life, "custom-hooks", signal);
+    await this.attach(name.relativePath, life, files, signal);
+  }
+
+  /** Stores checked files for a life, which need not have begun. */
+  async attach(relativePath: string, life: PoolLife, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
+    const { attachments, storedHooksDir } = this.#deps;
     const stored = files.map((file): StoredFile => ({ ...file, content: file.content.toString("base64") }));
     await attachments.put(life, "custom-hooks", stored, signal);
-    if (storedHooksDir === undefined) this.#warn(name);
+    if (storedHooksDir === undefined) this.#warn({ relativePath });
   }
 
   /** The directory with the hooks that a push must run; undefined if there are none, or if this node runs none. Errors: those of `get`. */
@@ -89,10 +96,14 @@ export class StoredCustomHooks implements CustomHooks {
 
   async #digestOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
     const { attachments } = this.#deps;
-    return await attachments.digestOf(await attachments.lifeOf(name, signal), "custom-hooks", signal);
+    // The push that creates a repository finds none.
+    const life = await attachments.lifeOf(name, signal).catch((error: unknown) => {
+      if (!CodedError.is(error, "repository_not_found")) throw error;
+    });
+    return life ? await attachments.digestOf(life, "custom-hooks", signal) : undefined;
   }
 
-  #warn({ relativePath }: RepositoryName): void {
+  #warn({ relativePath }: Pick<RepositoryName, "relativePath">): void {
     this.#deps.logger.warn("a repository has stored custom hooks that do not run; see hooks.run_stored", { relativePath });
   }
 }

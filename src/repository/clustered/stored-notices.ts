@@ -1,6 +1,6 @@
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../../base/index.ts";
-import { type Notice, type NoticeShelf, parseNotice, type ReadNotice } from "../../hooks/index.ts";
+import { maxNoticeBytes, type Notice, type NoticeShelf, parseNotice, type ReadNotice } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { zeroOid } from "../../refs/index.ts";
 import { digestOfBytes, noticesPrefix, type ObjectStore, type RepositoryStorage } from "../../storage/index.ts";
@@ -25,7 +25,6 @@ export interface NoticeCluster {
   withoutRelay?(): readonly string[];
 }
 
-const maxNoticeBytes = 64 * 1024 ** 2;
 /** What a push has not committed after this time, it never will. Also the age at which the notices of unknown nodes are taken over. */
 const settledAfterMs = 3_600_000;
 

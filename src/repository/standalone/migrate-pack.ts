@@ -31,7 +31,7 @@ export async function releasePack(keepFile: string, keepText: string): Promise<v
 }
 
 /** Syncs a file or directory to the disk. */
-export async function sync(path: string): Promise<void> {
+export async function sync(path: string | Buffer): Promise<void> {
   await using file = await open(path, "r");
   await file.sync();
 }

@@ -1,6 +1,7 @@
 import { type ByteString, forEachInSlices, neverAborted, runInSlices } from "../../base/index.ts";
 import type { CheckedPush } from "../../git/index.ts";
 import {
+  atomicFailure,
   defaultHead,
   firstHead,
   isZeroOid,
@@ -10,9 +11,11 @@ import {
   type RefSnapshot,
   type RefUpdate,
   type RefView,
+  type Rejection,
   zeroOid,
 } from "../../refs/index.ts";
 import type { DiskRepository } from "./disk-repository.ts";
+import { gitRejection } from "./git-rejection.ts";
 import { isHeadChosen, writeHead } from "./head-file.ts";
 import type { RefMove, RefMoveDeps, RefMoveFailure, RefMoveTarget } from "./ref-move.ts";
 
@@ -80,7 +83,7 @@ export class PushSettlement {
   async #refuse(live: readonly RefUpdate[], reason: string): Promise<void> {
     if (this.#push.atomic || this.#push.commands.length === 1) {
       const culprit = live.find(({ ref }) => reason.includes(`'${ref}'`)) ?? live[0];
-      for (const update of live) this.#reject(update, update === culprit ? reason : "atomic push failure");
+      for (const update of live) this.#reject(update, update === culprit ? gitRejection(reason) : atomicFailure);
       return;
     }
     const isDelete = ({ newOid }: RefUpdate) => isZeroOid(newOid);
@@ -91,7 +94,7 @@ export class PushSettlement {
       if (!failure) for (const update of group) this.#accept(update);
       else if (failure.partly) this.#acceptMoved(await this.#target.repository.look(neverAborted), group);
       else if (group.length > 1) groups.push(...halves(group));
-      else if (failure.reason !== undefined) for (const update of group) this.#reject(update, failure.reason);
+      else if (failure.reason !== undefined) for (const update of group) this.#reject(update, gitRejection(failure.reason));
     }
   }
 
@@ -128,8 +131,8 @@ export class PushSettlement {
     this.#results.set(update, { ref: update.ref, status: "ok" });
   }
 
-  #reject(update: RefUpdate, reason: string): void {
-    this.#results.set(update, { ref: update.ref, status: "rejected", reason });
+  #reject(update: RefUpdate, rejection: Rejection): void {
+    this.#results.set(update, { ref: update.ref, status: "rejected", ...rejection });
   }
 }
 

@@ -1,8 +1,9 @@
-import { chmod, lstat, mkdir, readdir, rename, rm, stat, writeFile } from "node:fs/promises";
+import { chmod, lstat, mkdir, readdir, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString } from "../../base/index.ts";
 import type { CreateOptions } from "../repositories.ts";
 import { bareConfig } from "../repository-layout.ts";
+import { undefinedIfGone } from "./file-stamp.ts";
 import { markHeadChosen } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { sync } from "./migrate-pack.ts";
@@ -11,33 +12,74 @@ import type { StorageDirectory } from "./storage-directory.ts";
 /** The start of the names of unfinished directories in a storage's temporary directory. */
 export const draftPrefix = "create-";
 const removed = "removed-";
-/** An unfinished repository that is older than this is deleted. */
+/** An unfinished directory that nobody has touched for this long is deleted. */
 const abandonedAfterMs = 3_600_000;
+const touchEveryMs = 300_000;
 
-/**
- * Creates the same files as `git init --bare`, in a temporary directory that is then renamed. Errors: `repository_exists`, `invalid_path`,
- * `failed_precondition`.
- */
+/** A directory in a storage's temporary directory. No sweep takes it until it is disposed, which deletes it and never rejects. */
+export interface DraftDirectory extends AsyncDisposable {
+  readonly path: string;
+}
+
+interface LifeDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** Makes an empty directory on the storage's disk. */
+export async function makeDraftDirectory({ tempDir }: StorageDirectory, { clock, random }: LifeDeps): Promise<DraftDirectory> {
+  const path = join(tempDir, `${draftPrefix}${randomHex(random, 8)}`);
+  await makeDir(path);
+  let timer: Disposable;
+  const schedule = () => {
+    timer = clock.timer(touchEveryMs, () => {
+      const now = new Date(clock.now());
+      utimes(path, now, now).catch(() => {});
+      schedule();
+    });
+  };
+  schedule();
+  return {
+    path,
+    [Symbol.asyncDispose]: async () => {
+      timer[Symbol.dispose]();
+      // A sweep deletes what is left.
+      await rm(path, { recursive: true, force: true }).catch(() => {});
+    },
+  };
+}
+
+/** Creates an empty repository. Errors: those of `checkVacant` and `placeRepository`. */
 export async function createRepository(
   storage: StorageDirectory,
   relativePath: string,
   options: CreateOptions,
-  random: Random,
+  deps: LifeDeps,
 ): Promise<void> {
+  await checkVacant(storage, relativePath);
+  await using draft = await makeDraftDirectory(storage, deps);
+  await writeRepository(draft.path, options);
+  await placeRepository(storage, relativePath, draft.path);
+}
+
+/** Fails early if a repository cannot get this path. Errors: `repository_exists`, `invalid_path`. */
+export async function checkVacant(storage: StorageDirectory, relativePath: string): Promise<void> {
   const target = await storage.locate(relativePath);
   await checkParents(storage, relativePath);
-  const draft = join(storage.tempDir, `${draftPrefix}${randomHex(random, 8)}`);
+  await checkNoRepository(target, relativePath);
+}
+
+/** Renames a finished repository to its path. Errors: `repository_exists`, `invalid_path`, `failed_precondition`. */
+export async function placeRepository(storage: StorageDirectory, relativePath: string, draft: string): Promise<void> {
+  const target = await storage.locate(relativePath);
+  await checkParents(storage, relativePath);
   try {
-    await writeRepository(draft, options);
     await makeDir(dirname(target));
     await rename(draft, target);
     await sync(dirname(target));
   } catch (error) {
-    await rm(draft, { recursive: true, force: true });
     if (!["ENOTEMPTY", "EEXIST", "ENOTDIR"].includes(errnoOf(error) ?? "")) throw error;
-    if ((await missingParts(toByteString(target))).length === 0) {
-      throw new CodedError("repository_exists", "repository exists already", { relativePath });
-    }
+    await checkNoRepository(target, relativePath);
     const isTaken = await lstat(target).then(
       () => true,
       () => false,
@@ -46,6 +88,11 @@ export async function createRepository(
     const code = isTaken ? "repository_exists" : "failed_precondition";
     throw new CodedError(code, "something that is no repository has this name", { relativePath }, { cause: error });
   }
+}
+
+async function checkNoRepository(target: string, relativePath: string): Promise<void> {
+  if ((await missingParts(toByteString(target))).length > 0) return;
+  throw new CodedError("repository_exists", "repository exists already", { relativePath });
 }
 
 /** Moves the repository away. Returns a function that deletes its files. Errors: `repository_not_found`. */
@@ -63,8 +110,13 @@ export async function removeRepository(storage: StorageDirectory, relativePath: 
 export async function sweepDrafts(storage: StorageDirectory, clock: Clock): Promise<void> {
   for (const name of await readdir(storage.tempDir)) {
     const path = join(storage.tempDir, name);
-    const isAbandoned = name.startsWith(draftPrefix) && clock.now() - (await stat(path)).mtimeMs > abandonedAfterMs;
-    if (isAbandoned || name.startsWith(removed)) await rm(path, { recursive: true, force: true });
+    if (name.startsWith(removed)) await rm(path, { recursive: true, force: true });
+    const stats = name.startsWith(draftPrefix) ? await stat(path).catch(undefinedIfGone) : undefined;
+    if (!stats || clock.now() - stats.mtimeMs <= abandonedAfterMs) continue;
+    // A writer that was only suspended must fail, and not publish a half-deleted repository.
+    const aside = join(storage.tempDir, `${removed}${name}`);
+    await rename(path, aside).catch(undefinedIfGone);
+    await rm(aside, { recursive: true, force: true });
   }
 }
 
@@ -72,7 +124,8 @@ function notFound(relativePath: string): CodedError {
   return new CodedError("repository_not_found", "repository not found", { relativePath });
 }
 
-async function writeRepository(dir: string, { objectFormat, head, headChosen }: CreateOptions): Promise<void> {
+/** Writes the same files as `git init --bare`. */
+export async function writeRepository(dir: string, { objectFormat, head, headChosen }: CreateOptions): Promise<void> {
   await makeDir(join(dir, "objects", "info"));
   await mkdir(join(dir, "objects", "pack"));
   await makeDir(join(dir, "refs", "heads"));

@@ -20,7 +20,7 @@ import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { isRefName, type RefUpdate } from "../../refs/index.ts";
-import type { CustomHooks } from "../custom-hooks/custom-hooks.ts";
+import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import type {
   CreateOptions,
@@ -52,6 +52,7 @@ import { recoverRefUpdates } from "./recover.ts";
 import { RefMove, type RefMoveTarget } from "./ref-move.ts";
 import { createRepository, removeRepository, sweepDrafts } from "./repository-life.ts";
 import { setSymbolicRef } from "./set-symbolic-ref.ts";
+import { StandaloneDraft, type StandaloneDraftOptions } from "./standalone-draft.ts";
 import { standaloneHooks } from "./standalone-hooks.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
 import { StandaloneWrite } from "./standalone-write.ts";
@@ -74,6 +75,7 @@ export interface StandaloneRepositoriesDeps {
 const maxRemembered = 500;
 /** Interval between checks of the directories. */
 const watchIntervalMs = 10_000;
+const sweepIntervalMs = 3_600_000;
 /** How long a stopping node waits for the deletion of removed repositories. */
 const stopTimeoutMs = 5000;
 
@@ -125,8 +127,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
       if (!storage.status.writeable) this.#deps.logger.warn("a storage is not writable", { name: storage.name, problem: storage.trouble });
       else await recoverRefUpdates(storage, { ...this.#deps, finish: (path, updates) => this.#finish(storage, path, updates) });
     }
-    for (const storage of this.#storages)
-      if (storage.status.writeable) this.#later("sweeping a storage", sweepDrafts(storage, this.#deps.clock));
+    this.#later("sweeping the storages", this.#sweep(this.#stop.signal));
     this.#later("watching the storages", this.#watch(this.#stop.signal));
     this.#later("notifying hooks of pushes", this.#pushHooks.run(this.#stop.signal));
   }
@@ -185,17 +186,26 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   }
 
   async create(name: RepositoryName, options: CreateOptions): Promise<void> {
-    checkHead(name, options.head);
-    checkNoExpiry(name, options);
-    const storage = this.#storage(name);
-    storage.checkWriteable();
-    await storage.checkMounted();
-    await this.#writing(name, () => createRepository(storage, name.relativePath, options, this.#deps.random));
+    const storage = await this.#storageToCreate(name, options);
+    await this.#writing(name, () => createRepository(storage, name.relativePath, options, this.#deps));
+  }
+
+  async draft(
+    name: RepositoryName,
+    options: StandaloneDraftOptions,
+    signal: AbortSignal,
+    caller = unknownCaller,
+  ): Promise<RepositoryWrite> {
+    checkHookFiles(options.hooks ?? []);
+    const storage = await this.#storageToCreate(name, options);
+    const deps = { ...this.#deps, pushHooks: this.#pushHooks, moving: this.#moving, configs: this.#configs };
+    return await this.#writing(name, () => StandaloneDraft.open({ storage, name, caller, options }, deps, signal));
   }
 
   async fork(source: RepositoryName, target: RepositoryName, options: ForkOptions, signal: AbortSignal): Promise<void> {
     checkNoExpiry(target, options);
-    await forkStandalone(source, target, options, { repositories: this, git: this.#deps.git }, signal);
+    await using version = await this.open(source, signal);
+    await forkStandalone(version, options, { draft: (own) => this.draft(target, own, signal), git: this.#deps.git }, signal);
   }
 
   async setHead(name: RepositoryName, head: ByteString, signal: AbortSignal): Promise<void> {
@@ -295,6 +305,15 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     return storage;
   }
 
+  async #storageToCreate(name: RepositoryName, options: CreateOptions): Promise<StorageDirectory> {
+    checkHead(name, options.head);
+    checkNoExpiry(name, options);
+    const storage = this.#storage(name);
+    storage.checkWriteable();
+    await storage.checkMounted();
+    return storage;
+  }
+
   async #find(name: RepositoryName): Promise<{ readonly storage: StorageDirectory; readonly repository: DiskRepository }> {
     const storage = this.#storage(name);
     const gitDir = await storage.locate(name.relativePath);
@@ -327,6 +346,14 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     for (;;) {
       await this.#deps.clock.sleep(watchIntervalMs, signal);
       for (const storage of this.#storages) await storage.look();
+    }
+  }
+
+  async #sweep(signal: AbortSignal): Promise<void> {
+    const { clock } = this.#deps;
+    for (;;) {
+      for (const storage of this.#storages) if (storage.status.writeable) this.#later("sweeping a storage", sweepDrafts(storage, clock));
+      await clock.sleep(sweepIntervalMs, signal);
     }
   }
 

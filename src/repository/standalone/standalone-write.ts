@@ -1,8 +1,8 @@
 import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
-import type { CheckedPush, PublishPush } from "../../git/index.ts";
+import type { CheckedPush, PublishPush, ReceivePackOptions, ServerPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
-import { followSymbolicRefs, isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
+import { atomicFailure, followSymbolicRefs, isZeroOid, otherRejection, type RefResult, type RefUpdate } from "../../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
 import type { DiskRepository, DiskView } from "./disk-repository.ts";
@@ -32,7 +32,7 @@ export class StandaloneWrite implements RepositoryWrite {
   readonly #target: StandaloneWriteTarget;
   readonly #deps: StandaloneWriteDeps;
 
-  private constructor(target: StandaloneWriteTarget, deps: StandaloneWriteDeps) {
+  protected constructor(target: StandaloneWriteTarget, deps: StandaloneWriteDeps) {
     this.#target = target;
     this.#deps = deps;
   }
@@ -53,20 +53,29 @@ export class StandaloneWrite implements RepositoryWrite {
   async *receivePack(
     body: AsyncIterable<Uint8Array>,
     signal: AbortSignal,
-    { onRefusal, runsHooks = true, ...options }: PushOptions = {},
+    options: PushOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
+    yield* this.#deps.git.receivePack(this.#target.view, body, await this.#steps(options, signal));
+  }
+
+  async push(push: ServerPush, signal: AbortSignal, options: PushOptions = {}): Promise<readonly RefResult[]> {
+    return await this.#deps.git.push(this.#target.view, push, await this.#steps(options, signal));
+  }
+
+  /** What a push does besides the checks of its objects. */
+  async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const commit: PublishPush = (push, publishSignal) => this.commit(push, publishSignal);
     const { storageName, relativePath, caller, view } = this.#target;
-    const from = { repository: { storageName, relativePath }, caller, base: 0, symbolicRefs: view.symbolicRefs, onRefusal };
+    const from = { repository: { storageName, relativePath }, caller, base: 0, symbolicRefs: view.symbolicRefs };
     const inspection = runsHooks ? await this.#deps.pushHooks.begin(from) : undefined;
-    yield* this.#deps.git.receivePack(view, body, {
+    return {
       quarantineDir: () => this.quarantineDir(),
-      maxPackBytes: this.#target.caller.maxPackBytes,
+      maxPackBytes: caller.maxPackBytes,
       ...options,
       signal,
       inspection,
       publish: inspection?.through(commit) ?? commit,
-    });
+    };
   }
 
   async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
@@ -104,7 +113,8 @@ export class StandaloneWrite implements RepositoryWrite {
     const forbidden = await forbiddenUpdates(this.#deps.git, view, push, this.#target.quarantineDir, signal);
     if (forbidden.size === 0) return await this.#moveRefs(view, push, signal);
     const refused = (update: RefUpdate): RefResult => {
-      return { ref: update.ref, status: "rejected", reason: forbidden.get(update) ?? "atomic push failure" };
+      const reason = forbidden.get(update);
+      return { ref: update.ref, status: "rejected", ...(reason === undefined ? atomicFailure : otherRejection(reason)) };
     };
     if (push.atomic) return push.commands.map(refused);
     const allowed = push.commands.filter((update) => !forbidden.has(update));

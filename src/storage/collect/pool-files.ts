@@ -1,3 +1,4 @@
+import { attachmentKey } from "../attachment-key.ts";
 import { artifactsPrefix, parseArtifactName } from "../keys.ts";
 import { inheritanceKey, largeFilesPrefix, parseLargeFileKey } from "../large-files/large-file-keys.ts";
 import { listAll } from "../list-all.ts";
@@ -22,8 +23,9 @@ export async function listPoolFiles(store: ObjectStore, poolId: string, signal: 
   const written = livesWithSeveralTransactions(artifacts.keys());
   for (const { key } of largeFiles) {
     const repoId = parseLargeFileKey(key)?.repoId;
-    // Only the inheritance is written before the first record.
-    if (repoId !== undefined && key !== inheritanceKey({ poolId, repoId })) written.add(repoId);
+    if (repoId === undefined) continue;
+    // Only these are written before the first record.
+    if (key !== inheritanceKey({ poolId, repoId }) && key !== attachmentKey({ poolId, repoId }, "custom-hooks")) written.add(repoId);
   }
   return { artifacts, largeFiles, written, withLargeFiles };
 }

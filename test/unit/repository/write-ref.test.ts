@@ -6,7 +6,7 @@ import { type Repositories, type RepositoryWrite, writeRef } from "../../../src/
 
 const name = { storageName: "default", relativePath: "a.git" };
 const oid = (digit: string) => digit.repeat(40);
-const rejected = (reason: string): RefResult => ({ ref: "refs/heads/a", status: "rejected", reason });
+const rejected = (reason: string): RefResult => ({ ref: "refs/heads/a", status: "rejected", problem: "other", reason });
 const ok: RefResult = { ref: "refs/heads/a", status: "ok" };
 
 /** Each write finds the next of `values` at the ref, and ends with the next of `results`. */

@@ -5,14 +5,14 @@ import type { RepositoryView } from "../../../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
 import { planPush, spreadRefusals } from "../../../../src/git/push/push-plan.ts";
 import { pushReport } from "../../../../src/git/push/push-report.ts";
-import { type PushRequest, readPushRequest } from "../../../../src/git/push/push-request.ts";
+import { readPushRequest, type WireRequest } from "../../../../src/git/push/push-request.ts";
 import { refViewOf } from "../../../support/git-fixture.ts";
 
 const zero = "0".repeat(40);
 const one = "1".repeat(40);
 const two = "2".repeat(40);
 
-async function read(...parts: string[]): Promise<PushRequest | undefined> {
+async function read(...parts: string[]): Promise<WireRequest | undefined> {
   const body = Buffer.concat(parts.map((part) => (/^000[012]$/.test(part) ? Buffer.from(part) : encodePkt(part))));
   return await readPushRequest(
     new PktReader(
@@ -71,10 +71,12 @@ test("a push with options that would not fit into the environment of a hook is r
   });
 });
 
-function request(...changes: [string, string, string][]): PushRequest {
+function request(...changes: [string, string, string][]): WireRequest {
   return {
     changes: changes.map(([oldOid, newOid, ref]) => ({ oldOid, newOid, ref })),
     capabilities: new Set(["report-status"]),
+    atomic: false,
+    showsProgress: false,
     objectFormat: "sha1",
     shallowOids: [],
     pushOptions: [],
@@ -95,7 +97,7 @@ test("commands are refused if they are invalid without their objects, and an ato
     request([zero, one, "refs/heads/ok"], [one, zero, "refs/heads/main"], [zero, one, "refs/x"], [zero, zero, "refs/heads/absent"]),
     {},
   );
-  expect(changes.map((change) => change.refusal)).toEqual([
+  expect(changes.map((change) => change.refusal?.reason)).toEqual([
     undefined,
     "deletion of the current branch prohibited",
     "funny refname",
@@ -105,7 +107,7 @@ test("commands are refused if they are invalid without their objects, and an ato
   spreadRefusals(changes, false);
   expect(changes[0]?.refusal).toBeUndefined();
   spreadRefusals(changes, true);
-  expect(changes[0]?.refusal).toBe("atomic push failure");
+  expect(changes[0]?.refusal?.reason).toBe("atomic push failure");
 });
 
 test("a missing ref can be deleted only by a client that knows that it is missing", async () => {
@@ -120,11 +122,11 @@ test("a missing ref can be deleted only by a client that knows that it is missin
 test("the report is sent plainly, on band 1 or not at all, as the client's capabilities say", async () => {
   const outcome = {
     unpackError: undefined,
-    refs: [
-      { ref: "refs/heads/a", reason: undefined },
-      { ref: "refs/heads/b", reason: "no\nway" },
+    results: [
+      { ref: "refs/heads/a", status: "ok" },
+      { ref: "refs/heads/b", status: "rejected", problem: "other", reason: "no\nway" },
     ],
-  };
+  } as const;
   const text = async (capabilities: string[]) =>
     (await buffer(pushReport({ ...request(), capabilities: new Set(capabilities) }, outcome))).toString("latin1");
   const report = "000eunpack ok\n0014ok refs/heads/a\n001bng refs/heads/b no way\n0000";
@@ -136,8 +138,8 @@ test("the report is sent plainly, on band 1 or not at all, as the client's capab
 test("each line of the report fits into a packet, however long the ref names are", async () => {
   const format = `object-format=${"x".repeat(60_000)}`;
   const asked = await read(`${zero} ${one} refs/heads/a\0report-status ${format}`, "0000");
-  const refs = [{ ref: `refs/heads/${"x".repeat(8000)}`, reason: "y".repeat(60_000) }];
-  const outcome = { unpackError: `object format ${asked?.objectFormat} does not fit\nhere`, refs };
+  const results = [{ ref: `refs/heads/${"x".repeat(8000)}`, status: "unknown", reason: "y".repeat(60_000) }] as const;
+  const outcome = { unpackError: `object format ${asked?.objectFormat} does not fit\nhere`, results };
   const report = await buffer(pushReport({ ...request(), capabilities: new Set(["report-status"]) }, outcome));
   const reader = new PktReader({ maxBytes: 1 << 20 }, Readable.from([report]));
   const lines: string[] = [];

@@ -80,7 +80,7 @@ test("on another base, the refs are checked again through a lease of that base",
       const refs = await disconnected({ ...base, n: 5 }, updates, signal);
       return {
         generation: base,
-        results: updates.map(({ ref }) => ({ ref, status: "rejected", reason: `not connected: ${refs}` })),
+        results: updates.map(({ ref }) => ({ ref, status: "rejected", problem: "missing object", reason: `not connected: ${refs}` })),
         packs: [],
       };
     },
@@ -110,7 +110,7 @@ test.each([
       const refs = await disconnected({ ...base, n: 5 }, updates, signal);
       return {
         generation: base,
-        results: updates.map(({ ref }) => ({ ref, status: "rejected", reason: `not connected: ${refs}` })),
+        results: updates.map(({ ref }) => ({ ref, status: "rejected", problem: "missing object", reason: `not connected: ${refs}` })),
         packs: [],
       };
     },

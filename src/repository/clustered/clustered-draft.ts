@@ -1,0 +1,54 @@
+import type { RepositoryLease } from "../../cache/index.ts";
+import type { CheckedPush } from "../../git/index.ts";
+import { firstHead, type RefResult } from "../../refs/index.ts";
+import type { PoolLife } from "../../storage/index.ts";
+import { initialRefs } from "../initial-refs.ts";
+import type { DraftOptions } from "../repositories.ts";
+import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
+import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
+
+export interface ClusteredDraftDeps extends Omit<ClusteredWriteDeps, "joint"> {
+  readonly customHooks: Pick<StoredCustomHooks, "attach">;
+}
+
+/** A write that creates its repository. The first generation has all content, so the repository appears with one create-only PUT. */
+export class ClusteredDraft extends ClusteredWrite {
+  readonly #path: string;
+  readonly #options: DraftOptions;
+  readonly #deps: ClusteredDraftDeps;
+  #repoId: string | undefined;
+
+  /** `lease` is that of `RepositoryStorage.draft`. */
+  constructor(lease: RepositoryLease, options: DraftOptions, deps: ClusteredDraftDeps) {
+    super(lease, { ...deps, joint: undefined });
+    this.#path = lease.generation.path;
+    this.#options = options;
+    this.#deps = deps;
+  }
+
+  override get repoId(): string | undefined {
+    return this.#repoId;
+  }
+
+  override async commit({ commands, pack, isPush = true }: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+    const { storage, cache, linkedPacks, customHooks, caller, onCommitted } = this.#deps;
+    const { hooks = [], ...options } = this.#options;
+    const { results, refs } = await initialRefs(commands, options.objectFormat);
+    if (!refs) return results;
+    const head = (isPush && !options.headChosen && firstHead(refs)) || options.head;
+    const packs = pack ? [pack] : [];
+    const attach = async (life: PoolLife, limited: AbortSignal) => {
+      if (hooks.length > 0) await customHooks.attach(this.#path, life, hooks, limited);
+    };
+    const generation = await storage.create(
+      this.#path,
+      { ...options, head, actor: caller?.user ?? "", content: { refs, packs, attach } },
+      signal,
+    );
+    this.#repoId = generation.repoId;
+    if (pack?.linksExist) for (const stored of generation.packs) linkedPacks.add(generation, stored);
+    await cache.adopt(generation, packs);
+    onCommitted(generation, Promise.resolve());
+    return results;
+  }
+}

@@ -1,0 +1,32 @@
+import { CodedError } from "../base/index.ts";
+import { mayHaveMoved } from "../git/index.ts";
+import type { RefProblem, RefResult, RefUpdate } from "../refs/index.ts";
+
+/** A ref cannot get its new value. */
+export class RefRefused extends CodedError {
+  readonly problem: RefProblem;
+  readonly update: RefUpdate;
+  /** The value that the ref has, if that is known. */
+  readonly actualOid: string | undefined;
+
+  constructor(
+    problem: RefProblem,
+    update: RefUpdate,
+    { reason, actualOid }: { readonly reason?: string; readonly actualOid?: string } = {},
+  ) {
+    super("conflict", "the ref cannot be written", { ref: update.ref, problem, reason });
+    this.problem = problem;
+    this.update = update;
+    this.actualOid = actualOid;
+  }
+}
+
+/** Throws unless all updates of an atomic write succeeded. Errors: `RefRefused`, a rejection's own such as `HooksRefused`, `outcome_unknown`. */
+export function checkMoved(updates: readonly RefUpdate[], results: readonly RefResult[]): void {
+  if (results.some(({ status }) => status === "unknown")) throw mayHaveMoved();
+  for (const [index, result] of results.entries()) {
+    if (result.status !== "rejected" || result.problem === "atomic") continue;
+    throw result.error ?? new RefRefused(result.problem, updates[index] as RefUpdate, { reason: result.reason });
+  }
+  if (results.some(({ status }) => status !== "ok")) throw new CodedError("internal", "an atomic write was rejected without a cause");
+}

@@ -1,0 +1,103 @@
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { type ByteString, type Caller, type RepositoryName, randomHex, toByteString } from "../../base/index.ts";
+import type { CheckedPush } from "../../git/index.ts";
+import { firstHead, noSymbolicRefs, type PackedRefTable, type RefResult, type SymbolicRefs } from "../../refs/index.ts";
+import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
+import { initialRefs } from "../initial-refs.ts";
+import type { DraftOptions } from "../repositories.ts";
+import { writeFailure } from "./disk-error.ts";
+import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
+import { toPath } from "./file-stamp.ts";
+import { keepFileOf, migratePack, releasePack, sync } from "./migrate-pack.ts";
+import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-life.ts";
+import { StandaloneVersion } from "./standalone-version.ts";
+import { StandaloneWrite, type StandaloneWriteDeps, type StandaloneWriteTarget } from "./standalone-write.ts";
+import type { StorageDirectory } from "./storage-directory.ts";
+
+export interface StandaloneDraftOptions extends DraftOptions {
+  /** Default: none. */
+  readonly symbolicRefs?: SymbolicRefs;
+}
+
+interface DraftRequest {
+  readonly storage: StorageDirectory;
+  readonly name: RepositoryName;
+  readonly caller: Caller;
+  readonly options: StandaloneDraftOptions;
+}
+
+type DraftTarget = StandaloneWriteTarget & DraftRequest & { readonly directory: DraftDirectory };
+
+/** A write that creates its repository. It builds it in the storage's temporary directory, and one rename makes it appear. */
+export class StandaloneDraft extends StandaloneWrite {
+  readonly #target: DraftTarget;
+
+  private constructor(target: DraftTarget, deps: StandaloneWriteDeps) {
+    super(target, deps);
+    this.#target = target;
+  }
+
+  /** Errors: those of `checkVacant`. */
+  static async open(request: DraftRequest, deps: StandaloneWriteDeps & DiskRepositoryDeps, signal: AbortSignal): Promise<StandaloneDraft> {
+    const { storage, name, options } = request;
+    await checkVacant(storage, name.relativePath);
+    const directory = await makeDraftDirectory(storage, deps);
+    try {
+      const gitDir = join(directory.path, "repository");
+      await writeRepository(gitDir, options);
+      if (options.hooks?.length) await writeHookDirectory(join(gitDir, "custom_hooks"), options.hooks);
+      const quarantineDir = join(directory.path, `tmp_objdir-incoming-${randomHex(deps.random, 6)}`);
+      await mkdir(quarantineDir, { mode: 0o700 });
+      const repository = new DiskRepository(gitDir, name.relativePath, deps);
+      const view = await repository.look(signal);
+      const version = new StandaloneVersion(name, view, deps);
+      const { journalDir } = storage;
+      return new StandaloneDraft({ ...request, ...name, directory, repository, view, version, quarantineDir, journalDir }, deps);
+    } catch (error) {
+      await directory[Symbol.asyncDispose]();
+      throw error;
+    }
+  }
+
+  override async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+    const { storage, relativePath, repository, options } = this.#target;
+    const { results, refs } = await initialRefs(push.commands, options.objectFormat);
+    if (!refs) return results;
+    try {
+      await this.#fill(push, refs);
+      signal.throwIfAborted();
+      await placeRepository(storage, relativePath, repository.gitDir);
+    } catch (error) {
+      throw writeFailure(error, { relativePath });
+    }
+    return results;
+  }
+
+  override async [Symbol.asyncDispose](): Promise<void> {
+    await this.#target.directory[Symbol.asyncDispose]();
+  }
+
+  async #fill({ pack, isPush = true }: CheckedPush, refs: PackedRefTable): Promise<void> {
+    const { gitDir } = this.#target.repository;
+    const { headChosen, symbolicRefs = noSymbolicRefs } = this.#target.options;
+    const objectDir = join(gitDir, "objects");
+    if (pack) {
+      await migratePack(objectDir, pack, "");
+      await releasePack(keepFileOf(objectDir, pack), "");
+    }
+    const head = isPush && !headChosen ? firstHead(refs) : undefined;
+    if (head !== undefined) await writeSynced(gitDir, "HEAD", `ref: ${head}\n`);
+    for (const [name, target] of symbolicRefs) await writeSynced(gitDir, name, `ref: ${target}\n`);
+    if (refs.size > 0) await writeSynced(gitDir, "packed-refs", refs.toPackedRefs());
+  }
+}
+
+/** Writes a file of a repository durably, with its directories. */
+async function writeSynced(gitDir: string, name: ByteString, content: ByteString | Uint8Array): Promise<void> {
+  const pathOf = (relative: ByteString) => toPath(`${toByteString(gitDir)}/${relative}`);
+  await mkdir(pathOf(dirname(name)), { recursive: true });
+  await writeFile(pathOf(name), content, "latin1");
+  for (let path = name; path !== "."; path = dirname(path)) await sync(pathOf(path));
+  await sync(gitDir);
+}
