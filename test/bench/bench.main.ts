@@ -1,6 +1,7 @@
 import { parseArgs } from "node:util";
 import { buildGoAgent, startGoAgent } from "../support/go-agent.ts";
 import { startRadosgw } from "../support/radosgw.ts";
+import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
 import { benchClones } from "./clones.ts";
@@ -49,6 +50,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   redirect: () => benchRedirect({ mb: 200, rounds: 2, calls: 1000 }),
   hot: () => benchHot({ mb: 20, clients: 16, limitMs: 60_000 }, progress),
   floods: () => benchFloods({ commits: 3000, rounds: 9, requestsPerSecond: 1000 }),
+  abuse: () => benchAbuse({ ms: 6000, connections: 4, scale: 1 }),
   import: () => benchImport({ small: 200, bigMiB: 100 }),
   storage: () => benchGrowth({ pushes: Number(values.pushes), samples: 12, clones: 5, collects: true }),
   transfers: () => benchTransfers({ commits: 1000, rounds: 21 }),

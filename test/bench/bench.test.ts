@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { readAll } from "../support/read-all.ts";
+import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
 import { benchClones } from "./clones.ts";
@@ -127,3 +128,9 @@ test("the soak runs and reports the memory growth of each process", async () => 
   await soakGossip({ nodes: 2, samples: 10, sampleMs: 100, write: (line) => lines.push(line) });
   expect(lines).toEqual([expect.stringMatching(/^growth since minute 0.0: -?\d.* MB/), "alive in each view: 2 2"]);
 });
+
+test("the benchmark abuse runs and prints figures", async () => {
+  const figures = await readAll(benchAbuse({ ms: 100, connections: 1, scale: 0.01 }));
+  expect(figures).toHaveLength(30);
+  for (const { name, unit, ours } of figures) if (unit === "ms") expect(ours, name).toBeGreaterThan(0);
+}, 600_000);
