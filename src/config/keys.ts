@@ -1,7 +1,6 @@
 import { defaultStorageName } from "../base/index.ts";
 import { advertiseKeys } from "./advertise-keys.ts";
 import { backupKeys } from "./backup-keys.ts";
-import { cgroupKeys } from "./cgroup-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
 import { heatKeys } from "./heat-keys.ts";
@@ -313,7 +312,6 @@ export const keys = {
   "lfs.max_file_bytes": key("size", size, "Maximum size of an uploaded LFS object.", undefined, { unset: "no limit" }),
 
   ...gitKeys,
-  ...cgroupKeys,
 
   "http.auth": key(
     "string",

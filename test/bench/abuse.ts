@@ -52,10 +52,14 @@ async function startNode() {
     target: { url: `http://${http}/${busyPath}`, grpc, tip },
     push: async () => {
       const commit = await git("-C", source, "commit-tree", "-p", tip, "-m", `${++pushes}`, `${tip}^{tree}`);
-      return await timed(() => git("-C", source, "push", "--quiet", `http://${http}/${otherPath}`, `${commit.trim()}:refs/heads/${pushes}`));
+      return await timed(() =>
+        git("-C", source, "push", "--quiet", `http://${http}/${otherPath}`, `${commit.trim()}:refs/heads/${pushes}`),
+      );
     },
     findCommit: () =>
-      timed(() => client.commit.findCommit({ repository: { storageName: "default", relativePath: otherPath }, revision: Buffer.from(tip) })),
+      timed(() =>
+        client.commit.findCommit({ repository: { storageName: "default", relativePath: otherPath }, revision: Buffer.from(tip) }),
+      ),
     async [Symbol.asyncDispose]() {
       await client[Symbol.asyncDispose]();
       await cluster[Symbol.asyncDispose]();
@@ -99,13 +103,14 @@ const abusiveClients: Readonly<Record<string, Client>> = {
 };
 
 /** Inputs that are served, with their usual size. */
-const growingInputs: Readonly<Record<string, readonly [usual: number, (size: number, target: Target, round: number) => inputs.HttpInput]>> = {
-  "ref prefixes": [1000, (size) => inputs.manyPrefixes(size)],
-  haves: [10_000, (size, { tip }) => inputs.manyHaves(size, tip)],
-  "pushed refs": [10_000, (size, _, round) => inputs.manyRefs(size, `refs/heads/many-${round}`)],
-  "tree levels": [100, (size, _, round) => inputs.deepTree(size, `refs/heads/deep-${round}`)],
-  "files in a commit": [1000, (size, _, round) => inputs.deepPaths(size, 2 + round)],
-};
+const growingInputs: Readonly<Record<string, readonly [usual: number, (size: number, target: Target, round: number) => inputs.HttpInput]>> =
+  {
+    "ref prefixes": [1000, (size) => inputs.manyPrefixes(size)],
+    haves: [10_000, (size, { tip }) => inputs.manyHaves(size, tip)],
+    "pushed refs": [10_000, (size, _, round) => inputs.manyRefs(size, `refs/heads/many-${round}`)],
+    "tree levels": [100, (size, _, round) => inputs.deepTree(size, `refs/heads/deep-${round}`)],
+    "files in a commit": [1000, (size, _, round) => inputs.deepPaths(size, 2 + round)],
+  };
 
 /** The mean times of pushes and of FindCommit in the other repository, while `send` keeps the node busy. A median would hide stalls. */
 async function measureBeside(send: Send, node: Awaited<ReturnType<typeof startNode>>, { ms, connections }: Options) {

@@ -1,11 +1,15 @@
 import { randomBytes } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
+import { GitalyClient } from "../../src/client/index.ts";
 import { GitFixture } from "../support/git-fixture.ts";
 import { startGit } from "../support/git-fixture-start.ts";
+import { readAll } from "../support/read-all.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
+import { stalledFetch } from "../support/stalled-fetch.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 
@@ -49,4 +53,37 @@ test("with Gitaly's [cgroups] in its configuration, a node starts git in a repos
   const cgroup = join(mount.path, "memory", "gitaly", `gitaly-${process.pid}`, "repos-0");
   expect(readdirSync(cgroup)).toEqual(["cgroup.procs", "memory.limit_in_bytes"]);
   expect(readFileSync(join(cgroup, "memory.limit_in_bytes"), "utf8")).toBe("1073741824");
+});
+
+test("stalled fetches take only their share of git's permits: the rest is refused at every entry point, and others are served", async () => {
+  await using nodes = await ServerFixture.open();
+  await using source = await TempRepo.create();
+  const { server } = await nodes.start("a", {}, { toml: '[git]\nmax_processes = 16\nmax_process_wait = "100ms"' });
+  await server.whenReady(neverAborted);
+  await using client = new GitalyClient({ addresses: `grpc://${server.info.grpc}` });
+  const urlOf = (path: string) => `http://${server.info.http}/${path}`;
+  const repository = (relativePath: string) => ({ storageName: "default", relativePath });
+  for (const path of ["busy.git", "other.git"]) await client.repository.createRepository({ repository: repository(path) });
+  const tip = await source.commit("a", "a\n");
+  await source.git("push", urlOf("busy.git"), "main");
+
+  const stop = new AbortController();
+  setMaxListeners(0, stop.signal);
+  onTestFinished(() => stop.abort());
+  let refused = 0;
+  for (let index = 0; index < 20; index++) void stalledFetch(urlOf("busy.git"), tip, stop.signal).then(() => refused++);
+  await expect.poll(() => refused).toBe(9);
+
+  const archive = await fetch(`${urlOf("busy.git")}/-/archive/main.tar`);
+  expect([archive.status, archive.headers.get("retry-after")]).toEqual([429, "1"]);
+  await expect(readAll(client.repository.getArchive({ repository: repository("busy.git"), commitId: tip }))).rejects.toMatchObject({
+    code: "limit_exceeded",
+    message: expect.stringContaining("git.max_processes"),
+  });
+  await expect(source.git("clone", urlOf("busy.git"), "refused")).rejects.toThrow(/git\.max_processes/);
+
+  await source.git("push", urlOf("other.git"), "main");
+  await source.git("clone", urlOf("other.git"), "served");
+  stop.abort();
+  await expect.poll(async () => (await source.tryGit("clone", urlOf("busy.git"), "later")).code).toBe(0);
 });
