@@ -92,7 +92,12 @@ export class FairPermits {
   }
 
   #refusal(message: string): CodedError {
-    return new CodedError("limit_exceeded", message, { limit: this.#options.limit, queued: this.#waiters.size }, { retryAfterMs: 1000 });
+    return new CodedError(
+      "limit_exceeded",
+      message,
+      { busy: true, limit: this.#options.limit, queued: this.#waiters.size },
+      { retryAfterMs: 1000 },
+    );
   }
 }
 
