@@ -45,7 +45,9 @@ async function* inflated(request: IncomingMessage, options: RequestBodyOptions, 
     for await (const chunk of watched(feeding, options, clock)) {
       inflatedBytes += chunk.length;
       if (inflatedBytes > options.maxInflatedBytes) {
-        throw new CodedError("limit_exceeded", "request body is too large once inflated", { maxInflatedBytes: options.maxInflatedBytes });
+        throw new CodedError("limit_exceeded", `request body is too large once inflated: the limit is ${options.maxInflatedBytes} bytes`, {
+          maxInflatedBytes: options.maxInflatedBytes,
+        });
       }
       yield chunk;
     }

@@ -15,7 +15,7 @@ const batch = z.object({
   operation: z.enum(["download", "upload"]),
   transfers: z.array(z.string()).nullish(),
   // A wrong one does not spoil the others.
-  objects: z.array(z.object({ oid: z.string(), size: z.number() })).max(maxBatch),
+  objects: z.array(z.object({ oid: z.string(), size: z.number() })).max(maxBatch, `a batch may have at most ${maxBatch} objects`),
   hash_algo: z.literal("sha256").nullish(),
 });
 const lockPath = z.object({ path: z.string().min(1).max(maxPathLength) });
@@ -39,7 +39,8 @@ function reader<T>(schema: z.ZodType<T>): (body: unknown) => T {
     const { data, error } = schema.safeParse(body);
     if (data !== undefined) return data;
     const [issue] = error?.issues ?? [];
-    throw new CodedError("invalid_argument", "the request does not follow the LFS API", {
+    const isBatchTooLong = issue?.code === "too_big" && issue.origin === "array";
+    throw new CodedError("invalid_argument", isBatchTooLong ? issue.message : "the request does not follow the LFS API", {
       field: issue?.path.join("."),
       problem: issue?.message,
     });

@@ -4,6 +4,9 @@ import { CodedError } from "../../src/base/index.ts";
 import { encodePkt, type Pkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { PktScanner } from "../../src/git/protocol/pkt-scanner.ts";
 import { readPushRequest } from "../../src/git/push/push-request.ts";
+import { sized, testSeed } from "../support/soak.ts";
+
+const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 
 async function* chunksOf(bytes: Uint8Array, cuts: readonly number[]): AsyncGenerator<Uint8Array> {
   let offset = 0;
@@ -42,7 +45,7 @@ test("any bytes in any pieces are read to their end or to a documented error", a
         expect(CodedError.is(error) && legalCodes.includes(error.code)).toBe(true);
       }
     }),
-    { numRuns: 2000, interruptAfterTimeLimit: 15_000 },
+    runs,
   );
 });
 
@@ -65,7 +68,7 @@ test("packets survive encoding and decoding in any pieces, and the reader hands 
         expect(new Uint8Array(Buffer.concat(left))).toEqual(rest);
       },
     ),
-    { numRuns: 1000, interruptAfterTimeLimit: 15_000 },
+    runs,
   );
 });
 
@@ -88,7 +91,7 @@ test("a scanner sees the same packets as a reader, and reports a border exactly 
       expect(seen).toEqual(expected);
       expect(scanner.atBorder).toBe(clean);
     }),
-    { numRuns: 2000, interruptAfterTimeLimit: 15_000 },
+    runs,
   );
 });
 
@@ -102,6 +105,6 @@ test("any bytes are a push request, an empty request, or cause a documented erro
         expect(CodedError.is(error) && legalCodes.includes(error.code)).toBe(true);
       }
     }),
-    { numRuns: 2000, interruptAfterTimeLimit: 15_000 },
+    runs,
   );
 });

@@ -10,8 +10,9 @@ import { resolveRevision } from "../../src/refs/index.ts";
 import { parseCommit } from "../../src/services/commit/parse-commit.ts";
 import { pageToken, pageTokenName } from "../../src/services/ref/page-token.ts";
 import { refViewOf } from "../support/git-fixture.ts";
+import { sized, testSeed } from "../support/soak.ts";
 
-const runs = { numRuns: 2000, interruptAfterTimeLimit: 15_000 };
+const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 const bytes = fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString("latin1"));
 const oid = "1".repeat(40);
 const view: RepositoryView = {

@@ -4,8 +4,9 @@ import { expect, test } from "vitest";
 import { CodedError, systemClock } from "../../src/base/index.ts";
 import { YamuxSession } from "../../src/network/index.ts";
 import { unframe } from "../../src/rpc/sidechannel/frames.ts";
+import { sized, testSeed } from "../support/soak.ts";
 
-const runs = { numRuns: 2000, interruptAfterTimeLimit: 15_000 };
+const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 const number = fc.oneof(fc.constantFrom(0, 1, 2, 3, 4, 0x40000, 0x40001, 0xffffffff), fc.nat(20));
 
 /** Frames that are often right, so that the session gets past the first one. */

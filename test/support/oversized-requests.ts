@@ -138,7 +138,7 @@ function jsonInput(path: string, text: string, type = "application/json"): HttpI
 
 /** A commit through the JSON API that writes `files` files, each below `depth` directories of its own. */
 export function deepPaths(files: number, depth: number, branch = "main"): HttpInput {
-  const changes = times(files, (at) => ({ action: "write", path: `${at}${"/d".repeat(depth)}`, content: `${at}` }));
+  const changes = times(files, (at) => ({ action: "write", path: `${depth}-${at}${"/d".repeat(depth)}`, content: `${at}` }));
   return jsonInput("-/api/commits", JSON.stringify({ branch, message: "m", author: { name: "A", email: "a@example.com" }, changes }));
 }
 
@@ -150,6 +150,11 @@ export function emptyJsonObjects(bytes: number): HttpInput {
 export function lfsBatch(count: number): HttpInput {
   const objects = times(count, (at) => ({ oid: String(at).padStart(64, "0"), size: 1 }));
   return jsonInput("info/lfs/objects/batch", JSON.stringify({ operation: "download", objects }), "application/vnd.git-lfs+json");
+}
+
+/** An LFS batch whose objects are `{},` for so many bytes. */
+export function emptyLfsObjects(bytes: number): HttpInput {
+  return { ...lfsBatch(0), body: Buffer.from(`{"objects":[${"{},".repeat(Math.floor((bytes - 16) / 3))}{}]}`) };
 }
 
 /** `DeleteRefs` with so many empty names, of two bytes each. */

@@ -1,4 +1,7 @@
-import type { ByteString } from "../../base/index.ts";
+import { type ByteString, CodedError } from "../../base/index.ts";
+
+/** Bounds the JSON that is parsed. A path of 40,000 bytes fits in any encoding. */
+const maxTokenLength = 512 * 1024;
 
 /** Where a page of a tree's listing begins. */
 export interface TreePageToken {
@@ -16,8 +19,10 @@ export function writeTreePageToken(path: ByteString, treeOid: string): string {
   return Buffer.from(JSON.stringify({ file_name: text, tree_oid: treeOid, ...exact })).toString("base64");
 }
 
-/** Reads any token: what is not Gitaly's JSON is an object id. */
+/** Reads any token: what is not Gitaly's JSON is an object id. Errors: `invalid_argument` if it is too long. */
 export function readTreePageToken(token: string): TreePageToken {
+  if (token.length > maxTokenLength)
+    throw new CodedError("invalid_argument", `the page token is too long: it may have at most ${maxTokenLength} characters`);
   try {
     const fields: unknown = JSON.parse(Buffer.from(token, "base64").toString("utf8"));
     if (typeof fields === "object" && fields !== null) {

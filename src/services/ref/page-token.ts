@@ -23,7 +23,10 @@ export function pageTokenName(token: string): ByteString {
 }
 
 function nameIn(token: string): string | undefined {
-  if (token.length > maxTokenLength) throw new CodedError("invalid_argument", "the page token is too long", { maxTokenLength });
+  if (token.length > maxTokenLength)
+    throw new CodedError("invalid_argument", `the page token is too long: it may have at most ${maxTokenLength} characters`, {
+      maxTokenLength,
+    });
   try {
     return tokenShape.parse(JSON.parse(Buffer.from(token, "base64").toString("utf8"))).ref_name;
   } catch {

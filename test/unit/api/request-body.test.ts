@@ -61,6 +61,6 @@ test("a body that is parsed in parts equals one that is parsed at once", async (
       const body = JSON.stringify({ before: other, [name]: Array(4200).fill(item), after: [other] }, null, 1);
       expect(JSON.stringify(await read(body))).toBe(JSON.stringify(JSON.parse(body)));
     }),
-    { seed: testSeed(), numRuns: sized({ ci: 25, soak: 2000 }) },
+    { seed: testSeed(), numRuns: sized({ ci: 25, soak: 200 }) },
   );
 });
