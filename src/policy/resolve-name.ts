@@ -1,5 +1,5 @@
 import type { Operation, Visitor } from "../access/index.ts";
-import { CodedError, type KnownRepository, type RepositoryName } from "../base/index.ts";
+import { CodedError, errnoOf, type KnownRepository, type RepositoryName } from "../base/index.ts";
 
 /** The repositories that an address of git or of a page can mean, in order: as in stock git, the exact name, then with `.git` appended. */
 export function gitNames(name: RepositoryName): readonly RepositoryName[] {
@@ -42,6 +42,8 @@ export async function resolveName(names: readonly RepositoryName[], access: Oper
     try {
       if (await steps.exists({ ...name, id: seen.principal.repositoryId })) return wanted;
     } catch (lookupError) {
+      // The suffix can make a name too long.
+      if (CodedError.is(lookupError, "invalid_path") || errnoOf(lookupError) === "ENAMETOOLONG") continue;
       // An owner may reach the store, or a stale version may do.
       return { ...wanted, lookupError };
     }

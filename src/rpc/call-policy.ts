@@ -20,6 +20,11 @@ export function policyOf({ name, service, route: { kind, target, intercepted } }
   return { access: kind, limitKey: name, routed: target !== undefined && !intercepted, audit, ...exceptions[name] };
 }
 
+/** Whether a method without a target, which any node serves, is authorized or limited by the field `repository` of its request. */
+export function namesRepository({ name, service, route }: RpcMethod): boolean {
+  return name === lfsAuthentication || (service === "gitaly_gossip.v1.ClusterService" && route.kind === "write");
+}
+
 /** Whether `gitaly ssh-shell` calls the method on behalf of a user. */
 export function servesSshUsers({ name, service }: RpcMethod): boolean {
   return service === "gitaly.SSHService" || name === lfsAuthentication;

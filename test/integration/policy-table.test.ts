@@ -112,6 +112,12 @@ describe("configured limits", () => {
     ]);
   });
 
+  test("an RPC that any node serves obeys its limit too", async () => {
+    const request = { repository: named(await create()), defaultBranch: Buffer.from("main") };
+    for (let i = 0; i < burst; i++) await client.cluster.setDefaultBranch(request);
+    await expect(client.cluster.setDefaultBranch(request)).rejects.toMatchObject({ code: "limit_exceeded" });
+  });
+
   test("entry points share the limit of an RPC, whichever name they use for the repository", async () => {
     const name = newName();
     const request = await attempt(await create(`${name}.git`));
@@ -212,6 +218,17 @@ describe("names", () => {
     expect(await openedBy(short)).toBe(`${name}.git`);
     denied.add(`write ${await create(name)}`);
     expectError(entry, await entry.write(await attempt(name)), "permission_denied");
+  });
+
+  test("the LFS token of an SSH user is for the resolved name", async () => {
+    const name = newName();
+    const path = await create(`${name}.git`);
+    const { authorization } = await client.cluster.authenticateLargeFiles(
+      { repository: named(name) },
+      { metadata: { "gitaly-ssh-user": "ada" } },
+    );
+    const secret = atob(authorization.replace("Basic ", "")).split(":")[1];
+    for (const address of [name, path]) expectOk(await only("LFS").read(await attempt(address, { secret })));
   });
 
   test("RPCs and the creation of a repository use exact names", async () => {

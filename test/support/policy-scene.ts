@@ -15,7 +15,10 @@ import { listenHttp } from "./stub-http.ts";
 
 /** Requests that each rate limit allows per repository. */
 export const burst = 4;
-const limitedRpcs = new Set(entryPoints.flatMap(({ rpcs }) => Object.values(rpcs ?? {})));
+const limitedRpcs = new Set([
+  ...entryPoints.flatMap(({ rpcs }) => Object.values(rpcs ?? {})).map((rpc) => `gitaly.${rpc}`),
+  "gitaly_gossip.v1.ClusterService/SetDefaultBranch",
+]);
 
 const opened: AsyncDisposable[] = [];
 const kept = <T extends AsyncDisposable>(resource: T) => {
@@ -55,7 +58,7 @@ export async function startScene(): Promise<void> {
     `[audit]\nfile = "${auditFile}"`,
     `[hooks]\ncustom_hooks_dir = "${hooks}"`,
     `[routing]\nunaware_clients = "relay"`,
-    ...[...limitedRpcs].map((rpc) => `[[rate_limiting]]\nrpc = "/gitaly.${rpc}"\ninterval = "1h"\nburst = ${burst}`),
+    ...[...limitedRpcs].map((rpc) => `[[rate_limiting]]\nrpc = "/${rpc}"\ninterval = "1h"\nburst = ${burst}`),
   ].join("\n");
   const env = { ...withoutDatabase, GITALY_OBJECT_STORAGE_URL: store.url, GITALY_OBJECT_STORAGE_ON_OUTAGE: "stale" };
   const start = async (name: string, flags = {}) => {

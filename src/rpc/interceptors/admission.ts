@@ -3,7 +3,7 @@ import { CodedError } from "../../base/index.ts";
 import { gitNames, type IncomingRequest, type Pipeline } from "../../policy/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
 import type { AcquireCallPermit } from "../call-permits.ts";
-import { lfsAuthentication, policyOf, servesSshUsers } from "../call-policy.ts";
+import { lfsAuthentication, namesRepository, policyOf, servesSshUsers } from "../call-policy.ts";
 import { callerOf, sshUserOf, untrustedCaller, userIn } from "../caller-of.ts";
 import type { CallStep, Interceptor, Router, RpcMethod } from "../server-call.ts";
 import { targetOf, targetRepository } from "../target-repository.ts";
@@ -42,13 +42,14 @@ export function admission({ pipeline, storageNames, admitSshUser, router, permit
     const forward = router(method);
     const acquirePermit = permitsOf(method);
     const isSsh = servesSshUsers(method);
-    const hasTarget = ofMethod.routed || method.name === lfsAuthentication;
+    const { route } = method;
+    const readsFirst = route.target !== undefined || namesRepository(method);
     return async (call) => {
-      const first: FirstMessage | undefined = hasTarget ? await call.first() : {};
+      const first: FirstMessage | undefined = readsFirst ? await call.first() : {};
       // Gitaly's proxy says the same of every stream without a request.
       if (!first) throw new CodedError("internal", "EOF");
-      if (ofMethod.routed) call.repository = targetOf(first, method.route, storageNames);
-      else if (hasTarget) call.repository = targetRepository(first.repository, storageNames);
+      if (route.target) call.repository = targetOf(first, route, storageNames);
+      else if (first.repository) call.repository = targetRepository(first.repository, storageNames);
       const policy = method.name === lfsAuthentication && first.write ? { ...ofMethod, access: "write" as const } : ofMethod;
       const sshUser = isSsh ? sshUserOf(call) : undefined;
       let caller = callerOf(call);

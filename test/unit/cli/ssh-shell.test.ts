@@ -7,6 +7,7 @@ test.each([
   ["git-upload-pack 'group/app.git'", "upload-pack", "group/app.git"],
   ["git upload-pack '/group/app.git'", "upload-pack", "group/app.git"],
   ["git-receive-pack 'it'\\''s here'\\!'.git'", "receive-pack", "it's here!.git"],
+  ["git-upload-pack '/app/'", "upload-pack", "app"],
   ["git-upload-archive app.git", "upload-archive", "app.git"],
 ])("%s is a command of git", (line, program, path) => {
   expect(parseGitCommand(line)).toEqual({ program, path });
