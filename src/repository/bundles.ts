@@ -1,8 +1,14 @@
-import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
+import { type ByteString, type Caller, CodedError, type MemoryReservation, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle } from "../git/index.ts";
 import { defaultHead, maxRefTableBytes, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
 import { batchesOf, pushImport } from "./import-refs.ts";
 import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
+
+interface BundleRequest {
+  readonly bundle: AsyncIterable<Uint8Array>;
+  /** Charged with the bundle's header. */
+  readonly memory?: MemoryReservation | undefined;
+}
 
 const branches = "refs/heads/";
 
@@ -16,12 +22,12 @@ const branches = "refs/heads/";
 export async function fetchBundle(
   repositories: Repositories,
   name: RepositoryName,
-  { bundle, updatesHead }: { readonly bundle: AsyncIterable<Uint8Array>; readonly updatesHead: boolean },
+  { bundle, memory, updatesHead }: BundleRequest & { readonly updatesHead: boolean },
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
   await using base = await repositories.open(name, signal, { toWrite: true });
-  const open = await openBundle(bundle, maxRefTableBytes);
+  const open = await openBundle(bundle, maxRefTableBytes, memory);
   const head = updatesHead ? headOf(open, base.refs) : undefined;
   for (const [index, updates] of batchesOf(await updatesOf(base, open, signal)).entries()) {
     await using write = await repositories.write(name, signal, caller);
@@ -35,14 +41,14 @@ export async function fetchBundle(
 export async function createFromBundle(
   repositories: Repositories,
   name: RepositoryName,
-  { bundle, expiresAtMs }: { readonly bundle: AsyncIterable<Uint8Array> } & Pick<CreateOptions, "expiresAtMs">,
+  { bundle, memory, expiresAtMs }: BundleRequest & Pick<CreateOptions, "expiresAtMs">,
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
   if (await repositories.exists(name, signal)) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
-  const open = await openBundle(bundle, maxRefTableBytes);
+  const open = await openBundle(bundle, maxRefTableBytes, memory);
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
   await using draft = await repositories.draft(name, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, signal, caller);

@@ -1,6 +1,6 @@
 import { CodedError } from "../base/index.ts";
 import { mayHaveMoved } from "../git/index.ts";
-import type { RefProblem, RefResult, RefUpdate } from "../refs/index.ts";
+import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refNameExcess } from "../refs/index.ts";
 
 /** A ref cannot get its new value. */
 export class RefRefused extends CodedError {
@@ -29,4 +29,10 @@ export function checkMoved(updates: readonly RefUpdate[], results: readonly RefR
     throw result.error ?? new RefRefused(result.problem, updates[index] as RefUpdate, { reason: result.reason });
   }
   if (results.some(({ status }) => status !== "ok")) throw new CodedError("internal", "an atomic write was rejected without a cause");
+}
+
+/** Checks the name of a ref that an update creates, as a push does. Errors: `limit_exceeded`. */
+export function checkNewName({ ref, oldOid, newOid }: RefUpdate): void {
+  const excess = isZeroOid(oldOid) && !isZeroOid(newOid) ? refNameExcess(ref) : undefined;
+  if (excess !== undefined) throw new CodedError("limit_exceeded", excess, { ref: ref.slice(0, 200) });
 }

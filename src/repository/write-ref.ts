@@ -1,6 +1,7 @@
 import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
 import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
 import { checkHistory } from "./check-history.ts";
+import { checkNewName } from "./ref-refused.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A new value for one ref, which nobody pushes. Revisions of zeros stand for "no ref". */
@@ -31,6 +32,7 @@ export async function writeRef(
     await using write = await repositories.write(name, signal, caller);
     const update = await updateFor(write.base, wish, signal);
     if (isZeroOid(update.oldOid) && isZeroOid(update.newOid)) return;
+    checkNewName(update);
     const [result] = await write.commit({ commands: [update], atomic: true, pack: undefined, isPush: false }, signal);
     if (result?.status === "ok") return;
     const fields = { ref: wish.ref, reason: result?.reason };

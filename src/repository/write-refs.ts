@@ -1,7 +1,8 @@
-import type { ByteString, Caller, RepositoryName } from "../base/index.ts";
+import { type ByteString, type Caller, forEachInSlices, type RepositoryName } from "../base/index.ts";
 import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
 import { checkHistory } from "./check-history.ts";
-import { checkMoved, RefRefused } from "./ref-refused.ts";
+import { isObjectPool } from "./object-pools.ts";
+import { checkMoved, checkNewName, RefRefused } from "./ref-refused.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A ref with the value that it is to have. An id of zeros stands for "no ref". */
@@ -17,7 +18,7 @@ const maxRaces = 10;
 
 /**
  * Moves all the refs that `choose` wants, or none, without a push: no hooks run, and the rules for pushes do not count. `choose` is asked again if
- * others were faster. Errors: those of `choose` and `Repositories.write`, `RefRefused`, `failed_precondition` if an object lacks a part of its
+ * others were faster. Errors: those of `choose` and `Repositories.write`, `RefRefused`, `limit_exceeded`, `failed_precondition` if an object lacks a part of its
  * history, `outcome_unknown`.
  */
 export async function writeRefs(
@@ -32,6 +33,8 @@ export async function writeRefs(
     await using write = await repositories.write(name, signal, caller);
     const commands = await updatesFor(write.base, choose(write.base), signal);
     if (commands.length === 0) return;
+    // A pool copies existing refs under longer names.
+    if (!isObjectPool(name)) await forEachInSlices(commands, checkNewName);
     const results = await write.commit({ commands, atomic: true, pack: undefined, isPush: false }, signal);
     if (results.every(({ status }) => status === "ok")) return;
     const seen = commands.map(({ oldOid }) => oldOid).join();
@@ -44,14 +47,14 @@ export async function writeRefs(
 async function updatesFor(base: RepositoryVersion, wanted: Iterable<WantedRef>, signal: AbortSignal): Promise<RefUpdate[]> {
   const zero = zeroOid(base.objectFormat);
   const updates: RefUpdate[] = [];
-  for (const { ref, newOid, oldOid } of wanted) {
+  await forEachInSlices(wanted, ({ ref, newOid, oldOid }) => {
     const actualOid = base.refs.get(ref)?.oid ?? zero;
     const update = { ref, oldOid: actualOid, newOid };
     if (oldOid !== undefined && oldOid !== actualOid) {
       throw new RefRefused(isZeroOid(oldOid) ? "exists" : "elsewhere", { ...update, oldOid }, { actualOid });
     }
     if (actualOid !== newOid) updates.push(update);
-  }
+  });
   const peeled = await peel(base, updates, signal);
   await checkHistory(base, updates, signal);
   return updates.map((update) => {

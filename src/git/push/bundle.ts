@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, type MemoryReservation } from "../../base/index.ts";
 import { isZeroOid, type ObjectFormat, oidLength } from "../../refs/index.ts";
 
 /** What a git bundle says before its pack. */
@@ -17,13 +17,19 @@ export interface OpenBundle extends BundleHeader {
 
 /** 100,000 refs fit in, and a push takes no more. */
 const defaultMaxHeaderBytes = 32 * 1024 * 1024;
+/** A parsed header takes about this many times its size in memory. */
+const headerCopies = 4;
 const newline = 0x0a;
 
 /** Reads a bundle up to its pack. Errors: `invalid_argument` if this is no bundle, or one that this version does not know; those of `source`. */
-export async function openBundle(source: AsyncIterable<Uint8Array>, maxHeaderBytes = defaultMaxHeaderBytes): Promise<OpenBundle> {
+export async function openBundle(
+  source: AsyncIterable<Uint8Array>,
+  maxHeaderBytes = defaultMaxHeaderBytes,
+  memory?: MemoryReservation,
+): Promise<OpenBundle> {
   const iterator = source[Symbol.asyncIterator]();
   try {
-    const { header, rest } = await readHeader(iterator, maxHeaderBytes);
+    const { header, rest } = await readHeader(iterator, maxHeaderBytes, memory);
     return { ...parseHeader(header), pack: joined(rest, iterator) };
   } catch (error) {
     await iterator.return?.();
@@ -32,7 +38,11 @@ export async function openBundle(source: AsyncIterable<Uint8Array>, maxHeaderByt
 }
 
 /** The header ends with an empty line. */
-async function readHeader(source: AsyncIterator<Uint8Array>, maxHeaderBytes: number): Promise<{ header: ByteString; rest: Uint8Array }> {
+async function readHeader(
+  source: AsyncIterator<Uint8Array>,
+  maxHeaderBytes: number,
+  memory: MemoryReservation | undefined,
+): Promise<{ header: ByteString; rest: Uint8Array }> {
   const parts: Buffer[] = [];
   let bytes = 0;
   let last: number | undefined;
@@ -44,6 +54,7 @@ async function readHeader(source: AsyncIterator<Uint8Array>, maxHeaderBytes: num
       const end = found + 2;
       return { header: Buffer.concat([...parts, chunk.subarray(0, end)]).toString("latin1"), rest: chunk.subarray(end) };
     }
+    memory?.grow(headerCopies * chunk.length);
     parts.push(chunk);
     bytes += chunk.length;
     last = chunk.at(-1);

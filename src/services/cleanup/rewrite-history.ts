@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, type MemoryReservation } from "../../base/index.ts";
 import type { HistoryFilter } from "../../git/index.ts";
 import type { RewriteHistoryRequest__Output } from "../../proto/gen/gitaly/RewriteHistoryRequest.ts";
 import type { RewriteHistoryResponse } from "../../proto/gen/gitaly/RewriteHistoryResponse.ts";
@@ -15,12 +15,13 @@ type Request = RewriteHistoryRequest__Output;
 const maxFilterBytes = 16 * 1024 ** 2;
 
 /** RewriteHistory: removes blobs from the history of all refs, and replaces text in it. */
-export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "filterHistory">) {
+export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "filterHistory" | "memory">) {
   return async (requests: AsyncIterable<Request>, call: CallContext): Promise<RewriteHistoryResponse> => {
     const messages = requests[Symbol.asyncIterator]();
     const first: Request | undefined = (await messages.next()).value;
     const name = targetRepository(first?.repository, deps.storageNames);
-    const filter = await readFilter(first, messages);
+    using memory = deps.memory?.reserve();
+    const filter = await readFilter(first, messages, memory);
     const repositories = deps.repositories.value;
     await using version = await repositories.open(name, call.signal, { toWrite: true });
     if (version.objectFormat !== "sha1") {
@@ -34,7 +35,11 @@ export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock"
   };
 }
 
-async function readFilter(first: Request | undefined, rest: AsyncIterator<Request>): Promise<HistoryFilter> {
+async function readFilter(
+  first: Request | undefined,
+  rest: AsyncIterator<Request>,
+  memory: MemoryReservation | undefined,
+): Promise<HistoryFilter> {
   const parts: Request[] = [];
   let bytes = 0;
   for (let request = first; request; request = (await rest.next()).value) {
@@ -43,8 +48,10 @@ async function readFilter(first: Request | undefined, rest: AsyncIterator<Reques
     if (request.redactions.some((pattern) => pattern.includes("\n")))
       throw new CodedError("invalid_argument", "redaction pattern contains newline");
     // Empty items and messages take memory too.
-    bytes += [...request.blobs, ...request.redactions].reduce((sum, { length }) => sum + length + 16, 64);
+    const size = [...request.blobs, ...request.redactions].reduce((sum, { length }) => sum + length + 16, 64);
+    bytes += size;
     if (bytes > maxFilterBytes) throw new CodedError("limit_exceeded", "too many object IDs and text replacements", { maxFilterBytes });
+    memory?.grow(4 * size);
     parts.push(request);
   }
   const filter = { blobs: parts.flatMap(({ blobs }) => blobs), redactions: parts.flatMap(({ redactions }) => redactions) };

@@ -10,14 +10,15 @@ import { openBody } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CreateRepositoryFromBundle: creates a repository with the refs and objects of a git bundle. */
-export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">) {
   return async (
     requests: AsyncIterable<CreateRepositoryFromBundleRequest__Output>,
     call: CallContext,
   ): Promise<CreateRepositoryFromBundleResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    const options = { bundle: body, ...expiryOf(call, deps.clock) };
+    using memory = deps.memory?.reserve();
+    const options = { bundle: body, memory, ...expiryOf(call, deps.clock) };
     await creating("repository", createFromBundle(deps.repositories.value, name, options, call.signal, callerFor(call, first.repository)));
     await new CallerConsistency(deps, call).changed(name);
     return {};

@@ -8,11 +8,12 @@ import { openBody } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** FetchBundle: takes the refs and objects of a git bundle into a repository, as a push would. */
-export function fetchBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+export function fetchBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">) {
   return async (requests: AsyncIterable<FetchBundleRequest__Output>, call: CallContext): Promise<FetchBundleResponse> => {
     const { first, body } = await openBody(requests, ({ data }) => data);
     const name = targetRepository(first.repository, deps.storageNames);
-    const options = { bundle: body, updatesHead: first.updateHead };
+    using memory = deps.memory?.reserve();
+    const options = { bundle: body, memory, updatesHead: first.updateHead };
     await fetch(deps.repositories.value, name, options, call.signal, callerFor(call, first.repository));
     await new CallerConsistency(deps, call).changed(name);
     return {};

@@ -25,6 +25,20 @@ onEachKindOfNode((node) => {
       (await work.git("ls-remote", node.urlOf(repository), "refs/*")).split("\n").map((line) => line.split("\t").toReversed()),
     );
 
+  test("a new ref may have as many components as in a push, also in WriteRef", async () => {
+    await using work = await TempRepo.create();
+    const oid = await work.commit("a", "one");
+    const repository = await node.publish(work);
+    const deepest = `refs${"/a".repeat(63)}`;
+    const tooDeep = `refs${"/b".repeat(64)}`;
+    await update(repository, [[deepest, oid]]);
+    const limit = { code: status.RESOURCE_EXHAUSTED, message: expect.stringContaining("at most 64 components") };
+    expect(await node.failure(method, requests(repository, [[tooDeep, oid]]))).toMatchObject(limit);
+    expect(
+      await node.failure("gitaly.RepositoryService/WriteRef", { repository, ref: bytes(tooDeep), revision: bytes(oid) }),
+    ).toMatchObject(limit);
+  });
+
   test.each(["sha1", "sha256"] as const)(
     "refs are created, moved and deleted together, as stock git then sees them (%s)",
     async (objectFormat) => {

@@ -1,6 +1,7 @@
+import { Readable } from "node:stream";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { CodedError } from "../../../../src/base/index.ts";
+import { CodedError, MemoryBudget } from "../../../../src/base/index.ts";
 import { openBundle } from "../../../../src/git/push/bundle.ts";
 
 const runs = { numRuns: 1000, interruptAfterTimeLimit: 10_000 };
@@ -55,4 +56,14 @@ test("any bytes are a bundle or are refused", async () => {
     }),
     runs,
   );
+});
+
+test("a header is charged to the memory budget, and the pack is not", async () => {
+  const budget = new MemoryBudget();
+  using memory = budget.reserve();
+  const refs = `${oid} refs/heads/a\n`.repeat(10_000);
+  const chunks = [`# v2 git bundle\n${refs}`, "\n", "P".repeat(100 * refs.length)].map((text) => Buffer.from(text));
+  for await (const _chunk of (await openBundle(Readable.from(chunks), undefined, memory)).pack);
+  expect(budget.usedBytes).toBeGreaterThan(refs.length);
+  expect(budget.usedBytes).toBeLessThan(10 * refs.length);
 });
