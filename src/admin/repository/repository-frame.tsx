@@ -1,6 +1,7 @@
 import type { Child, PropsWithChildren } from "hono/jsx";
 import { type ByteString, displayText, type KnownRepository } from "../../base/index.ts";
 import { pageUrl } from "../layout/page-url.ts";
+import { plainText } from "../layout/plain-text.ts";
 import { firstNames } from "./first-names.ts";
 import type { RepositoryView } from "./repository-view.ts";
 
@@ -65,7 +66,7 @@ function RevisionSwitch({ view, page }: { readonly view: RepositoryView; readonl
                 <h2>{title}</h2>
                 {names.slice(0, maxOffered).map((name) => (
                   <a class="choice" href={pageUrl(repository, page, name, path)} aria-current={name === revision ? "true" : undefined}>
-                    {displayText(name)}
+                    {plainText(displayText(name))}
                   </a>
                 ))}
                 {names.length > maxOffered && (
@@ -84,5 +85,5 @@ function RevisionSwitch({ view, page }: { readonly view: RepositoryView; readonl
 
 /** The name of a branch or tag, or the beginning of a commit's id. */
 export function shortRevision(revision: ByteString): string {
-  return /^[0-9a-f]{40,64}$/.test(revision) ? revision.slice(0, 10) : displayText(revision);
+  return /^[0-9a-f]{40,64}$/.test(revision) ? revision.slice(0, 10) : plainText(displayText(revision));
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { readCommits, walkCommits } from "../../content/index.ts";
+import { readCommits, readMailmap, toCommit, walkCommits } from "../../content/index.ts";
 import { readPolicy } from "../../policy/index.ts";
 import { openForRead } from "../../repository/index.ts";
 import { jsonAnswer } from "../json-answer.ts";
@@ -28,8 +28,9 @@ export const listCommits = operation({
     const paths = path === "" ? {} : { paths: [path], literalPaths: true };
     const walk = walkCommits(version, new Set([oid]), { maxCount: query.limit + 1, skip, ...paths }, signal);
     const commits: ReturnType<typeof listedCommit>[] = [];
+    const mailmap = await readMailmap(version, signal);
     for await (const found of readCommits(version, walk, signal)) {
-      for (const { object } of found) if (object) commits.push(listedCommit(object.oid, object.content));
+      for (const { object } of found) if (object) commits.push(listedCommit(toCommit(object, mailmap)));
     }
     const next = commits.length > query.limit ? cursorAt({ oids: [oid], offset: skip + query.limit }) : undefined;
     return pageAnswer(request, commits.slice(0, query.limit), next, deps);
@@ -48,6 +49,6 @@ export const readCommit = operation({
     await using version = await openForRead(deps, request.repository, request);
     const place = placeOf(version, request.rest.replaceAll("/", "%2F"));
     const commit = await foundAt(place, ({ revision }) => version.readObject(revision, { as: "commit" }, request.signal));
-    return jsonAnswer(wholeCommit(commit.oid, commit.content));
+    return jsonAnswer(wholeCommit(toCommit(commit, await readMailmap(version, request.signal))));
   },
 });

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type ByteString, withoutEnd } from "../../base/index.ts";
-import { objectHeaders } from "../../content/index.ts";
+import { readMailmap, toCommit } from "../../content/index.ts";
 import { type Signature, signatureLine } from "../../edits/index.ts";
 import { type NewObject, type ObjectInfo, objectIdOf } from "../../git/index.ts";
 import { readPolicy, writePolicy } from "../../policy/index.ts";
@@ -52,9 +52,9 @@ const readTag = operation({
     const info = await version.describeObject(ref.oid, {}, request.signal);
     const tag = info?.type === "tag" ? await version.readObject(ref.oid, {}, request.signal) : undefined;
     if (!tag) return jsonAnswer(shown);
-    const headers = objectHeaders(tag.content);
-    const text = shownText("message", headers.message.slice(0, maxMessageBytes));
-    return jsonAnswer({ ...shown, tagger: shownPerson(headers.first("tagger")), ...text });
+    const { author: tagger, message } = toCommit(tag, await readMailmap(version, request.signal));
+    const text = shownText("message", message.slice(0, maxMessageBytes));
+    return jsonAnswer({ ...shown, tagger: shownPerson(tagger), ...text });
   },
 });
 

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ObjectHeaders, objectHeaders, parsePerson } from "../../content/index.ts";
+import type { Commit, Person } from "../../content/index.ts";
 import { shownText, textShape } from "./text.ts";
 
 /** Longer texts are cut. */
@@ -17,7 +17,7 @@ export const personShape = z
       .nullable()
       .describe("With the person's UTC offset, for example `2026-03-01T09:30:00+01:00`. Null if git cannot parse it."),
   })
-  .meta({ id: "Person", description: "An author, committer or tagger, with a timestamp." });
+  .meta({ id: "Person", description: "An author, committer or tagger, with a timestamp. The default branch's `.mailmap` applies." });
 
 const oid = z.string().regex(/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/);
 
@@ -43,32 +43,25 @@ export const commitShape = z
   .object({ ...shortShape, ...textShape("message", "The whole message, up to 64 KiB.") })
   .meta({ id: "Commit", description: "A commit." });
 
-/** A commit in the form of a list. Accepts any content. */
-export function listedCommit(oid: string, content: Uint8Array): z.input<typeof listedCommitShape> {
-  return shortForm(oid, objectHeaders(content));
-}
-
-/** A commit with its message. Accepts any content. */
-export function wholeCommit(oid: string, content: Uint8Array): z.input<typeof commitShape> {
-  const headers = objectHeaders(content);
-  return { ...shortForm(oid, headers), ...shownText("message", headers.message.slice(0, maxMessageBytes)) };
-}
-
-function shortForm(id: string, headers: ObjectHeaders): z.input<typeof listedCommitShape> {
-  const [subject = ""] = headers.message.split("\n", 1);
+/** A commit as a list has it. */
+export function listedCommit({ oid, tree, parents, author, committer, subject }: Commit): z.input<typeof listedCommitShape> {
   return {
-    id,
-    tree: headers.first("tree") ?? "",
-    parents: [...headers.all("parent")],
-    author: shownPerson(headers.first("author")),
-    committer: shownPerson(headers.first("committer")),
+    id: oid,
+    tree,
+    parents: [...parents],
+    author: shownPerson(author),
+    committer: shownPerson(committer),
     ...shownText("subject", subject.slice(0, maxSubjectBytes)),
   };
 }
 
-/** The line of an author, committer or tagger. */
-export function shownPerson(line = ""): z.input<typeof personShape> {
-  const { name, email, seconds, timezone } = parsePerson(line);
+/** A commit with its message. */
+export function wholeCommit(commit: Commit): z.input<typeof commitShape> {
+  return { ...listedCommit(commit), ...shownText("message", commit.message.slice(0, maxMessageBytes)) };
+}
+
+/** An author, committer or tagger. A missing one has empty fields. */
+export function shownPerson({ name = "", email = "", seconds, timezone = "" }: Partial<Person> = {}): z.input<typeof personShape> {
   return { ...shownText("name", name), ...shownText("email", email), date: shownDate(seconds, timezone) };
 }
 

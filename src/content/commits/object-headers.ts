@@ -1,8 +1,8 @@
 /** The headers of a commit or tag, and the message below them. All strings hold bytes. */
 export interface ObjectHeaders {
   /** The value of the first header with that name. */
-  first(name: string): string | undefined;
-  all(name: string): readonly string[];
+  readonly first: (name: string) => string | undefined;
+  readonly all: (name: string) => readonly string[];
   readonly message: string;
 }
 

@@ -1,5 +1,5 @@
 import { type ByteString, withoutEnd } from "../../base/index.ts";
-import { type Mailmap, objectHeaders, parsePerson, parseTrailers } from "../../content/index.ts";
+import { type Mailmap, type Person, parseTrailers, toCommit } from "../../content/index.ts";
 import type { CommitAuthor } from "../../proto/gen/gitaly/CommitAuthor.ts";
 import type { CommitTrailer } from "../../proto/gen/gitaly/CommitTrailer.ts";
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
@@ -31,21 +31,19 @@ export interface CommitOptions {
  * message, cut after 10 KiB, and `subject` its first line. A malformed commit yields the parts that can be read.
  */
 export function parseCommit(oid: string, content: Uint8Array, { trailers = false, mailmap }: CommitOptions = {}): GitCommit {
-  const headers = objectHeaders(content);
-  const { message } = headers;
-  const signature = headers.first("gpgsig") ?? headers.first("gpgsig-sha256");
+  const { tree, parents, author, committer, subject, message, encoding = "", signature } = toCommit({ oid, content }, mailmap);
   const bodyStart = content.length - message.length;
   return {
     id: oid,
-    subject: bytes(firstLine(message).slice(0, maxTextBytes)),
+    subject: bytes(subject.slice(0, maxTextBytes)),
     body: content.subarray(bodyStart, bodyStart + maxTextBytes),
     bodySize: String(message.length),
-    author: person(headers.first("author"), mailmap),
-    committer: person(headers.first("committer"), mailmap),
-    parentIds: [...headers.all("parent")],
-    treeId: headers.first("tree") ?? "",
+    author: commitAuthor(author),
+    committer: commitAuthor(committer),
+    parentIds: [...parents],
+    treeId: tree,
     signatureType: signatureTypeOf(signature),
-    encoding: Buffer.from(headers.first("encoding") ?? "", "latin1").toString("utf8"),
+    encoding: Buffer.from(encoding, "latin1").toString("utf8"),
     trailers: trailers ? trailersOf(message) : [],
   };
 }
@@ -59,25 +57,19 @@ function trailersOf(message: ByteString): CommitTrailer[] {
 
 /** The kind of a signature, by its first line. */
 export function signatureTypeOf(signature: ByteString | undefined): SignatureType {
-  return (signature !== undefined && signatureTypes[firstLine(signature)]) || "NONE";
+  return (signature !== undefined && signatureTypes[withoutEnd(signature.split("\n", 1)[0] ?? "", "\r")]) || "NONE";
 }
 
-/** Converts the line of an author, committer or tagger. */
-export function person(line: string | undefined, mailmap: Mailmap | undefined): CommitAuthor | null {
-  if (line === undefined) return null;
-  const { seconds, timezone, ...written } = parsePerson(line);
-  const { name, email } = mailmap?.rewrite(written) ?? written;
+/** Converts an author, committer or tagger to Gitaly's message. */
+export function commitAuthor(person: Person | undefined): CommitAuthor | null {
+  if (person === undefined) return null;
+  const { name, email, seconds, timezone } = person;
   return {
     name: bytes(name),
     email: bytes(email),
     date: seconds === undefined ? null : { seconds: Number.isNaN(seconds) ? brokenDateSeconds : String(seconds), nanos: 0 },
     timezone: bytes(timezone),
   };
-}
-
-function firstLine(text: string): string {
-  const end = text.indexOf("\n");
-  return withoutEnd(end === -1 ? text : text.slice(0, end), "\r");
 }
 
 function bytes(text: string): Buffer {

@@ -1,9 +1,9 @@
 import { withoutEnd } from "../../base/index.ts";
-import { ahead, type Mailmap, objectHeaders, readMailmap } from "../../content/index.ts";
+import { ahead, type Mailmap, mappedPerson, objectHeaders, readMailmap } from "../../content/index.ts";
 import type { Tag } from "../../proto/gen/gitaly/Tag.ts";
 import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { parseCommit, person, signatureTypeOf } from "../commit/parse-commit.ts";
+import { commitAuthor, parseCommit, signatureTypeOf } from "../commit/parse-commit.ts";
 import { readTarget } from "./read-target.ts";
 
 /** Responses have no more than this of a message. */
@@ -38,7 +38,7 @@ function annotationOf(content: Uint8Array, mailmap: Mailmap | undefined): Partia
   return {
     message: Buffer.from(message.slice(0, maxMessageBytes), "latin1"),
     messageSize: String(message.length),
-    tagger: person(headers.first("tagger"), mailmap),
+    tagger: commitAuthor(mappedPerson(headers.first("tagger"), mailmap)),
     signatureType: signatureTypeOf(signature > 0 ? message.slice(signature) : undefined),
   };
 }

@@ -2,12 +2,13 @@ import { expect, test } from "vitest";
 import { Moment } from "../../../src/admin/layout/moment.tsx";
 import { plainText } from "../../../src/admin/layout/plain-text.ts";
 import { showCommit } from "../../../src/admin/repository/history/shown-commit.ts";
+import { toCommit } from "../../../src/content/index.ts";
 
 const head = "tree 1\nauthor A <a@x> 10 +0100\ncommitter C <c@x> 20 +0000\n";
-const show = (text: string) => showCommit({ oid: "1", content: Buffer.from(text, "latin1") });
+const show = (text: string) => showCommit(toCommit({ oid: "1", content: Buffer.from(text, "latin1") }, undefined));
 
-test("the subject is the first paragraph in one line", () => {
-  expect(show(`${head}\n\n Fix\r\n  this \r\n\n\nBody\n\nMore\n\n`)).toMatchObject({
+test("the subject is the first line", () => {
+  expect(show(`${head}\n Fix  this \r\n\n\nBody\n\nMore\n\n`)).toMatchObject({
     ...{ subject: "Fix this", body: "Body\n\nMore", isCut: false, signature: undefined },
     ...{ author: { name: "A", email: "a@x", seconds: 10, timezone: "+0100" }, committer: { name: "C" } },
   });

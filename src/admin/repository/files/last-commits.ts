@@ -1,5 +1,5 @@
 import { type ByteString, type Clock, type Late, sharedAbortController, startDeadline } from "../../../base/index.ts";
-import { LastCommitsCache, readCommits } from "../../../content/index.ts";
+import { LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../content/index.ts";
 import type { Logger } from "../../../observability/index.ts";
 import type { Repositories, RepositoryVersion } from "../../../repository/index.ts";
 import { within } from "../../layout/within.ts";
@@ -61,8 +61,9 @@ export class LastCommits implements AsyncDisposable {
     const found = await this.#cache.find(version, key, { commitOid, directory, names }, signal);
     const commits = new Map<string, ShownCommit>();
     const oids = new Set(names.flatMap((name) => found.get(name) ?? []));
+    const mailmap = await readMailmap(version, signal);
     for await (const part of readCommits(version, [[...oids]], signal)) {
-      for (const { revision, object } of part) if (object) commits.set(revision, showCommit(object));
+      for (const { revision, object } of part) if (object) commits.set(revision, showCommit(toCommit(object, mailmap)));
     }
     const byName = new Map<ByteString, ShownCommit>();
     for (const name of names) {

@@ -2,7 +2,7 @@ import type { Child } from "hono/jsx";
 import type { RepositoryName } from "../../../base/index.ts";
 import { Moment } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
-import type { ShownCommit, ShownPerson } from "./shown-commit.ts";
+import type { ShownCommit } from "./shown-commit.ts";
 
 /** More parents than this are shown on a click. */
 const maxOpenParents = 8;
@@ -24,7 +24,7 @@ export function CommitFacts({ repository, commit, nowMs }: CommitFactsProps): Ch
       {body !== "" && <pre class="message">{body}</pre>}
       {isCut && (
         <p class="notice">
-          The message is truncated. <a href={pageUrl(repository, "commit", `${oid}.txt`)}>View the whole file</a>
+          The message is truncated. <a href={pageUrl(repository, "commit", `${oid}.txt`)}>View the raw commit</a>
         </p>
       )}
       <dl class="facts">
@@ -63,7 +63,7 @@ export function CommitFacts({ repository, commit, nowMs }: CommitFactsProps): Ch
   );
 }
 
-function Person({ person, nowMs }: { readonly person: ShownPerson; readonly nowMs: number }): Child {
+function Person({ person, nowMs }: { readonly person: ShownCommit["author"]; readonly nowMs: number }): Child {
   return (
     <>
       <bdi>{person.name}</bdi> <span class="quiet">{`<${person.email}>`}</span> <Moment {...person} nowMs={nowMs} />

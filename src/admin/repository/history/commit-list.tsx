@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import type { ByteString, RepositoryName } from "../../../base/index.ts";
-import { readCommits } from "../../../content/index.ts";
+import { readCommits, readMailmap, toCommit } from "../../../content/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { Moment } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
@@ -22,8 +22,9 @@ export interface ListedCommits {
 /** Reads what a list shows about commits. */
 export async function listedCommits(version: RepositoryVersion, oids: readonly string[], signal: AbortSignal): Promise<ListedCommits> {
   const commits: ShownCommit[] = [];
+  const mailmap = await readMailmap(version, signal);
   for await (const found of readCommits(version, [oids], signal)) {
-    for (const { object } of found) if (object) commits.push(showCommit(object));
+    for (const { object } of found) if (object) commits.push(showCommit(toCommit(object, mailmap)));
   }
   return { commits, refs: await refsAt(version.refs, oids) };
 }

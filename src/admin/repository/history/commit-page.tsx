@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import { refsContaining } from "../../../content/index.ts";
+import { readMailmap, refsContaining, toCommit } from "../../../content/index.ts";
 import type { GitObject } from "../../../git/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import { answerFrom, decodeBytes, type WebAnswer, type WebRequest } from "../../../web/index.ts";
@@ -32,7 +32,7 @@ export async function commitPage(request: WebRequest, rest: string, deps: PagesD
     const { repository, version } = view;
     const object = await readCommit(view, signal);
     if (format === "txt") return plainAnswer(object.content);
-    const commit = showCommit(object);
+    const commit = showCommit(toCommit(object, await readMailmap(version, signal)));
     const range = { oldCommit: commit.parents[0], newCommit: commit.oid };
     if (format === "diff" || format === "patch") {
       return plainDifferences(version, { ...range, format, path: decodeBytes(ofFile) }, signal);

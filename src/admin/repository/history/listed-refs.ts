@@ -1,4 +1,4 @@
-import { ahead } from "../../../content/index.ts";
+import { ahead, readMailmap, toCommit } from "../../../content/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { type ShownCommit, showCommit } from "./shown-commit.ts";
@@ -19,11 +19,12 @@ export async function listedRefs(
   refs: readonly RefEntry[],
   signal: AbortSignal,
 ): Promise<readonly ListedRef[]> {
+  const mailmap = await readMailmap(version, signal);
   const read = async (ref: RefEntry): Promise<ListedRef> => {
     const info = await version.describeObject(ref.oid, {}, signal);
     const isReadable = (info?.type === "commit" || info?.type === "tag") && info.sizeBytes <= maxObjectBytes;
     const object = isReadable ? await version.readObject(ref.oid, {}, signal) : undefined;
-    return { ref, object: object && showCommit(object) };
+    return { ref, object: object && showCommit(toCommit(object, mailmap)) };
   };
   const listed: ListedRef[] = [];
   for await (const one of ahead(refs, read)) listed.push(one);
