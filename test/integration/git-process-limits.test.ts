@@ -39,7 +39,7 @@ test("git that needs more memory than its limit fails with an error that names t
   expect(await archive(small)).toBeGreaterThan(24 * 2 ** 20);
   await expect(archive(large)).rejects.toMatchObject({
     code: "limit_exceeded",
-    message: "git exceeded its memory limit (git.max_process_bytes)",
+    message: "git exceeded its memory limit (git.max_process_bytes, [cgroups])",
     retryAfterMs: undefined,
   });
 });

@@ -21,7 +21,7 @@ test("gRPC, the JSON API and the pages show a commit's first line as its subject
   expect([`${commit?.subject}`, `${commit?.author?.name}`]).toEqual(["First line", "Proper Name"]);
   const expected = { subject: "First line", author: { name: "Proper Name" } };
   expect(await (await get(`api/commit/${oid}`)).json()).toMatchObject(expected);
-  expect(await (await get("api/commits")).json()).toMatchObject([expected]);
+  expect(await (await get("api/commits/main")).json()).toMatchObject([expected]);
   for (const page of [`commit/${oid}`, "commits/main", "tree/main"]) {
     const html = await (await get(page)).text();
     expect(html, page).toContain(">First line<");

@@ -210,7 +210,8 @@ interface LaunchOptions {
 export function gitFailed(command: GitCommand, exit: ChildExit): CodedError {
   const { code, signal, problem } = exit;
   const fields = { command, exitCode: code, signal, problem, stderr: exit.stderr.trim() };
-  if (problem === outOfMemory) return new CodedError("limit_exceeded", "git exceeded its memory limit (git.max_process_bytes)", fields);
+  if (problem === outOfMemory)
+    return new CodedError("limit_exceeded", "git exceeded its memory limit (git.max_process_bytes, [cgroups])", fields);
   if (problem === deadlinePassed) return new CodedError("deadline_exceeded", "git exceeded its time limit", fields);
   return new CodedError("git_failed", "git command failed", fields);
 }
