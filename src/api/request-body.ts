@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { endOfTurn, type LongArray, type MemoryReservation, outlineJson, parseJson } from "../base/index.ts";
+import { type LongArray, type MemoryReservation, nextSlice, outlineJson, parseJson } from "../base/index.ts";
 import type { WebRequest } from "../web/index.ts";
 import { ApiFailure } from "./api-failure.ts";
 
@@ -25,26 +25,27 @@ export async function readBody<T>(
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers["content-type"] ?? "")) {
     throw new ApiFailure(415, "send JSON with the header Content-Type: application/json");
   }
-  const text = await readBytes(request, memory);
-  const { values, largestPart, longArray } = await outlineJson(text, maxValues);
+  const chunks: Uint8Array[] = [];
+  const { values, largestPart, longArray } = await outlineJson(collect(request.body(), chunks, memory), maxValues);
   if (largestPart > maxValuesAtOnce) {
     throw new ApiFailure(413, `the JSON may have at most ${maxValuesAtOnce} values in an item of its longest array, or outside that array`);
   }
   memory.grow(values * valueOverheadBytes);
+  const text = Buffer.concat(chunks.splice(0));
   return longArray ? await readInParts(text, longArray, schema) : checked(schema, parsed(text.toString("utf8")));
 }
 
-async function readBytes(request: Pick<WebRequest, "body">, memory: MemoryReservation): Promise<Buffer> {
-  const chunks: Uint8Array[] = [];
+/** Passes the body on, and keeps it in `chunks`. */
+async function* collect(body: AsyncIterable<Uint8Array>, chunks: Uint8Array[], memory: MemoryReservation): AsyncGenerator<Uint8Array> {
   let left = maxBodyBytes;
-  for await (const chunk of request.body()) {
+  for await (const chunk of body) {
     left -= chunk.length;
     if (left < 0)
       throw new ApiFailure(413, "the request body exceeds 16 MiB; split the files across several commits, or push them with git");
     memory.grow(copies * chunk.length + valueOverheadBytes);
     chunks.push(chunk);
+    yield chunk;
   }
-  return Buffer.concat(chunks);
 }
 
 /** Validates the body once with each part of its long array, and lets the event loop run in between. */
@@ -54,7 +55,7 @@ async function readInParts<T>(text: Buffer, { name, borders }: LongArray, schema
   const items: unknown[] = [];
   let body: Record<string, unknown> = {};
   for (const [index, end] of borders.slice(1).entries()) {
-    await endOfTurn();
+    await nextSlice();
     const part = parsed(`[${text.toString("utf8", (borders[index] as number) + 1, end)}]`) as unknown[];
     // Two commas, or one before the closing bracket.
     if (part.length === 0) throw notJson();

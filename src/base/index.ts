@@ -37,6 +37,6 @@ export { Semaphore } from "./semaphore.ts";
 export { shellWord } from "./shell-word.ts";
 export { abortable, forgetAbort, linkSignals, neverAborted, onAbort, sharedAbortController } from "./signals.ts";
 export { SingleFlight } from "./single-flight.ts";
-export { forEachInSlices, mapInSlices, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
+export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
 export { through } from "./through.ts";
 export { writeMessage } from "./write-message.ts";

@@ -1,11 +1,11 @@
-import { endOfTurn } from "./clock.ts";
 import { CodedError } from "./errors.ts";
+import { nextSlice, Slices } from "./slices.ts";
 
 const [quote, backslash, comma, openBrace, closeBrace, openBracket, closeBracket] = Buffer.from('"\\,{}[]');
 const maxDepth = 64;
-const bytesPerTurn = 512 * 1024;
+const maxPieceBytes = 64 * 1024;
 /** So many values are parsed and validated in a few milliseconds. */
-const valuesPerPart = 4096;
+const valuesPerPart = 1024;
 
 /** An array that is a field of the outermost object, and has so many values that it is best parsed in parts. */
 export interface LongArray {
@@ -25,13 +25,20 @@ export interface JsonOutline {
   readonly longArray: LongArray | undefined;
 }
 
-/** Measures a JSON text without parsing it, which can take 40 times its size in memory. Errors: `limit_exceeded`. */
-export async function outlineJson(text: Uint8Array, maxValues: number): Promise<JsonOutline> {
+/**
+ * Measures a JSON text without parsing it, which can take 40 times its size in memory. Stops reading at the first excess. Errors:
+ * `limit_exceeded`, those of `text`.
+ */
+export async function outlineJson(text: Uint8Array | AsyncIterable<Uint8Array>, maxValues: number): Promise<JsonOutline> {
   const scanner = new Scanner();
-  for (let at = 0; at < text.length; at += bytesPerTurn) {
-    if (at > 0) await endOfTurn();
-    scanner.scan(text, at, Math.min(text.length, at + bytesPerTurn));
-    if (scanner.values > maxValues) throw new CodedError("limit_exceeded", `the JSON may have at most ${maxValues} values`);
+  const slices = new Slices();
+  for await (const chunk of text instanceof Uint8Array ? [text] : text) {
+    for (let at = 0; at < chunk.length; at += maxPieceBytes) {
+      const piece = chunk.subarray(at, at + maxPieceBytes);
+      scanner.scan(piece);
+      if (scanner.values > maxValues) throw new CodedError("limit_exceeded", `the JSON may have at most ${maxValues} values`);
+      if (slices.isOver(piece.length >> 7)) await nextSlice();
+    }
   }
   const { values, longArray, valuesInArray, largestPart } = scanner;
   return { values, longArray, largestPart: Math.max(largestPart, values - valuesInArray) };
@@ -42,6 +49,7 @@ class Scanner {
   longArray: LongArray | undefined;
   valuesInArray = 0;
   largestPart = 0;
+  #position = 0;
   #depth = 0;
   #isInString = false;
   #isEscaped = false;
@@ -51,9 +59,11 @@ class Scanner {
   /** The array that may become `longArray`, with the count of values at its start and at its last border. */
   #open: { readonly borders: number[]; readonly valuesBefore: number; valuesAtBorder: number } | undefined;
 
-  scan(text: Uint8Array, from: number, to: number): void {
-    for (let at = from; at < to; at++) {
-      const byte = text[at];
+  scan(piece: Uint8Array): void {
+    const start = this.#position;
+    this.#position += piece.length;
+    for (let at = start; at < this.#position; at++) {
+      const byte = piece[at - start];
       if (!this.#isInString) this.#onSyntax(byte, at);
       else if (this.#isEscaped) this.#isEscaped = false;
       else if (byte === backslash) this.#isEscaped = true;

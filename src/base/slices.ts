@@ -1,9 +1,18 @@
 import { endOfTurn } from "./clock.ts";
 
-/** At a few microseconds for each item, a slice takes a few milliseconds. */
-const itemsPerSlice = 2048;
+/** At a few microseconds for each item, a slice takes about a millisecond. A small request needs several turns of the event loop. */
+const itemsPerSlice = 512;
 
-/** Counts the work of a long loop, which lets the event loop run between slices: `if (slices.isOver()) await endOfTurn()`. */
+/** Resolves when the last caller of `nextSlice` may go on. There is one event loop, so all long computations of the process share this. */
+let lastSlice: Promise<void> = Promise.resolve();
+
+/** Pauses a long computation. One of them goes on in each turn of the event loop, so a turn stays short however many there are. */
+export function nextSlice(): Promise<void> {
+  lastSlice = lastSlice.then(endOfTurn);
+  return lastSlice;
+}
+
+/** Counts the work of a long loop, which lets the event loop run between slices: `if (slices.isOver()) await nextSlice()`. */
 export class Slices {
   #items = 0;
 
@@ -22,7 +31,7 @@ export async function forEachInSlices<T>(items: Iterable<T>, visit: (item: T, in
   let index = 0;
   for (const item of items) {
     visit(item, index++);
-    if (slices.isOver()) await endOfTurn();
+    if (slices.isOver()) await nextSlice();
   }
 }
 
@@ -50,13 +59,13 @@ export async function runInSlices<T>(steps: Steps<T>): Promise<T> {
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
-    if (slices.isOver(step.value)) await endOfTurn();
+    if (slices.isOver(step.value)) await nextSlice();
   }
 }
 
 /** As `items.toSorted(compare)`. */
 export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => number): Steps<T[]> {
-  if (items.length <= 4 * itemsPerSlice) return items.toSorted(compare);
+  if (items.length <= 8 * itemsPerSlice) return items.toSorted(compare);
   const middle = items.length >> 1;
   const first = yield* sortSteps(items.slice(0, middle), compare);
   yield middle;
@@ -70,7 +79,7 @@ export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => numb
 export async function* onePerTurn<T>(items: Iterable<T>): AsyncGenerator<T, void, undefined> {
   let isFirst = true;
   for (const item of items) {
-    if (!isFirst) await endOfTurn();
+    if (!isFirst) await nextSlice();
     isFirst = false;
     yield item;
   }

@@ -1,4 +1,4 @@
-import { endOfTurn, runInSlices } from "../base/index.ts";
+import { nextSlice, runInSlices } from "../base/index.ts";
 import {
   applyUpdates,
   emptyRefTable,
@@ -27,7 +27,7 @@ export async function initialRefs(
   const changes = await runInSlices(overlay.changes());
   for (let at = 0; at < changes.length; at += batchSize) {
     refs = applyUpdates(refs, changes.slice(at, at + batchSize), format);
-    await endOfTurn();
+    await nextSlice();
   }
   return { results, refs };
 }

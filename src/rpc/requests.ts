@@ -3,9 +3,9 @@ import {
   abortable,
   type Clock,
   CodedError,
-  endOfTurn,
   type MemoryBudget,
   type MemoryReservation,
+  nextSlice,
   readMessages,
   Slices,
   startDeadline,
@@ -161,7 +161,7 @@ export class RequestStream implements Disposable {
         if (this.#memory === this.#firstMemory) this.#memory.shrink(reader.restBytes);
         else this.#memory[Symbol.dispose]();
         // A chunk can hold a million messages.
-        if (slices.isOver(4 + (bytes.length >> 8))) await endOfTurn();
+        if (slices.isOver(4 + (bytes.length >> 8))) await nextSlice();
         this.#checkOpen();
         this.#memory = this.#budget.reserve();
         this.#memory.grow(reader.restBytes);

@@ -132,7 +132,7 @@ test("requests within the limits are served, and what they stored can be listed,
 
 test("unfinished requests exhaust the memory budget, small requests still pass, and the budget comes back", async () => {
   const url = urlOf("kept.git");
-  const { path, headers, body } = inputs.emptyJsonObjects(15 * mebibyte);
+  const { path, headers, body } = inputs.longJsonString(15 * mebibyte);
   const open: ClientRequest[] = [];
   const session = connect(`http://${facts.grpc}`).on("error", () => {});
   try {

@@ -147,6 +147,11 @@ export function emptyJsonObjects(bytes: number): HttpInput {
   return jsonInput("-/api/commits", `{"changes":[${"{},".repeat(Math.floor((bytes - 16) / 3))}{}]}`);
 }
 
+/** A commit through the JSON API whose message has so many bytes. */
+export function longJsonString(bytes: number): HttpInput {
+  return jsonInput("-/api/commits", `{"message":"${"m".repeat(bytes)}"}`);
+}
+
 export function lfsBatch(count: number): HttpInput {
   const objects = times(count, (at) => ({ oid: String(at).padStart(64, "0"), size: 1 }));
   return jsonInput("info/lfs/objects/batch", JSON.stringify({ operation: "download", objects }), "application/vnd.git-lfs+json");

@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
-import { neverAborted, runInSlices, sortSteps } from "../../src/base/index.ts";
+import { forEachInSlices, neverAborted, runInSlices, sortSteps } from "../../src/base/index.ts";
 import { OpenTree } from "../../src/edits/files/open-tree.ts";
 import { TreeDraft } from "../../src/edits/files/tree-draft.ts";
 import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
@@ -66,6 +66,13 @@ test.each([
     expect(merged.applied).toBe(all.length);
   });
   expect(share).toBeLessThan(0.1);
+});
+
+test("many long computations take turns", async () => {
+  const share = await largestShare((tick) =>
+    Promise.all(Array.from({ length: 8 }, () => forEachInSlices(Array(count), (_item, at) => void (at > 1000 && tick())))),
+  );
+  expect(share).toBeLessThan(0.01);
 });
 
 test("sorting", async () => {

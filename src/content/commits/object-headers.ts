@@ -6,13 +6,20 @@ export interface ObjectHeaders {
   readonly message: string;
 }
 
-/** Reads the headers of a commit or tag object. Accepts any content and skips lines that are not headers. */
+/** A signature takes about 20 lines, and the largest real merges have about 100 parents. */
+const maxHeaderLines = 20_000;
+
+/** Reads the headers of a commit or tag object. Accepts any content and skips lines that are not headers, and those beyond the limit. */
 export function objectHeaders(content: Uint8Array): ObjectHeaders {
   const text = Buffer.from(content.buffer, content.byteOffset, content.byteLength).toString("latin1");
   const values = new Map<string, string[]>();
   let at = 0;
   let last: { values: string[] } | undefined;
-  while (at < text.length && text[at] !== "\n") {
+  for (let lines = 0; at < text.length && text[at] !== "\n"; lines++) {
+    if (lines === maxHeaderLines) {
+      at = text.indexOf("\n\n", at) + 1 || text.length;
+      break;
+    }
     const newline = text.indexOf("\n", at);
     const end = newline === -1 ? text.length : newline;
     const line = text.slice(at, end);

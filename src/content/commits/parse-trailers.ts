@@ -6,6 +6,8 @@ export interface Trailer {
   readonly value: string;
 }
 
+/** Only so much of the end of a message is examined. */
+const maxExaminedBytes = 64 * 1024;
 const trailerLine = /^([A-Za-z0-9-]+)[ \t]*:(.*)$/s;
 const generatedPrefixes = ["Signed-off-by: ", "(cherry picked from commit "];
 
@@ -14,11 +16,15 @@ const generatedPrefixes = ["Signed-off-by: ", "(cherry picked from commit "];
  * trailer; if one of them is a trailer that git itself writes, a quarter of the lines is enough.
  */
 export function parseTrailers(message: string): readonly Trailer[] {
-  const lines = message.split("\n").map((line) => line.replace(/\r$/, ""));
+  const lines = message
+    .slice(-maxExaminedBytes)
+    .split("\n")
+    .map((line) => line.replace(/\r$/, ""));
   let end = lines.length;
   while (end > 0 && isBlank(lines[end - 1])) end--;
   let start = end;
   while (start > 0 && !isBlank(lines[start - 1])) start--;
+  // A paragraph that began before the examined part counts as the title too.
   const isTitle = lines.slice(0, start).every((line) => isBlank(line) || line.startsWith("#"));
   const block = lines.slice(start, end).filter((line) => !line.startsWith("#"));
   if (isTitle || !isTrailerBlock(block)) return [];
@@ -30,7 +36,7 @@ export function parseTrailers(message: string): readonly Trailer[] {
     if (/^\s/.test(line)) {
       const last = trailers.at(-1);
       // A folded value becomes one line.
-      if (open && last) last.value = trimBytes(`${last.value} ${trimBytes(line)}`);
+      if (open && last) last.value += last.value === "" || trimBytes(line) === "" ? trimBytes(line) : ` ${trimBytes(line)}`;
     } else if (match) {
       trailers.push({ key: match[1] as string, value: trimBytes(match[2] as string) });
       open = true;

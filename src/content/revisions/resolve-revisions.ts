@@ -1,5 +1,5 @@
-import { type ByteString, CodedError, withoutEnd } from "../../base/index.ts";
-import { oidLength, resolveRevision } from "../../refs/index.ts";
+import { type ByteString, CodedError, forEachInSlices, nextSlice, Slices, withoutEnd } from "../../base/index.ts";
+import { maxRefNameBytes, oidLength, resolveRevision } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { compileGlob } from "../refs/glob.ts";
 import { isPseudoRevision } from "./check-revisions.ts";
@@ -20,11 +20,15 @@ export async function resolveRevisions(
   const lines = new Set<ByteString>();
   let isExcluding = false;
   const add = (name: ByteString, exclude: boolean) => lines.add(exclude === isExcluding ? name : `^${name}`);
+  const slices = new Slices();
   for (const revision of revisions) {
+    if (slices.isOver(4)) await nextSlice();
+    signal.throwIfAborted();
     const range = revision.includes(":") ? undefined : /^(.*?)(\.{2,3})(.*)$/s.exec(revision);
     if (revision === "--not") isExcluding = !isExcluding;
-    else if (isPseudoRevision(revision)) for (const oid of oidsOf(version, revision)) add(oid, false);
-    else if (range) {
+    else if (isPseudoRevision(revision)) {
+      await forEachInSlices(oidsOf(version, revision), (oid) => void (oid && add(oid, false)));
+    } else if (range) {
       const from = await resolve(version, range[1] || "HEAD", signal);
       const to = await resolve(version, range[3] || "HEAD", signal);
       if (range[2] === "..") {
@@ -53,8 +57,9 @@ async function resolve(version: Version, text: ByteString, signal: AbortSignal):
   return root ? `${root.oid}:${path}` : object.oid;
 }
 
-/** The ids that an option such as `--branches=v*` stands for. A pattern without a wildcard names a directory of refs. */
-function* oidsOf({ refs, head }: Version, option: ByteString): Generator<string> {
+/** The ids that an option such as `--branches=v*` stands for. A pattern without a wildcard names a directory of refs. Undefined stands for a ref that does not match. */
+function* oidsOf({ refs, head }: Version, option: ByteString): Generator<string | undefined> {
+  if (option.length > maxRefNameBytes) throw new CodedError("invalid_argument", `a ref pattern may have at most ${maxRefNameBytes} bytes`);
   const equals = option.indexOf("=");
   const kind = equals === -1 ? option : option.slice(0, equals);
   const prefix = { "--all": "refs/", "--branches": "refs/heads/", "--tags": "refs/tags/", "--glob": "refs/" }[kind];
@@ -65,7 +70,7 @@ function* oidsOf({ refs, head }: Version, option: ByteString): Generator<string>
     const whole = kind === "--glob" && pattern.startsWith("refs/") ? pattern : prefix + pattern;
     matches = compileGlob(/[*?[]/.test(pattern) ? whole : `${whole.replace(/\/$/, "")}/*`, true);
   }
-  for (const { name, oid } of refs.withPrefix(prefix)) if (!matches || matches(name)) yield oid;
+  for (const { name, oid } of refs.withPrefix(prefix)) yield !matches || matches(name) ? oid : undefined;
   const detached = kind === "--all" ? refs.get(head) : undefined;
   if (detached) yield detached.oid;
 }

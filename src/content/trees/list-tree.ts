@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, nextSlice, runInSlices, sortSteps } from "../../base/index.ts";
 import { parseTree, typeOfMode } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { PathEntry } from "./path-entry.ts";
@@ -15,6 +15,7 @@ export interface ListTreeOptions {
 
 /** The most entries that are sorted or cut into pages. */
 const maxHeldEntries = 1_000_000;
+const entriesPerPart = 2048;
 const places = { tree: 0, blob: 1, commit: 2 };
 const comparisons = {
   "trees first": byType,
@@ -29,9 +30,9 @@ export async function* listTree(
   { recursive, order }: ListTreeOptions,
   signal: AbortSignal,
 ): AsyncGenerator<readonly PathEntry[]> {
-  const parts = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : [await readTree(version, treeOid, signal)];
+  const parts = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : readTree(version, treeOid, signal);
   if (order === "git") yield* parts;
-  else yield (await allEntries(parts)).sort(comparisons[order]);
+  else yield* inParts(await runInSlices(sortSteps(await allEntries(parts), comparisons[order])));
 }
 
 /** Collects the parts of a listing. Errors: `limit_exceeded`. */
@@ -46,10 +47,30 @@ export async function allEntries(parts: AsyncIterable<readonly PathEntry[]> | It
   return all;
 }
 
-async function readTree(version: Pick<RepositoryVersion, "readObject">, treeOid: string, signal: AbortSignal): Promise<PathEntry[]> {
+async function* readTree(
+  version: Pick<RepositoryVersion, "readObject">,
+  treeOid: string,
+  signal: AbortSignal,
+): AsyncGenerator<PathEntry[]> {
   const tree = await version.readObject(treeOid, { as: "tree" }, signal);
   if (!tree) throw new CodedError("corrupt", "git does not find a tree", { oid: treeOid });
-  return Array.from(parseTree(tree.content, tree.oid.length), ({ name: path, mode, oid }) => ({ path, mode, type: typeOfMode(mode), oid }));
+  for await (const part of inParts(parseTree(tree.content, tree.oid.length))) {
+    yield part.map(({ name: path, mode, oid }) => ({ path, mode, type: typeOfMode(mode), oid }));
+  }
+}
+
+/** Yields at least one part, and lets the event loop run between the parts. */
+async function* inParts<T>(items: Iterable<T>): AsyncGenerator<T[]> {
+  let part: T[] = [];
+  for (const item of items) {
+    if (part.length === entriesPerPart) {
+      yield part;
+      part = [];
+      await nextSlice();
+    }
+    part.push(item);
+  }
+  yield part;
 }
 
 function byType(a: PathEntry, b: PathEntry): number {

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
+import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../repository/index.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
@@ -74,7 +74,7 @@ async function cleanChanges(given: readonly FileChange[]): Promise<readonly File
     allParts += parts;
     if (allParts > maxPathParts)
       throw new CodedError("limit_exceeded", `the paths of a commit may have at most ${maxPathParts} components together`);
-    if (slices.isOver(1 + (parts >> 2))) await endOfTurn();
+    if (slices.isOver(1 + (parts >> 2))) await nextSlice();
   }
   return changes;
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
+import { CodedError, type MemoryReservation, nextSlice, Slices } from "../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../git/index.ts";
 import type { RepositoryWrite } from "../../repository/index.ts";
 
@@ -74,7 +74,7 @@ export class NewContents implements AsyncDisposable {
 
   /** Ends the content, which is empty if nothing was added. */
   async finish(): Promise<NewContent> {
-    if (this.#slices.isOver(4 + (this.#pieceBytes >> 10))) await endOfTurn();
+    if (this.#slices.isOver(4 + (this.#pieceBytes >> 10))) await nextSlice();
     const { objectFormat } = this.#write.base;
     const start = this.#start;
     if (start !== undefined && this.#file) {

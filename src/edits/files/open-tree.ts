@@ -1,4 +1,4 @@
-import { type ByteString, endOfTurn, forEachInSlices, runInSlices, Slices, sortSteps } from "../../base/index.ts";
+import { type ByteString, forEachInSlices, nextSlice, runInSlices, Slices, sortSteps } from "../../base/index.ts";
 import { type NewObject, objectIdOf, type TreeEntry, treeContent } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import { StoredTree, sortKey } from "./stored-tree.ts";
@@ -57,10 +57,10 @@ export class OpenTree {
   async write(format: ObjectFormat, trees: Map<string, NewObject>, slices = new Slices()): Promise<string> {
     if (this.oid !== undefined) return this.oid;
     // This also unwinds the stack, which a deep tree would overflow.
-    await (slices.isOver(8) ? endOfTurn() : undefined);
+    await (slices.isOver(8) ? nextSlice() : undefined);
     const entries: KeyedEntry[] = [];
     for (const [name, own] of this.#own) {
-      if (slices.isOver()) await endOfTurn();
+      if (slices.isOver()) await nextSlice();
       const entry = own instanceof OpenTree ? { name, mode: treeMode, oid: await own.write(format, trees, slices) } : own;
       if (entry) entries.push({ entry, key: sortKey(entry) });
     }

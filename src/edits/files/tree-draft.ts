@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, endOfTurn, type MemoryReservation, Slices } from "../../base/index.ts";
+import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../base/index.ts";
 import { type NewObject, type TreeEntry, typeOfMode } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
@@ -54,7 +54,7 @@ export class TreeDraft {
     while (positions.length > 0) {
       const below = new Map<TreeEntry, PathPosition[]>();
       for (const position of positions) {
-        if (this.#slices.isOver()) await endOfTurn();
+        if (this.#slices.isOver()) await nextSlice();
         const entry = storedTreeAt(position);
         if (entry) (below.get(entry) ?? below.set(entry, []).get(entry))?.push(position);
       }
@@ -87,7 +87,7 @@ export class TreeDraft {
       throw new FileRefused("file exists", path.split("/").slice(0, parents.length).join("/"));
     }
     for (const part of rest) {
-      if (this.#slices.isOver()) await endOfTurn();
+      if (this.#slices.isOver()) await nextSlice();
       const made = this.#newTree();
       parents.at(-1)?.set(part, made);
       parents.push(made);
@@ -119,7 +119,7 @@ export class TreeDraft {
     let last = await this.#openRoot(signal);
     const parents = [last];
     if (this.#slices.isOver(1 + (rest.length >> 2))) {
-      await endOfTurn();
+      await nextSlice();
       signal.throwIfAborted();
     }
     while (parents.length < rest.length) {
@@ -165,7 +165,7 @@ export class TreeDraft {
       for (const [index, entry] of part.entries()) {
         const tree = trees[index];
         if (tree) yield [entry, this.#newTree(tree)];
-        if (this.#slices.isOver(4 + ((tree?.content.length ?? 0) >> 8))) await endOfTurn();
+        if (this.#slices.isOver(4 + ((tree?.content.length ?? 0) >> 8))) await nextSlice();
       }
     }
   }

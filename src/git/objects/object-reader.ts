@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../base/index.ts";
+import { type ByteString, CodedError, nextSlice, Slices } from "../../base/index.ts";
 import { oidLength, resolveRevision } from "../../refs/index.ts";
 import type { GitObject, ObjectInfo, ObjectWish } from "../git.ts";
 import { objectsOf, type RepositoryView } from "../repository-view.ts";
@@ -18,6 +18,7 @@ const noOids: ReadonlySet<string> = new Set();
 export class ObjectReader {
   readonly #options: ObjectReaderOptions;
   readonly #pool: CatfilePool;
+  readonly #slices = new Slices();
 
   constructor(options: ObjectReaderOptions, pool: CatfilePool) {
     this.#options = options;
@@ -59,6 +60,7 @@ export class ObjectReader {
     as: "commit" | "tree",
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]> {
+    if (this.#slices.isOver(revisions.length)) await nextSlice();
     const names = revisions.map((revision) => {
       const resolved = resolveRevision(view, revision);
       return resolved && `${resolved.oid}${resolved.suffix}^{${as}}`;
@@ -87,6 +89,8 @@ export class ObjectReader {
     signal: AbortSignal,
     look: (catfile: Catfile, name: string, facts: { readonly lasting: boolean; readonly fromRef: boolean }) => Promise<T | undefined>,
   ): Promise<T | undefined> {
+    // A caller whose many revisions are all cached or unknown would otherwise never wait.
+    if (this.#slices.isOver(4)) await nextSlice();
     const resolved = resolveRevision(view, revision);
     if (!resolved) return undefined;
     const suffix = as === "any" ? resolved.suffix : `${resolved.suffix}^{${as}}`;

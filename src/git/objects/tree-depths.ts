@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { endOfTurn, Slices } from "../../base/index.ts";
+import { nextSlice, Slices } from "../../base/index.ts";
 
 /** The default of git's `core.maxTreeDepth`: git 2.43 and newer walk no deeper tree, and older ones overflow their stack at some depth. */
 export const maxTreeDepth = 2048;
@@ -44,7 +44,7 @@ export class TreeDepths {
         const node: Node = { depth: 0, pending: [], isComplete: true };
         nodes.set(oid, node);
         for (const subtree of subtrees(content, hashBytes)) {
-          if (slices.isOver()) await endOfTurn();
+          if (slices.isOver()) await nextSlice();
           if (subtree === undefined) continue;
           const known = this.#known.get(subtree);
           if (known !== undefined) node.depth = Math.max(node.depth, known + 1);
@@ -70,7 +70,7 @@ export class TreeDepths {
     const slices = new Slices();
     const stack = [...roots];
     for (let oid = stack.at(-1); oid !== undefined; oid = stack.at(-1)) {
-      if (slices.isOver()) await endOfTurn();
+      if (slices.isOver()) await nextSlice();
       const node = nodes.get(oid);
       const subtree = node?.pending.at(-1);
       if (node && subtree !== undefined) {

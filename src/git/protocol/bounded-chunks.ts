@@ -1,4 +1,4 @@
-import { endOfTurn } from "../../base/index.ts";
+import { nextSlice } from "../../base/index.ts";
 
 const maxChunkBytes = 64 * 1024;
 
@@ -6,7 +6,7 @@ const maxChunkBytes = 64 * 1024;
 export async function* boundedChunks(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   for await (const chunk of source) {
     for (let at = 0; at < chunk.length; at += maxChunkBytes) {
-      if (at > 0) await endOfTurn();
+      if (at > 0) await nextSlice();
       yield chunk.subarray(at, at + maxChunkBytes);
     }
   }

@@ -1,4 +1,4 @@
-import { endOfTurn, Slices } from "../../base/index.ts";
+import { nextSlice, Slices } from "../../base/index.ts";
 
 /** Joins packets, which are strings of bytes, and lets the event loop run between slices of them. */
 export async function joinPackets(packets: Iterable<string>): Promise<Buffer> {
@@ -10,7 +10,7 @@ export async function joinPackets(packets: Iterable<string>): Promise<Buffer> {
     if (!slices.isOver()) continue;
     parts.push(Buffer.from(text, "latin1"));
     text = "";
-    await endOfTurn();
+    await nextSlice();
   }
   const last = Buffer.from(text, "latin1");
   return parts.length === 0 ? last : Buffer.concat([...parts, last]);

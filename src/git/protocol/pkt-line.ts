@@ -1,4 +1,4 @@
-import { CodedError, endOfTurn, Slices } from "../../base/index.ts";
+import { CodedError, nextSlice, Slices } from "../../base/index.ts";
 
 /** One packet of git's pkt-line format. */
 export type Pkt =
@@ -74,7 +74,7 @@ export class PktReader {
   /** The next packet. Undefined at the end of the stream. */
   async next(): Promise<Pkt | undefined> {
     // A source that has its bytes at hand never lets the event loop run.
-    if (this.#slices.isOver()) await endOfTurn();
+    if (this.#slices.isOver()) await nextSlice();
     if (!(await this.#fill(4))) {
       if (this.#buffered.length === 0) return undefined;
       throw new CodedError("protocol_error", "stream ends inside a packet");

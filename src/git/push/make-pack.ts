@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import { constants, createDeflate, deflate, deflateSync, type ZlibOptions } from "node:zlib";
-import { CodedError, endOfTurn, Slices, through } from "../../base/index.ts";
+import { CodedError, nextSlice, Slices, through } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 
 /** An object that the server itself makes. */
@@ -65,7 +65,7 @@ async function* parts(
   else yield header(objects.length);
   const slices = new Slices();
   for (const object of objects) {
-    if (slices.isOver(8 + ("content" in object ? object.content.length >> 7 : 0))) await endOfTurn();
+    if (slices.isOver(8 + ("content" in object ? object.content.length >> 7 : 0))) await nextSlice();
     if ("content" in object) {
       const { type, content } = object;
       const options = deflateOptions(object);

@@ -1,4 +1,4 @@
-import { CodedError, endOfTurn } from "../../base/index.ts";
+import { CodedError, nextSlice } from "../../base/index.ts";
 import type { RefResult, RefUpdate } from "../../refs/index.ts";
 import type { PushReport } from "../git.ts";
 import { encodePktString } from "../protocol/pkt-line.ts";
@@ -46,7 +46,7 @@ export async function* pushReport(request: WireRequest, outcome: PushOutcome): A
     if (text.length < reportChunkBytes) continue;
     yield* framed(text);
     text = "";
-    await endOfTurn();
+    await nextSlice();
   }
   yield* framed(`${text}0000`);
 }

@@ -1,4 +1,4 @@
-import { endOfTurn, Slices } from "../../base/index.ts";
+import { nextSlice, Slices } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { GitObject } from "../git.ts";
 import { Catfile } from "../objects/catfile.ts";
@@ -41,7 +41,7 @@ export async function inspectTips(
     await using index = await PackIndex.open(pushed.pack, view.objectFormat);
     const slices = new Slices();
     for (const oid of oids) {
-      if (slices.isOver(8)) await endOfTurn();
+      if (slices.isOver(8)) await nextSlice();
       const type = await index.typeOf(oid);
       if (type === "tag") newTags.push(oid);
       else if (type) tips.set(oid, { type, peeledOid: undefined });

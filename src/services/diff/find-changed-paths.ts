@@ -1,5 +1,5 @@
 import { CodedError, toByteString } from "../../base/index.ts";
-import { type ChangeStatus, type Comparison, changedFiles, type FileOfComparison } from "../../content/index.ts";
+import { ahead, type ChangeStatus, type Comparison, changedFiles, type FileOfComparison } from "../../content/index.ts";
 import type { ChangedPaths } from "../../proto/gen/gitaly/ChangedPaths.ts";
 import type { FindChangedPathsRequest__Output } from "../../proto/gen/gitaly/FindChangedPathsRequest.ts";
 import type { FindChangedPathsResponse } from "../../proto/gen/gitaly/FindChangedPathsResponse.ts";
@@ -76,7 +76,9 @@ async function found(asked: AskedComparison, version: RepositoryVersion, signal:
     return object.oid;
   };
   if ("trees" in asked) return { oldTree: await oidOf(asked.trees[0]), newTree: await oidOf(asked.trees[1]) };
-  const [commit = "", ...parents] = await Promise.all(asked.commits.map(oidOf));
+  const oids: string[] = [];
+  for await (const oid of ahead(asked.commits, oidOf)) oids.push(oid);
+  const [commit = "", ...parents] = oids;
   return { commit, parents };
 }
 

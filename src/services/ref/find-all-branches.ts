@@ -1,4 +1,3 @@
-import { CodedError } from "../../base/index.ts";
 import { compileRefPattern, refsMergedInto, selectRefs } from "../../content/index.ts";
 import type { FindAllBranchesRequest__Output } from "../../proto/gen/gitaly/FindAllBranchesRequest.ts";
 import type { FindAllBranchesResponse } from "../../proto/gen/gitaly/FindAllBranchesResponse.ts";
@@ -7,16 +6,15 @@ import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
+import { checkPatternSizes } from "./check-pattern-sizes.ts";
 import { defaultBranch } from "./default-branch.ts";
-
-const maxPatterns = 4096;
 
 /** FindAllBranches: local and remote branches with their commits; on request only those that are merged into the default branch. */
 export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async function* (request: FindAllBranchesRequest__Output, call: CallContext): AsyncGenerator<FindAllBranchesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const wanted = request.mergedOnly ? request.mergedBranches.map((pattern) => pattern.toString("latin1")).filter(Boolean) : [];
-    if (wanted.length > maxPatterns) throw new CodedError("invalid_argument", "too many merged_branches", { limit: maxPatterns });
+    checkPatternSizes(wanted, "merged_branches");
     const patterns = (wanted.length > 0 ? wanted : ["refs/heads/", "refs/remotes/"]).map((pattern) => compileRefPattern(pattern));
 
     await using version = await openForRead(deps, name, call);

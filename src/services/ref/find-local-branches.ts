@@ -1,4 +1,4 @@
-import { type ByteString, type Clock, CodedError } from "../../base/index.ts";
+import type { ByteString, Clock } from "../../base/index.ts";
 import { compileRefPattern, selectRefs, sortRefs } from "../../content/index.ts";
 import type { FindLocalBranchesRequest__Output } from "../../proto/gen/gitaly/FindLocalBranchesRequest.ts";
 import type { FindLocalBranchesResponse } from "../../proto/gen/gitaly/FindLocalBranchesResponse.ts";
@@ -9,16 +9,15 @@ import { inStep } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkExcluded } from "./check-excluded.ts";
+import { checkPatternSizes } from "./check-pattern-sizes.ts";
 import { cutRefPage, pageStep, takeRefPage } from "./ref-page.ts";
-
-const maxExcluded = 4096;
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */
 export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async function* (request: FindLocalBranchesRequest__Output, call: CallContext): AsyncGenerator<FindLocalBranchesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const excluded = request.excludePatterns.map((pattern) => pattern.toString("latin1"));
-    if (excluded.length > maxExcluded) throw new CodedError("invalid_argument", "too many exclude_patterns", { limit: maxExcluded });
+    checkPatternSizes(excluded, "exclude_patterns");
     checkExcluded(excluded, "refs/heads/");
     const { signal } = call;
 

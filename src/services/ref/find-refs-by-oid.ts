@@ -6,8 +6,8 @@ import { checkRevision, oidLength, type RefEntry } from "../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { checkPatternSizes } from "./check-pattern-sizes.ts";
 
-const maxPatterns = 4096;
 const orders: ReadonlyMap<string, RefOrder["by"]> = new Map([
   ["", "name"],
   ["refname", "name"],
@@ -28,7 +28,7 @@ export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storage
     const by = orders.get(request.sortField.replace(/^-/, ""));
     if (!by) throw new CodedError("invalid_argument", "sort_field is not a field by which refs can be sorted");
     const given = request.refPatterns.map(toByteString);
-    if (given.length > maxPatterns) throw new CodedError("invalid_argument", "too many ref_patterns", { limit: maxPatterns });
+    checkPatternSizes(given, "ref_patterns");
     const patterns = (given.length > 0 ? given : ["refs/tags/", "refs/heads/"]).map((pattern) => compileRefPattern(pattern));
 
     await using version = await openForRead(deps, name, call);

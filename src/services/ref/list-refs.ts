@@ -81,13 +81,16 @@ function excludedPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
 }
 
 function checkPatterns(patterns: readonly Buffer[]): readonly ByteString[] {
-  if (patterns.length > maxPatterns) throw new CodedError("invalid_argument", "too many patterns", { limit: maxPatterns });
+  if (patterns.length > maxPatterns)
+    throw new CodedError("invalid_argument", `too many patterns: the limit is ${maxPatterns}`, { limit: maxPatterns });
   if (patterns.some((pattern) => pattern.length > maxPatternBytes)) {
-    throw new CodedError("invalid_argument", "a pattern is too long", { limitBytes: maxPatternBytes });
+    throw new CodedError("invalid_argument", `a pattern is too long: the limit is ${maxPatternBytes} bytes`, {
+      limitBytes: maxPatternBytes,
+    });
   }
   const unique = [...new Set(patterns.map((pattern) => pattern.toString("latin1")))];
   if (unique.filter((pattern) => /[*?[\\]/.test(pattern)).length > maxGlobs) {
-    throw new CodedError("invalid_argument", "too many patterns are globs", { limit: maxGlobs });
+    throw new CodedError("invalid_argument", `too many patterns are globs: the limit is ${maxGlobs}`, { limit: maxGlobs });
   }
   return unique;
 }

@@ -1,7 +1,7 @@
 import { type ByteString, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../../base/index.ts";
 import type { UpdateReferencesRequest__Output } from "../../proto/gen/gitaly/UpdateReferencesRequest.ts";
 import type { UpdateReferencesResponse } from "../../proto/gen/gitaly/UpdateReferencesResponse.ts";
-import type { ObjectFormat } from "../../refs/index.ts";
+import { isZeroOid, type ObjectFormat, type RefSnapshot, refNameExcess } from "../../refs/index.ts";
 import { RefRefused, type WantedRef, writeRefs } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
@@ -25,7 +25,7 @@ export function updateReferences(deps: Deps) {
   return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
     using memory = deps.memory?.reserve();
     const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
-    await writeRefs(deps.repositories.value, name, () => wanted, call.signal, call.caller).catch(explain);
+    await writeRefs(deps.repositories.value, name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(explain);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
@@ -63,6 +63,15 @@ async function readUpdates(
   }
   if (!target) throw new CodedError("invalid_argument", "no request message");
   return { name: target.name, wanted: [...wanted.values()] };
+}
+
+/** Refs that exist keep their names. Errors: `limit_exceeded`. */
+function* withCheckedNames({ refs }: Pick<RefSnapshot, "refs">, wanted: readonly WantedRef[]): Generator<WantedRef> {
+  for (const one of wanted) {
+    const excess = isZeroOid(one.newOid) ? undefined : refNameExcess(one.ref);
+    if (excess !== undefined && !refs.get(one.ref)) throw new CodedError("limit_exceeded", excess, { ref: one.ref.slice(0, 200) });
+    yield one;
+  }
 }
 
 function checked(update: Update, format: ObjectFormat): WantedRef {

@@ -49,7 +49,7 @@ test("a long array is validated in parts, and an error has the index in the whol
   await expect(read(`{"items":[${list(9000, "1")},"x"]}`, schema)).rejects.toThrow("items.9000: ");
 });
 
-test.each([4095, 4096, 4097])("a comma after the last of %i items is no valid JSON", async (count) => {
+test.each([1023, 1024, 1025])("a comma after the last of %i items is no valid JSON", async (count) => {
   await expect(read(`{"a":[${list(count, "1")},]}`)).rejects.toThrow("not valid JSON");
 });
 
