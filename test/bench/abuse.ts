@@ -1,4 +1,5 @@
-import { setMaxListeners } from "node:events";
+import { fork } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -7,8 +8,8 @@ import { withoutKeptAnswers } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import * as inputs from "../support/oversized-requests.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { stalledFetch } from "../support/stalled-fetch.ts";
 import { git } from "../support/stock-git.ts";
+import { abusiveClients, busyPath, type Target } from "./busy-clients.ts";
 import { type Figure, median, timed } from "./figures.ts";
 
 interface Options {
@@ -20,18 +21,6 @@ interface Options {
   readonly scale: number;
 }
 
-/** The repository of the busy client. */
-interface Target {
-  readonly url: string;
-  readonly grpc: string;
-  readonly tip: string;
-}
-
-/** Prepares a client's request, and returns the function that sends it. */
-type Client = (target: Target, sized: (size: number) => number) => Promise<Send> | Send;
-type Send = (signal: AbortSignal) => Promise<unknown>;
-
-const busyPath = "busy.git";
 const otherPath = "other.git";
 
 /** A node with a heap of 512 MB and two repositories of 1,000 commits. */
@@ -67,41 +56,6 @@ async function startNode() {
   };
 }
 
-function posting(url: string, { path, headers, body }: inputs.HttpInput): Send {
-  return async (signal) => await (await fetch(`${url}/${path}`, { method: "POST", headers, body, signal })).arrayBuffer();
-}
-
-const cloning: Client = ({ url, tip }) => posting(url, inputs.manyHaves(0, tip));
-
-/** Pushes a few hundred bytes that expand to 10^levels files, and requests their archive. */
-async function archiving(url: string, levels: number): Promise<Send> {
-  const objects = [inputs.rawObject("blob", "content\n")];
-  for (let level = 0; level < levels; level++) {
-    const entries = [..."0123456789"].map((name) => inputs.treeWith(name, objects[level] as inputs.RawObject).content);
-    objects.push(inputs.rawObject("tree", Buffer.concat(entries)));
-  }
-  await inputs.sendInput(url, inputs.pushInput(["refs/heads/bomb"], [...objects, inputs.commitOf(objects[levels] as inputs.RawObject)]));
-  return async (signal) => await (await fetch(`${url}/-/archive/bomb.tar.gz`, { signal })).body?.pipeTo(new WritableStream(), { signal });
-}
-
-const abusiveClients: Readonly<Record<string, Client>> = {
-  "128 MiB of ref prefixes": ({ url }, sized) => posting(url, inputs.longPrefixes(sized(2 ** 27))),
-  "a million haves": ({ url, tip }, sized) => posting(url, inputs.manyHaves(sized(1e6), tip)),
-  "400 refs, 2,000 deep": ({ url }, sized) => posting(url, inputs.deepRefs(sized(400), 2000)),
-  "pushes of 100,000 refs": ({ url }, sized) => posting(url, inputs.manyRefs(sized(1e5))),
-  "a tree 60,000 deep": ({ url }, sized) => posting(url, inputs.deepTree(sized(60_000))),
-  "2,000 paths, 2,000 deep": ({ url }, sized) => posting(url, inputs.deepPaths(sized(2000), 2000)),
-  "16 MiB of `{},`": ({ url }, sized) => posting(url, inputs.emptyJsonObjects(sized(2 ** 24))),
-  "2 million empty gRPC fields": ({ grpc }, sized) => {
-    const input = inputs.emptyRepeatedFields(sized(2e6), busyPath);
-    return () => inputs.sendGrpcInput(grpc, input);
-  },
-  "archives of a billion files": ({ url }) => archiving(url, 9),
-  "100 stalled fetches": ({ url, tip }, sized) => {
-    return (signal) => Promise.all(Array.from({ length: sized(25) }, () => stalledFetch(url, tip, signal)));
-  },
-};
-
 /** Inputs that are served, with their usual size. */
 const growingInputs: Readonly<Record<string, readonly [usual: number, (size: number, target: Target, round: number) => inputs.HttpInput]>> =
   {
@@ -112,14 +66,12 @@ const growingInputs: Readonly<Record<string, readonly [usual: number, (size: num
     "files in a commit": [1000, (size, _, round) => inputs.deepPaths(size, 2 + round)],
   };
 
-/** The mean times of pushes and of FindCommit in the other repository, while `send` keeps the node busy. A median would hide stalls. */
-async function measureBeside(send: Send, node: Awaited<ReturnType<typeof startNode>>, { ms, connections }: Options) {
-  const stop = new AbortController();
-  setMaxListeners(0, stop.signal);
-  const busy = Array.from({ length: connections }, async () => {
-    // A node may reset the connection of a request that it refuses.
-    while (!stop.signal.aborted) await send(stop.signal).catch(() => {});
-  });
+/** The mean times of pushes and of FindCommit in the other repository, while the client `name` keeps the node busy. A median would hide stalls. */
+async function measureBeside(name: string, node: Awaited<ReturnType<typeof startNode>>, { ms, connections, scale }: Options) {
+  const settings = JSON.stringify({ name, target: node.target, connections, scale });
+  const client = fork(new URL("busy-client.main.ts", import.meta.url), [settings], { execArgv: ["--import", "tsx"] });
+  const ended = once(client, "exit");
+  await Promise.race([once(client, "message"), ended.then(() => Promise.reject(new Error(`the client "${name}" ended`)))]);
   const endMs = performance.now() + ms;
   const meanOf = async (measure: () => Promise<number>) => {
     const times: number[] = [];
@@ -133,8 +85,8 @@ async function measureBeside(send: Send, node: Awaited<ReturnType<typeof startNo
     const [push, FindCommit] = await Promise.all([meanOf(node.push), meanOf(node.findCommit)]);
     return { push, FindCommit };
   } finally {
-    stop.abort();
-    await Promise.all(busy);
+    client.kill();
+    await ended;
   }
 }
 
@@ -160,13 +112,12 @@ async function measureInput(inputOf: (target: Target, round: number) => inputs.H
 /** What an abusive client costs another repository, beside a client that clones as busily; and how costs grow with an input's size. */
 export async function* benchAbuse(options: Options): AsyncGenerator<Figure> {
   const sized = (size: number) => Math.ceil(size * options.scale);
-  for (const [name, client] of Object.entries(abusiveClients)) {
+  for (const name of Object.keys(abusiveClients)) {
     await using node = await startNode();
-    const ordinary = await cloning(node.target, sized);
-    await measureBeside(ordinary, node, { ...options, ms: options.ms / 4 });
+    await measureBeside("clones", node, { ...options, ms: options.ms / 4 });
     // The abusive client comes last, because it may leave work behind.
-    const peer = await measureBeside(ordinary, node, options);
-    const ours = await measureBeside(await client(node.target, sized), node, options);
+    const peer = await measureBeside("clones", node, options);
+    const ours = await measureBeside(name, node, options);
     for (const request of ["push", "FindCommit"] as const) {
       const times = { ours: ours[request], peer: peer[request], ratio: ours[request] / peer[request] };
       yield { name: `${request} beside ${name}`, unit: "ms", ...times, peerName: "beside clones", aim: "<= 3" };
