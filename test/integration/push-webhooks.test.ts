@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { rename, rm, symlink, writeFile } from "node:fs/promises";
+import { readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
@@ -128,12 +128,22 @@ test("a push is refused in time if the webhook hangs", async () => {
   node = await start();
 });
 
+/** Stops the node, and waits until each notice's backoff is over. Otherwise the next node may skip it in its first round. */
+async function stopUntilDue(): Promise<void> {
+  await node[Symbol.asyncDispose]();
+  const notices = join(node.root, "+gitaly", "notices");
+  for (const name of await readdir(notices)) {
+    const { writtenAtMs, toldAtMs = writtenAtMs } = JSON.parse(await readFile(join(notices, name), "utf8"));
+    await until("the notice is due", () => Date.now() - toldAtMs > toldAtMs - writtenAtMs);
+  }
+}
+
 test("a webhook that could not hear of a push is told again", async () => {
   answer = ({ moment }, response) => (moment === "post-receive" ? response.writeHead(503).end() : say(response, {}));
   await using s = await scene();
   const oid = await s.work.commit("a.txt", "one\n");
   expect((await s.work.tryGit("push", "-q", "origin", "main")).code).toBe(0);
-  await node[Symbol.asyncDispose]();
+  await stopUntilDue();
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();
@@ -167,7 +177,7 @@ test("a push whose repository is damaged does not keep a webhook from hearing of
   }
   const hooks = join(node.root, damaged.path, "custom_hooks");
   await symlink(hooks, hooks);
-  await node[Symbol.asyncDispose]();
+  await stopUntilDue();
   calls = [];
   answer = (_call, response) => say(response, {});
   node = await start();
