@@ -28,6 +28,8 @@ export interface CheckedPush {
   readonly pushOptions?: readonly ByteString[];
   /** Default true. Otherwise what the repository's configuration forbids to pushes is allowed, and HEAD stays even if the first branch comes. */
   readonly isPush?: boolean;
+  /** Whether hooks saw which refs it moves. Then it fails if a symbolic ref would redirect it since. Default false. */
+  readonly isInspected?: boolean;
 }
 
 /** A push that the server makes itself. It moves all its refs or none. */

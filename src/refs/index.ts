@@ -12,4 +12,4 @@ export type { RefEntry, RefSnapshot, RefTable, RefView, SymbolicRefs } from "./r
 export type { RefResult, RefUpdate } from "./ref-update.ts";
 export { checkRevision, resolveRevision } from "./revision.ts";
 export { mayLeadTo, planSymbolicRef } from "./symbolic-ref-plan.ts";
-export { followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";
+export { checkSameTargets, followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";

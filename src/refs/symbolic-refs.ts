@@ -1,3 +1,4 @@
+import { CodedError } from "../base/index.ts";
 import { isZeroOid } from "./object-format.ts";
 import type { RefStack } from "./ref-stack.ts";
 import type { SymbolicRefs } from "./ref-table.ts";
@@ -49,4 +50,10 @@ export function followSymbolicRefs(updates: readonly RefUpdate[], symbolicRefs: 
       return result.ref === ref ? result : { ...result, ref };
     });
   return { updates: followed, report };
+}
+
+/** Throws `conflict` if an update would now move another ref than it did with the symbolic refs that were `seen`. */
+export function checkSameTargets(updates: readonly RefUpdate[], seen: SymbolicRefs, now: SymbolicRefs): void {
+  const redirected = now.size === 0 ? undefined : updates.find(({ ref }) => now.has(ref) && now.get(ref) !== seen.get(ref));
+  if (redirected) throw new CodedError("conflict", "a symbolic ref changed during the push; try again", { ref: redirected.ref });
 }

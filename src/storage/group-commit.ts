@@ -1,6 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { firstHead, type RefStack, type RefUpdate } from "../refs/index.ts";
+import { checkSameTargets, firstHead, type RefStack, type RefUpdate } from "../refs/index.ts";
 import { uploadBytes } from "./artifacts.ts";
 import { inCommitTime, timeIsUp } from "./commit-time.ts";
 import { damageError } from "./damage-error.ts";
@@ -154,6 +154,8 @@ export class GroupCommit {
     const looked = await Promise.all(
       this.#members.map(async (member) => {
         try {
+          const { keepsTargets, updates, base: seen } = member.request;
+          if (keepsTargets) checkSameTargets(updates, seen.symbolicRefs, base.symbolicRefs);
           return { member, disconnected: await member.disconnectedOn(base, signal) };
         } catch (error) {
           signal.throwIfAborted();

@@ -23,6 +23,8 @@ export interface PublishRequest {
   readonly actor?: string;
   /** Whether HEAD stays even if this brings the first branch. Default false. */
   readonly keepsHead?: boolean;
+  /** Whether it fails with `conflict` if a symbolic ref redirects an update in another way than in `base`. Default false. */
+  readonly keepsTargets?: boolean;
   /** How many pushes of clients the updates come from. Default 1. */
   readonly pushes?: number;
   /**
@@ -70,7 +72,7 @@ export interface CreateOptions {
 }
 
 /** The content of a repository's first generation. */
-export interface InitialContent {
+interface InitialContent {
   readonly refs: PackedRefTable;
   /** They hold the whole history of the refs. */
   readonly packs: readonly LocalPack[];

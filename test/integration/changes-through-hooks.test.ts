@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { commitRequests, create } from "../support/file-changes.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";
@@ -120,6 +120,24 @@ describe.each(["cluster", "standalone"])("%s", (kind) => {
     ]);
     await call("UserDeleteBranch", { branchName: bytes("master") });
     expect((await failure("UserDeleteBranch")).code).toBe(status.PERMISSION_DENIED);
+  });
+
+  test("an update fails if its branch becomes an alias after the hooks saw it", async () => {
+    const { repository, refs, call } = await scene();
+    await call("UserCreateBranch", { branchName: bytes("master") });
+    const before = await refs();
+    const symbolicRef = { name: bytes("refs/heads/master"), target: bytes("refs/heads/main") };
+    const node = callers[kind] as GitalyCaller;
+    gitlab.beforeAnswer = async () => void (await node.call("gitaly_gossip.v1.ClusterService/SetSymbolicRef", { repository, symbolicRef }));
+    onTestFinished(() => {
+      gitlab.beforeAnswer = async () => {};
+    });
+    const failed = await node.failure(
+      `${service}/UserCommitFiles`,
+      commitRequests(repository, [create("b", "two")], { branchName: bytes("master") }),
+    );
+    expect(failed).toMatchObject({ code: status.ABORTED, message: "a symbolic ref changed during the push; try again" });
+    expect(await refs()).toBe(before);
   });
 
   test("a hook that refuses is quoted in the form of each call, and no ref moves", async () => {

@@ -292,6 +292,7 @@ export class Push {
       commands,
       atomic,
       pack: live.some(({ isDelete }) => !isDelete) ? pack : undefined,
+      ...(this.#options.inspection ? { isInspected: true } : {}),
       ...(pushOptions.length > 0 ? { pushOptions } : {}),
       ...(this.#options.isPush === false ? { isPush: false } : {}),
     };

@@ -129,6 +129,7 @@ export class ClusteredWrite implements RepositoryWrite {
         atomic: push.atomic,
         packs,
         keepsHead: push.isPush === false,
+        keepsTargets: push.isInspected === true,
         actor: caller.user,
         disconnected: (newer, updates, newerSignal) => this.#disconnected(newer, updates, newerSignal),
       },

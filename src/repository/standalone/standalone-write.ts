@@ -2,7 +2,15 @@ import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
 import type { CheckedPush, PublishPush, ReceivePackOptions, ServerPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
-import { atomicFailure, followSymbolicRefs, isZeroOid, otherRejection, type RefResult, type RefUpdate } from "../../refs/index.ts";
+import {
+  atomicFailure,
+  checkSameTargets,
+  followSymbolicRefs,
+  isZeroOid,
+  otherRejection,
+  type RefResult,
+  type RefUpdate,
+} from "../../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
 import type { DiskRepository, DiskView } from "./disk-repository.ts";
@@ -104,6 +112,7 @@ export class StandaloneWrite implements RepositoryWrite {
 
   async #commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
     const view = await this.#target.repository.look(signal);
+    if (push.isInspected) checkSameTargets(push.commands, this.#target.view.symbolicRefs, view.symbolicRefs);
     const { updates, report } = followSymbolicRefs(push.commands, view.symbolicRefs);
     return report(await this.#change(view, { ...push, commands: updates }, signal));
   }
