@@ -31,7 +31,7 @@ export { readWholeBody } from "./read-body.ts";
 export { readMessages } from "./read-messages.ts";
 export { checkRelativePath } from "./relative-path.ts";
 export { defaultStorageName, type QuarantineName, type RepositoryName, type RequestedRepository } from "./repository-name.ts";
-export { attribute, type Requester, requesterOf } from "./requester.ts";
+export { attribute, newRequester, type Requester, requesterOf } from "./requester.ts";
 export { Running } from "./running.ts";
 export { Semaphore } from "./semaphore.ts";
 export { shellWord } from "./shell-word.ts";

@@ -1,8 +1,17 @@
+import type { Caller } from "./caller.ts";
+import { networkOf } from "./ip-bytes.ts";
+import type { RepositoryName } from "./repository-name.ts";
+
 /** On whose behalf a request runs. Shared resources are divided by it. Each request has its own object. */
 export interface Requester {
   /** The key of the per-client limits. */
   readonly client: string;
   readonly repository: string;
+}
+
+/** A client is an IPv4 address or an IPv6 /64. */
+export function newRequester({ address = "" }: Caller, repository: RepositoryName | undefined): Requester {
+  return { client: networkOf(address) ?? "", repository: repository?.relativePath ?? "" };
 }
 
 const requester = Symbol("requester");

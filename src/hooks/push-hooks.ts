@@ -1,6 +1,9 @@
 import {
+  attribute,
   type Clock,
   CodedError,
+  linkSignals,
+  newRequester,
   type Random,
   type RepositoryName,
   randomHex,
@@ -167,7 +170,9 @@ export class PushHooks implements Announcer, AsyncDisposable {
     const { clock, logger, repositories } = this.#deps;
     const { notices } = repositories;
     const { commands, listeners, repository } = notice;
-    const { signal } = this.#closing;
+    using own = linkSignals(this.#closing.signal);
+    const { signal } = own;
+    attribute(signal, newRequester(notice.caller, repository));
     const left = commands.length === 0 ? [] : await hooks.tell(notice, listeners, repositories.withDirectories(repository), say, signal);
     using deadline = startDeadline(clock, noteTimeoutMs);
     try {

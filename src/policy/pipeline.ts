@@ -1,6 +1,6 @@
 import type { Operation, Visitor } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
-import { attribute, type Caller, CodedError, type KnownRepository, networkOf, type RepositoryName } from "../base/index.ts";
+import { attribute, type Caller, CodedError, type KnownRepository, newRequester, type RepositoryName } from "../base/index.ts";
 import type { CallLimits } from "../limits/index.ts";
 import type { RequestContext } from "./request-context.ts";
 import { resolveName } from "./resolve-name.ts";
@@ -90,7 +90,7 @@ export class Pipeline {
       using _configured = acquireConfigured && repository && (await acquireConfigured(repository.relativePath, signal));
       using _permit = await request.acquirePermit();
       isRunning = true;
-      attribute(signal, { client: networkOf(caller.address ?? "") ?? "", repository: repository?.relativePath ?? "" });
+      attribute(signal, newRequester(caller, repository));
       const onOpen: RequestContext["onOpen"] = ({ repoId, staleMs }) => {
         if (policy.audit === "request") log(undefined, repoId);
         if (staleMs !== undefined) request.markStale(Math.ceil(staleMs / 1000));

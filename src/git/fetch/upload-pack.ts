@@ -116,7 +116,7 @@ export class UploadPack {
     const failure = gitFailed("upload-pack", exit);
     // Git never worked on the request: the caller answers with an error of its own.
     if (exit.code === undefined && !conversation.hasAnswer) throw failure;
-    const fatalText = /^fatal: (?:git upload-pack: )?(.*)$/m.exec(exit.stderr)?.[1];
+    const fatalText = failure.code !== "git_failed" ? failure.message : /^fatal: (?:git upload-pack: )?(.*)$/m.exec(exit.stderr)?.[1];
     const ending = conversation.ending(withoutLocalPaths(fatalText ?? "git upload-pack failed", directories));
     if (!ending) throw failure;
     yield* ending;

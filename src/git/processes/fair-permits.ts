@@ -118,9 +118,10 @@ class Shares {
 
   admits(requester: Requester | undefined): boolean {
     const free = this.#capacity - this.total;
-    // A request may need a second process to finish, and would never release its first.
-    if (requester === undefined || this.#count(requester) === 1) return free > 0;
+    if (requester === undefined) return free > 0;
     const [client, repository, pair] = keysOf(requester);
+    // A request may need a second process to finish, and would never release its first. One such request at a time exceeds the shares.
+    if (this.#count(requester) === 1 && secondKeysOf(requester).every((key) => this.#count(key) === 0)) return free > 0;
     return this.#count(pair) < pairFactor * free && Math.max(this.#count(client), this.#count(repository)) < groupFactor * free;
   }
 
@@ -132,7 +133,9 @@ class Shares {
 
   add(requester: Requester | undefined, amount: 1 | -1): void {
     this.total += amount;
-    for (const key of requester ? [requester, ...keysOf(requester)] : []) {
+    if (requester === undefined) return;
+    const isSecond = this.#count(requester) === (amount === 1 ? 1 : 2);
+    for (const key of [requester, ...keysOf(requester), ...(isSecond ? secondKeysOf(requester) : [])]) {
       const count = this.#count(key) + amount;
       if (count === 0) this.#counts.delete(key);
       else this.#counts.set(key, count);
@@ -146,4 +149,9 @@ class Shares {
 
 function keysOf({ client, repository }: Requester): readonly [client: string, repository: string, pair: string] {
   return [`client ${client}`, `repository ${repository}`, `pair ${client}\0${repository}`];
+}
+
+/** These count the requests that hold more than one. */
+function secondKeysOf({ client, repository }: Requester): readonly string[] {
+  return [`second for client ${client}`, `second in repository ${repository}`];
 }

@@ -1,6 +1,6 @@
 import type { Readable, Writable } from "node:stream";
 import { type Clock, CodedError, type Deadline } from "../../base/index.ts";
-import { reportsOutOfMemory } from "./resource-limits.ts";
+import { execError, reportsOutOfMemory } from "./resource-limits.ts";
 import type { ChildExit, EndStage, SpawnedChild } from "./spawner.ts";
 
 /** The `problem` of a child that ran into its deadline. */
@@ -51,7 +51,7 @@ export class GatedChild implements GitChild {
     this.stdin = child.stdin;
     this.stdout = child.stdout;
     this.exited = child.exited.then((exit) => {
-      const problem = this.#exceededLimit(exit);
+      const problem = this.#problemOf(exit);
       // Without a code, no caller mistakes the failure for git's verdict on the input.
       return problem === undefined ? exit : { ...exit, code: undefined, problem };
     });
@@ -77,12 +77,12 @@ export class GatedChild implements GitChild {
     this.stdout.destroy();
   }
 
-  #exceededLimit({ code, signal, stderr }: ChildExit): string | undefined {
+  #problemOf({ code, signal, stderr }: ChildExit): string | undefined {
     const { deadline, memoryLimit } = this.#deps;
     if (deadline && isPast(deadline)) return deadlinePassed;
     if (code === 0 || memoryLimit === undefined) return undefined;
     const isOomKill = memoryLimit === "cgroup" && !this.#ending && (signal === "SIGKILL" || stderr.includes("died of signal 9"));
-    return isOomKill || reportsOutOfMemory(stderr) ? outOfMemory : undefined;
+    return isOomKill || reportsOutOfMemory(stderr) ? outOfMemory : execError(code);
   }
 
   #end(): void {
@@ -96,7 +96,7 @@ export class GatedChild implements GitChild {
   }
 }
 
-/** Whether the deadline ended the work, and not the caller. */
+/** Also true if the caller's own deadline has passed. */
 function isPast({ signal }: Deadline): boolean {
   return signal.aborted && CodedError.is(signal.reason, "deadline_exceeded");
 }

@@ -79,5 +79,10 @@ export function confine({ file, args }: ProgramCall, memoryBytes: number, procsF
 
 /** Whether git, or one of its subprocesses, reports a failed allocation. */
 export function reportsOutOfMemory(stderr: string): boolean {
-  return /^(?:fatal|error): [^'\n]*(?:out of memory|cannot allocate memory|unable to create thread)/im.test(stderr);
+  return /^(?:fatal|error): (?:(?:\w+: )?[Oo]ut of memory|unable to create thread|.*: Cannot allocate memory$)/m.test(stderr);
+}
+
+/** The errno for the exit code with which the shell reports that it could not become the program. */
+export function execError(code: number | undefined): string | undefined {
+  return code === 127 ? "ENOENT" : code === 126 ? "EACCES" : undefined;
 }

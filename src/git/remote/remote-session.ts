@@ -2,7 +2,9 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, type Clock, CodedError, linkSignals } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
-import type { GitInvocation } from "../processes/process-gate.ts";
+import type { GitCommand } from "../processes/command-table.ts";
+import { outOfMemory } from "../processes/gated-child.ts";
+import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../scratch-repository.ts";
 import { FetchErrors } from "./fetch-errors.ts";
@@ -86,7 +88,7 @@ export class RemoteSession implements AsyncDisposable {
   async list({ headOnly }: { readonly headOnly: boolean }, signal: AbortSignal): Promise<RemoteRefs> {
     const flags = ["--symref", "origin", "HEAD", ...(headOnly ? [] : ["refs/heads/*", "refs/tags/*"])];
     const { text, exit } = await this.#contact({ command: "ls-remote", flags }, signal);
-    if (exit.code !== 0) throw remoteFailure(exit);
+    if (exit.code !== 0) throw remoteFailure("ls-remote", exit);
     const [refs, targets] = [new Map<ByteString, string>(), new Map<ByteString, ByteString>()];
     // Git's patterns also match the ends of other names.
     for (const [, target, oid = "", name = ""] of text.matchAll(
@@ -112,11 +114,11 @@ export class RemoteSession implements AsyncDisposable {
       const run = (...more: string[]) =>
         this.#contact({ command: "fetch", flags: [...flags, ...more, "origin"], config, onStderr }, linked.signal);
       const { exit } = await run();
-      if (exit.code !== 0 && !(exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure(exit);
+      if (exit.code !== 0 && !(exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure("fetch", exit);
       if (exit.code === 0 || !this.#deps.hasPorcelain) return await this.#scratch.changes(signal);
       // Git 2.52 writes no ref at all if it rejects one. A dry run lists the updates that are still due.
       const due = await run("--dry-run", "--porcelain");
-      if (due.exit.code !== 0 && !(due.exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure(due.exit);
+      if (due.exit.code !== 0 && !(due.exit.code === 1 && stderr.areOnlyRejections)) throw remoteFailure("fetch", due.exit);
       const lines = due.text.matchAll(/^[ +*t] [0-9a-f]+ ([0-9a-f]+) (refs\/[^\n]+)$/gm);
       return await this.#scratch.changes(signal, new Map(Array.from(lines, ([, oid = "", ref = ""]) => [ref, oid])));
     } finally {
@@ -133,7 +135,7 @@ export class RemoteSession implements AsyncDisposable {
   async push(refs: readonly { readonly name: ByteString; readonly oid?: string }[], force: boolean, signal: AbortSignal): Promise<void> {
     const refspecs = refs.map(({ name, oid = "" }) => `${oid}:${name}`);
     const { exit } = await this.#contact({ command: "push", flags: [...(force ? ["--force"] : []), "origin", ...refspecs] }, signal);
-    if (exit.code !== 0) throw remoteFailure(exit);
+    if (exit.code !== 0) throw remoteFailure("push", exit);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -174,7 +176,9 @@ export class RemoteSession implements AsyncDisposable {
 }
 
 /** Git's messages name the URL, from which the credentials were removed. */
-function remoteFailure({ stderr, problem }: ChildExit): CodedError {
+function remoteFailure(command: GitCommand, exit: ChildExit): CodedError {
+  const { stderr, problem } = exit;
+  if (problem === outOfMemory) return gitFailed(command, exit);
   if (/^fatal: repository '.*' not found/m.test(stderr)) return new CodedError("not_found", "repository at given URL not found");
   return new CodedError("failed_precondition", `the remote failed: ${problem ?? stderr.trim().slice(-800)}`);
 }

@@ -26,6 +26,7 @@ export function postUploadPackWithSidechannel(deps: InfoRefsDeps) {
     for await (const bytes of await deps.smartHttp.uploadPack(request, negotiation.listen(channel.requests))) await channel.write(bytes);
     await channel.end();
     if (failure) {
+      if (failure.code !== "git_failed") throw failure;
       const status = failure.fields["exitCode"];
       throw new CodedError("git_failed", `running upload-pack: waiting for upload-pack: exit status ${status}`, failure.fields);
     }

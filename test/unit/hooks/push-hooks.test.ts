@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { neverAborted, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
+import { neverAborted, requesterOf, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
 import { Hooks, type Notice, type NoticeShelf, PushHooks, parseNotice } from "../../../src/hooks/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 
@@ -10,6 +10,7 @@ test.each([
   ["delivers all notices while the listener accepts them", 200, 50],
 ])("a round %s", async (_, status, expected) => {
   let reads = 0;
+  let requester: unknown;
   const notice: Notice = {
     ...{ id: "1", node: "n1", base: 1, writtenAtMs: Date.now() - 1000, listeners: ["webhook"], moved: true },
     ...{ repository, caller: unknownCaller, pushOptions: [], commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }] },
@@ -34,7 +35,10 @@ test.each([
     {
       ...shared,
       git: { runHook: () => Promise.reject(new Error("not needed")) },
-      post: async () => ({ status, body: "" }),
+      post: async (...args) => {
+        requester = requesterOf(args.find((arg) => arg instanceof AbortSignal));
+        return { status, body: "" };
+      },
     },
   );
   const repositories = {
@@ -44,6 +48,7 @@ test.each([
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
   await pushHooks.tellLeft(neverAborted);
   expect(reads).toBe(expected);
+  expect(requester).toEqual({ client: "", repository: "a.git" });
 });
 
 test("a repeated delivery goes only to the listener that failed, with the caller's context", async () => {

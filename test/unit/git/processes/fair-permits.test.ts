@@ -85,11 +85,16 @@ test("a cancelled waiter frees its part of the queue", async () => {
   expect((await acquire(1, () => request("a", "x").signal)).errors).toEqual([]);
 });
 
-test("a request that holds a permit gets a second one beyond its client's share, also under derived signals", async () => {
+test("one request at a time gets a second permit beyond its client's share, also under derived signals", async () => {
   const { acquire, clock } = setUp();
   const requests = Array.from({ length: 100 }, () => request("a", "x").signal);
   await acquire(100, (index) => requests[index] as AbortSignal);
   using deadline = startDeadline(clock, 1000, requests[0]);
   using linked = linkSignals(neverAborted, deadline.signal);
-  expect((await acquire(2, () => linked.signal)).granted).toHaveLength(1);
+  const first = await acquire(1, () => linked.signal);
+  const others = await acquire(42, (index) => requests[index + 1] as AbortSignal);
+  expect([first.granted.length, others.granted.length]).toEqual([1, 0]);
+  first.granted[0]?.[Symbol.dispose]();
+  await clock.advance(0);
+  expect(others.granted).toHaveLength(1);
 });

@@ -118,3 +118,16 @@ test("a child that does not start leaves its place to the next", async () => {
   const child = await gate.start(revList, neverAborted);
   await child[Symbol.asyncDispose]();
 });
+
+test.each([
+  [128, "fatal: Out of memory, malloc failed (tried to allocate 25165825 bytes)", { code: undefined, problem: "out of memory" }],
+  [128, "fatal: inflateInit: out of memory (no message)", { code: undefined, problem: "out of memory" }],
+  [1, "error: patch failed: out of memory.md:1", { code: 1, problem: undefined }],
+  [127, "sh: 1: exec: /usr/bin/git: not found", { code: undefined, problem: "ENOENT" }],
+])("exit code %i with %j is git's verdict only if git could work", async (code, stderr, expected) => {
+  const { gate, spawner } = gateOf();
+  const exited = Promise.resolve({ code, signal: undefined, stderr, problem: undefined });
+  spawner.spawn = async () => ({ stdin: new PassThrough(), stdout: new PassThrough(), exited, end: () => {} });
+  await using child = await gate.start(revList, neverAborted);
+  expect(await child.exited).toMatchObject(expected);
+});
