@@ -3,7 +3,7 @@ import { objectTypes, readHookArchive } from "../content/index.ts";
 import { Draft, knownTips } from "../edits/index.ts";
 import { openBundle } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { defaultHead, maxRefTableBytes } from "../refs/index.ts";
+import { defaultHead } from "../refs/index.ts";
 import { type HookFile, type Replica, type ReplicaTarget, replicate } from "../repository/index.ts";
 import { type BackupLocation, type Manifest, readLatestManifest, readManifest, type Step } from "./manifest.ts";
 import { type RefList, readRefList } from "./ref-list.ts";
@@ -146,7 +146,7 @@ async function unbundle(
 
 async function addBundle(draft: Draft, key: string, body: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<RefList> {
   try {
-    const { refs, pack } = await openBundle(body, maxRefTableBytes);
+    const { refs, pack } = await openBundle(body);
     // For a step without new objects, Gitaly leaves the header that git wrote before it refused to create an empty bundle.
     if (refs.size > 0) await draft.addPack(pack, signal);
     return refs;

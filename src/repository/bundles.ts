@@ -1,6 +1,6 @@
-import { type ByteString, type Caller, CodedError, type MemoryReservation, type RepositoryName } from "../base/index.ts";
+import { type ByteString, type Caller, CodedError, forEachInSlices, type MemoryReservation, type RepositoryName } from "../base/index.ts";
 import { type BundleHeader, type OpenBundle, openBundle } from "../git/index.ts";
-import { defaultHead, maxRefTableBytes, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
+import { defaultHead, type RefUpdate, type RefView, zeroOid } from "../refs/index.ts";
 import { batchesOf, pushImport } from "./import-refs.ts";
 import type { CreateOptions, Repositories, RepositoryVersion } from "./repositories.ts";
 
@@ -27,7 +27,7 @@ export async function fetchBundle(
   caller: Caller,
 ): Promise<void> {
   await using base = await repositories.open(name, signal, { toWrite: true });
-  const open = await openBundle(bundle, maxRefTableBytes, memory);
+  const open = await openBundle(bundle, memory);
   const head = updatesHead ? headOf(open, base.refs) : undefined;
   for (const [index, updates] of batchesOf(await updatesOf(base, open, signal)).entries()) {
     await using write = await repositories.write(name, signal, caller);
@@ -48,7 +48,7 @@ export async function createFromBundle(
   if (await repositories.exists(name, signal)) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
-  const open = await openBundle(bundle, maxRefTableBytes, memory);
+  const open = await openBundle(bundle, memory);
   const head = headOf(open);
   const options = { objectFormat: open.objectFormat, head: head ?? defaultHead, headChosen: head !== undefined };
   await using draft = await repositories.draft(name, { ...options, ...(expiresAtMs !== undefined && { expiresAtMs }) }, signal, caller);
@@ -63,10 +63,10 @@ async function updatesOf(base: RepositoryVersion, open: OpenBundle, signal: Abor
   }
   await checkPrerequisites(base, prerequisites, signal);
   const updates: RefUpdate[] = [];
-  for (const [ref, newOid] of refs) {
+  await forEachInSlices(refs, ([ref, newOid]) => {
     const oldOid = base.refs.get(ref)?.oid ?? zeroOid(objectFormat);
     if (ref !== "HEAD" && oldOid !== newOid) updates.push({ ref, oldOid, newOid });
-  }
+  });
   // Clients expect that the whole bundle is read, even if it brings nothing new.
   if (updates.length === 0) for await (const _unread of pack) signal.throwIfAborted();
   return updates;

@@ -2,7 +2,6 @@ import { type ByteString, CodedError, toByteString } from "../base/index.ts";
 import { GitalyClient } from "../client/index.ts";
 import { openBundle } from "../git/index.ts";
 import type { ClientTls } from "../network/index.ts";
-import { maxRefTableBytes } from "../refs/index.ts";
 import type { RemoteName, RemoteRepository } from "../services/index.ts";
 
 /** Gitaly sends no response header before its first message, for which git may have to count a large repository's objects. */
@@ -58,7 +57,7 @@ export function storageClient({ address, token, ...repository }: RemoteName, { t
         ? client.repository.createBundleFromRefList({ repository, patterns: patterns.map(bytes) }, { signal })
         : client.repository.createBundle({ repository }, { signal });
       try {
-        const bundle = await openBundle(dataOf(messages, maxBytes), maxRefTableBytes);
+        const bundle = await openBundle(dataOf(messages, maxBytes));
         if (bundle.refs.size > 0) return bundle;
         // Git writes a header without refs before it fails. Only the call's status tells whether the source is empty.
         for await (const _unread of bundle.pack);

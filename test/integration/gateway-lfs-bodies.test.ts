@@ -17,12 +17,12 @@ test("an LFS request with too many JSON values is refused before it is parsed", 
 });
 
 test("a large LFS request draws on the memory budget, and returns what it took", async () => {
-  const memory = new MemoryBudget(1_000_000);
+  const memory = new MemoryBudget(3_000_000);
   await using gateway = await startGateway(new EchoSmartHttp(), {}, { largeFiles, memory });
   const large = { padding: "x".repeat(500_000) };
   {
     using other = memory.reserve();
-    other.grow(500_000);
+    other.grow(2_000_000);
     expect(await batch(gateway.port, large)).toMatchObject({ status: 429, headers: { "retry-after": "5" } });
     expect(await batch(gateway.port, {})).toMatchObject({ status: 200 });
   }

@@ -44,7 +44,7 @@ export async function openRequest(
   };
   try {
     const { held, clone } = await readStart(reader, format, memory);
-    return { clone, body: joined(held, reader), [Symbol.dispose]: close };
+    return { clone, body: joined(held, reader, memory), [Symbol.dispose]: close };
   } catch (error) {
     close();
     throw error;
@@ -86,8 +86,12 @@ async function readStart(
   }
 }
 
-async function* joined(held: readonly Uint8Array[], reader: PktReader): AsyncGenerator<Uint8Array, void, undefined> {
-  yield Buffer.concat(held);
+async function* joined(held: Uint8Array[], reader: PktReader, memory: MemoryReservation): AsyncGenerator<Uint8Array, void, undefined> {
+  const packets = held.length;
+  const start = Buffer.concat(held.splice(0));
+  // A slow client may read the response for hours.
+  memory.shrink(start.length + packets * packetOverheadBytes);
+  yield start;
   yield* reader.rest();
 }
 

@@ -1,5 +1,5 @@
-import { type ByteString, CodedError, type MemoryReservation } from "../../base/index.ts";
-import { isZeroOid, type ObjectFormat, oidLength } from "../../refs/index.ts";
+import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../base/index.ts";
+import { isZeroOid, maxRefTableBytes, type ObjectFormat, oidLength } from "../../refs/index.ts";
 
 /** What a git bundle says before its pack. */
 export interface BundleHeader {
@@ -15,69 +15,77 @@ export interface OpenBundle extends BundleHeader {
   readonly pack: AsyncIterable<Uint8Array>;
 }
 
-/** 100,000 refs fit in, and a push takes no more. */
-const defaultMaxHeaderBytes = 32 * 1024 * 1024;
-/** A parsed header takes about this many times its size in memory. */
-const headerCopies = 4;
+/** The rest of a line is dropped: no ref has such a name, and the comment of a prerequisite means nothing. */
+const maxLineBytes = 8192;
+/** What a line takes in memory until its ref has moved, beside two copies of its bytes. */
+const lineOverheadBytes = 500;
 const newline = 0x0a;
 
-/** Reads a bundle up to its pack. Errors: `invalid_argument` if this is no bundle, or one that this version does not know; those of `source`. */
-export async function openBundle(
-  source: AsyncIterable<Uint8Array>,
-  maxHeaderBytes = defaultMaxHeaderBytes,
-  memory?: MemoryReservation,
-): Promise<OpenBundle> {
+/**
+ * Reads a bundle up to its pack. `memory` is charged for importing its refs. Errors: `invalid_argument` if this is no bundle, or one that this
+ * version does not know; `limit_exceeded`; those of `source`.
+ */
+export async function openBundle(source: AsyncIterable<Uint8Array>, memory?: MemoryReservation): Promise<OpenBundle> {
   const iterator = source[Symbol.asyncIterator]();
   try {
-    const { header, rest } = await readHeader(iterator, maxHeaderBytes, memory);
-    return { ...parseHeader(header), pack: joined(rest, iterator) };
+    const header = new HeaderParser();
+    const rest = await readLines(iterator, (line) => {
+      memory?.grow(2 * line.length + lineOverheadBytes);
+      header.add(line);
+    });
+    const { objectFormat, prerequisites, refs } = header;
+    return { objectFormat, prerequisites, refs, pack: joined(rest, iterator) };
   } catch (error) {
     await iterator.return?.();
     throw error;
   }
 }
 
-/** The header ends with an empty line. */
-async function readHeader(
-  source: AsyncIterator<Uint8Array>,
-  maxHeaderBytes: number,
-  memory: MemoryReservation | undefined,
-): Promise<{ header: ByteString; rest: Uint8Array }> {
-  const parts: Buffer[] = [];
+/** Reads up to an empty line, other than the first. Returns what follows it in its chunk. */
+async function readLines(source: AsyncIterator<Uint8Array>, onLine: (line: ByteString) => void): Promise<Uint8Array> {
+  const slices = new Slices();
+  let line = "";
   let bytes = 0;
-  let last: number | undefined;
   for (let item = await source.next(); !item.done; item = await source.next()) {
-    if (item.value.length === 0) continue;
     const chunk = Buffer.from(item.value.buffer, item.value.byteOffset, item.value.byteLength);
-    const found = last === newline && chunk[0] === newline ? -1 : chunk.indexOf("\n\n");
-    if (found !== -1 || (last === newline && chunk[0] === newline)) {
-      const end = found + 2;
-      return { header: Buffer.concat([...parts, chunk.subarray(0, end)]).toString("latin1"), rest: chunk.subarray(end) };
+    for (let at = 0; at < chunk.length; ) {
+      const found = chunk.indexOf(newline, at);
+      const end = found < 0 ? chunk.length : found;
+      line += chunk.toString("latin1", at, Math.min(end, at + maxLineBytes - line.length));
+      if (found >= 0 && line === "" && bytes > 0) return chunk.subarray(end + 1);
+      bytes += Math.min(end + 1, chunk.length) - at;
+      if (bytes > maxRefTableBytes) throw notABundle(`its header does not end within ${maxRefTableBytes} bytes`);
+      at = end + 1;
+      if (found < 0) break;
+      onLine(line);
+      line = "";
+      if (slices.isOver()) await nextSlice();
     }
-    memory?.grow(headerCopies * chunk.length);
-    parts.push(chunk);
-    bytes += chunk.length;
-    last = chunk.at(-1);
-    if (bytes > maxHeaderBytes) break;
   }
   throw notABundle("its header does not end");
 }
 
-function parseHeader(header: ByteString): BundleHeader {
-  const [signature, ...lines] = header.split("\n").slice(0, -2);
-  if (signature !== "# v2 git bundle" && signature !== "# v3 git bundle") throw notABundle("it does not begin like one");
-  let objectFormat: ObjectFormat = "sha1";
-  const prerequisites: string[] = [];
-  const refs = new Map<ByteString, string>();
-  for (const line of lines) {
+class HeaderParser implements BundleHeader {
+  objectFormat: ObjectFormat = "sha1";
+  readonly prerequisites: string[] = [];
+  readonly refs: Map<ByteString, string> = new Map();
+  #hasSignature = false;
+
+  add(line: ByteString): void {
+    if (!this.#hasSignature) {
+      if (line !== "# v2 git bundle" && line !== "# v3 git bundle") throw notABundle("it does not begin like one");
+      this.#hasSignature = true;
+      return;
+    }
     const [, capability, minus, oid = "", name = ""] = /^(?:@(.*)|(-?)([0-9a-f]{40,64})(?: (.*))?)$/s.exec(line) ?? [];
-    if (capability === "object-format=sha256" || capability === "object-format=sha1") objectFormat = capability.slice(14) as ObjectFormat;
-    else if (capability !== undefined || oid.length !== oidLength(objectFormat)) throw notABundle("its header has an unknown line", line);
-    else if (minus === "-") prerequisites.push(oid);
+    if (capability === "object-format=sha256" || capability === "object-format=sha1")
+      this.objectFormat = capability.slice(14) as ObjectFormat;
+    else if (capability !== undefined || oid.length !== oidLength(this.objectFormat))
+      throw notABundle("its header has an unknown line", line);
+    else if (minus === "-") this.prerequisites.push(oid);
     else if (name === "" || isZeroOid(oid)) throw notABundle("its header has an unknown line", line);
-    else refs.set(name, oid);
+    else this.refs.set(name, oid);
   }
-  return { objectFormat, prerequisites, refs };
 }
 
 function notABundle(problem: string, line = ""): CodedError {

@@ -38,11 +38,10 @@ export async function checkTogether(
     signal,
   );
   if (indexed.pack) {
-    const origin = pushes.every(({ isPush }) => isPush === false) ? "server" : "client";
     const objects = {
       directories,
       pack: indexed.pack,
-      origin,
+      isImport: false,
       holdsPermit: !indexed.linksExist,
       maxNewObjectBytes: deps.maxNewObjectBytes,
     } as const;

@@ -18,15 +18,12 @@ export interface ObjectLimitsDeps extends TipsDeps {
   readonly treeDepths: TreeDepths;
 }
 
-/** New objects in a quarantine, and who made them. */
+/** New objects in a quarantine. */
 export interface NewObjects {
   readonly directories: GitDirectories;
   readonly pack: LocalPack;
-  /**
-   * `import`: existing history, which only the operator's limit applies to. `server`: the node made the trees, from paths whose length it has
-   * checked.
-   */
-  readonly origin: "client" | "server" | "import";
+  /** Whether they are existing history, which only the operator's limit applies to. */
+  readonly isImport: boolean;
   /** Whether a child of the caller holds a permit. Further children then take none, or all permits could be held by callers that wait. */
   readonly holdsPermit?: boolean;
   /** The operator's limit for objects of any type. */
@@ -40,12 +37,12 @@ export async function checkObjectLimits(
   deps: ObjectLimitsDeps,
   signal: AbortSignal,
 ): Promise<void> {
-  const { directories, pack, origin, maxNewObjectBytes } = pushed;
+  const { directories, pack, isImport, maxNewObjectBytes } = pushed;
   // No object that this decodes can exceed the limit of its type.
-  const small = origin === "import" ? undefined : await readSmallPack(pack, view.objectFormat);
-  const mustList = maxNewObjectBytes !== undefined || (origin !== "import" && !small);
+  const small = isImport ? undefined : await readSmallPack(pack, view.objectFormat);
+  const mustList = maxNewObjectBytes !== undefined || (!isImport && !small);
   const listed = mustList ? await checkSizes(view, pushed, deps, signal) : Buffer.alloc(0);
-  if (origin !== "client") return;
+  if (isImport) return;
   const hashBytes = oidLength(view.objectFormat) / 2;
   if (small) {
     const read: ReadTrees = async (oids, visit) => {
@@ -70,11 +67,11 @@ export async function checkObjectLimits(
 
 /** Returns the binary ids of the commits and tags. Objects that the repository has already pass: git completes a thin pack with such ones. */
 async function checkSizes(view: RepositoryView, pushed: NewObjects, { gate, pool }: TipsDeps, signal: AbortSignal): Promise<Buffer> {
-  const { origin, maxNewObjectBytes = Number.POSITIVE_INFINITY } = pushed;
+  const { isImport, maxNewObjectBytes = Number.POSITIVE_INFINITY } = pushed;
   const commitsAndTags: Buffer[] = [];
   for await (const objects of listObjects(gate, pushed, signal)) {
     for (const { oid, type, sizeBytes } of objects) {
-      const maxBytes = Math.min(maxNewObjectBytes, (origin === "import" ? undefined : maxBytesByType[type]) ?? maxNewObjectBytes);
+      const maxBytes = Math.min(maxNewObjectBytes, (isImport ? undefined : maxBytesByType[type]) ?? maxNewObjectBytes);
       if (sizeBytes <= maxBytes || (await pool.with(view, signal, (catfile) => catfile.info(oid, signal)))) continue;
       const each = maxBytes === maxNewObjectBytes ? "object" : type;
       const message = `object ${oid} has ${sizeBytes} bytes, and the server takes at most ${maxBytes} for each ${each}`;

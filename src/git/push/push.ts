@@ -12,7 +12,7 @@ import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import type { FsckFlags } from "./fsck-flags.ts";
 import { openWholePack } from "./join-packs.ts";
-import { checkObjectLimits, checkTreeTips, type NewObjects } from "./object-limits.ts";
+import { checkObjectLimits, checkTreeTips } from "./object-limits.ts";
 import type { Outbox } from "./outbox.ts";
 import type { PushBody } from "./push-body.ts";
 import { type PlannedChange, spreadRefusals } from "./push-plan.ts";
@@ -189,14 +189,9 @@ export class Push {
       signal: this.#options.signal,
     });
     await body.drain(maxPackBytes);
-    const pushed = { directories: quarantine.directories, pack, origin: this.#origin, maxNewObjectBytes };
+    const pushed = { directories: quarantine.directories, pack, isImport: this.#options.isImport === true, maxNewObjectBytes };
     await checkObjectLimits(this.#view, pushed, this.#deps, this.#options.signal);
     return pack;
-  }
-
-  get #origin(): NewObjects["origin"] {
-    const { isImport, isPush = true } = this.#options;
-    return isImport ? "import" : isPush ? "client" : "server";
   }
 
   async #quarantine(options?: { readonly withRefs: boolean }): Promise<Quarantine> {
@@ -232,7 +227,7 @@ export class Push {
     await using connectivity = new Connectivity(this.#deps.gate, directories);
     const pushed = { directories, pack, connectivity: this.#isConnected(pack) ? undefined : connectivity };
     const { unfit, lacking, peeled, trees } = await examineObjects(this.#view, pushed, wanted, this.#deps, signal);
-    if (this.#origin === "client") await checkTreeTips(this.#view, directories, trees, this.#deps, signal);
+    if (!this.#options.isImport) await checkTreeTips(this.#view, directories, trees, this.#deps, signal);
     const refusals = new Map(unfit);
     const missing = lacking.length > 0 ? await this.#missingReason() : missingObjects;
     for (const change of lacking) refusals.set(change, missing);

@@ -45,7 +45,8 @@ export class ReceivePack {
     const { signal, inspection } = options;
     checkPushOptions(pushOptions.length, pushOptions.join("").length);
     using memory = this.#deps.memory.reserve();
-    memory.grow(updates.length * commandOverheadBytes);
+    // The caller of an import holds its refs already. A second reservation would compete with its own.
+    if (!options.isImport) memory.grow(updates.length * commandOverheadBytes);
     const request = { changes: updates, atomic: true, showsProgress: false, objectFormat: undefined, shallowOids: [], pushOptions };
     const changes = await planPush(view, request, options);
     const noObjects = async function* (): AsyncGenerator<Uint8Array> {

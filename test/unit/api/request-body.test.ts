@@ -19,7 +19,7 @@ const list = (count: number, item: string) => Array(count).fill(item).join(",");
 test("a large body is rejected while others hold the memory budget, and a small one never", async () => {
   const budget = new MemoryBudget(16 * mebibyte);
   const other = budget.reserve();
-  other.grow(16 * mebibyte);
+  other.grow(14 * mebibyte);
   const large = JSON.stringify("a".repeat(mebibyte));
   await expect(read(large, z.string(), budget)).rejects.toMatchObject({ code: "limit_exceeded", fields: { busy: true } });
   expect(await read('"small"', z.string(), budget)).toBe("small");

@@ -17,22 +17,22 @@ test("the largest requests are rejected first, and a rejection changes nothing",
   expect(budget.usedBytes).toBeGreaterThan(used);
 });
 
-test("a request that is alone passes at any size, and small ones pass beside it", () => {
-  const budget = new MemoryBudget(mebibyte);
-  budget.reserve().grow(100 * mebibyte);
+test("a request that is alone may take most of the budget, and small ones pass beside it", () => {
+  const budget = new MemoryBudget(100 * mebibyte);
+  expect(() => budget.reserve().grow(91 * mebibyte)).toThrow(expect.objectContaining({ code: "limit_exceeded", retryAfterMs: undefined }));
+  budget.reserve().grow(90 * mebibyte);
   const small = budget.reserve();
   small.grow(64 * 1024);
-  expect(() => small.grow(1)).toThrow(busy);
+  expect(() => small.grow(6 * mebibyte)).toThrow(busy);
 });
 
 test("several requests never hold more than the capacity, and all of it comes back", () => {
   const step = fc.tuple(fc.nat(4), fc.constantFrom("grow", "grow", "shrink", "dispose"), fc.nat(mebibyte));
   fc.assert(
     fc.property(fc.array(step, { maxLength: 20, size: "max" }), (steps) => {
-      // No request can reach this alone.
       const budget = new MemoryBudget(21 * mebibyte);
       const blocker = budget.reserve();
-      blocker.grow(19 * mebibyte);
+      blocker.grow(18 * mebibyte);
       const reservations = Array.from({ length: 5 }, () => budget.reserve());
       for (const [index, action, bytes] of steps) {
         try {

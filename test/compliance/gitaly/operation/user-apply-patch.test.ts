@@ -51,6 +51,14 @@ onEachKindOfNode((node) => {
     expect(await apply(repository, mails)).toMatchObject({ commitId: await stock(mails), branchCreated: true });
   });
 
+  test("a patch cannot add a deeper tree than a push may", async () => {
+    await using work = await TempRepo.create();
+    const { repository, mailsOf } = await scene(work);
+    const mail = (await mailsOf(await work.commit("leaf", "new\n"))).toString("latin1");
+    const { message } = await failure(repository, bytes(mail.replaceAll("/leaf", `${"/d".repeat(2049)}/leaf`)));
+    expect(message).toContain("at most 2048 levels");
+  });
+
   test("patches become the commits that git am makes of them", async () => {
     await using work = await TempRepo.create();
     const { repository, mailsOf, stock } = await scene(work);

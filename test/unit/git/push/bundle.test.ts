@@ -63,7 +63,17 @@ test("a header is charged to the memory budget, and the pack is not", async () =
   using memory = budget.reserve();
   const refs = `${oid} refs/heads/a\n`.repeat(10_000);
   const chunks = [`# v2 git bundle\n${refs}`, "\n", "P".repeat(100 * refs.length)].map((text) => Buffer.from(text));
-  for await (const _chunk of (await openBundle(Readable.from(chunks), undefined, memory)).pack);
+  for await (const _chunk of (await openBundle(Readable.from(chunks), memory)).pack);
   expect(budget.usedBytes).toBeGreaterThan(refs.length);
-  expect(budget.usedBytes).toBeLessThan(10 * refs.length);
+  expect(budget.usedBytes).toBeLessThan(20 * refs.length);
+});
+
+test("a header is rejected at its first bad line, or as soon as its refs cannot fit into the budget", async () => {
+  async function* endless(line: string) {
+    yield Buffer.from("# v2 git bundle\n");
+    for (;;) yield Buffer.from(line.repeat(1000));
+  }
+  await expect(openBundle(endless("a\n"))).rejects.toThrow("unknown line");
+  const tooLarge = { code: "limit_exceeded", retryAfterMs: undefined };
+  await expect(openBundle(endless(`${oid} refs/heads/a\n`), new MemoryBudget(1e6).reserve())).rejects.toMatchObject(tooLarge);
 });
