@@ -3,6 +3,7 @@ import { type Operation, readCredentials, relayHeader, type Visitor } from "../a
 import { type Caller, CodedError, plainHost, type RepositoryName } from "../base/index.ts";
 import { type AdmittedRequest, type IncomingRequest, localRead, type RoutePolicy } from "../policy/index.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
+import { unresolvedHeader } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import type { RepositoryPlace } from "./repository-url.ts";
 
@@ -52,14 +53,20 @@ export class Admission {
         if (isRelayed) response.writeContinue();
         return exchange.visitor;
       },
-      forward: async (repository, principal) => {
+      forward: async (repository, principal, isResolved) => {
+        exchange.isUnresolved = !isResolved;
         exchange.visitor = principal as Visitor;
         return (await target.forward?.(repository)) ?? false;
       },
       acquirePermit: target.acquirePermit ?? (() => this.#exchanges.takePlace(exchange)),
       markStale: (seconds) => void (response.headersSent || response.setHeader("Gitaly-Stale", seconds)),
     };
-    await this.#deps.pipeline.run(policy, incoming, serve);
+    await this.#deps.pipeline.run(policy, incoming, serve).catch((error: unknown) => {
+      // The holder of a token must not be able to tell a missing repository from another one.
+      const isUnknown = request.headers[unresolvedHeader] !== undefined && exchange.visitor?.repositoryId === undefined;
+      if (!isUnknown || !CodedError.is(error, "repository_not_found")) throw error;
+      throw new CodedError("store_unavailable", "the node cannot look up this name now; use the repository's full name, or retry");
+    });
   }
 
   /** Authorizes a request that a route of the server itself serves, such as `/metrics`. Errors: those of `HttpAccess.admit`. */

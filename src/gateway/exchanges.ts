@@ -33,6 +33,8 @@ export interface Exchange {
   sendError: (failure: HttpError, error: unknown) => void | Promise<void>;
   /** Undefined until the request is let in. */
   visitor?: Visitor;
+  /** Whether this node could not look up which repository the address means. */
+  isUnresolved?: boolean;
   /** The status to count for an error that was sent inside a 200 response, so that git shows it. */
   failedWith?: number;
 }

@@ -9,6 +9,9 @@ import type { Relay } from "./relay.ts";
 import { ownerUrl } from "./repository-url.ts";
 import { sendText } from "./send-text.ts";
 
+/** Tells an owner that the relaying node could not look up the name, so that a missing repository may only lack its `.git`. */
+export const unresolvedHeader = "gitaly-unresolved";
+
 /** What a request does with the repository that its URL resolves to. */
 export interface PlacedOperation extends Operation {
   readonly repository: RepositoryName;
@@ -76,7 +79,11 @@ export class Forwarder {
     const credential = this.#deps.access.relayHeaders(request, operation, visitor);
     if (credential === undefined) return false;
     // Pages have commands with the address of the repository, and the client may not reach the owner.
-    const headers = { ...credential, [clientUrlHeader]: clientBaseUrl(request, this.#options.advertisedUrl) };
+    const headers = {
+      ...credential,
+      ...(exchange.isUnresolved && { [unresolvedHeader]: "1" }),
+      [clientUrlHeader]: clientBaseUrl(request, this.#options.advertisedUrl),
+    };
     return await this.#relay.pass({ path: operation.repository.relativePath, tail, headers }, owners, exchange);
   }
 }

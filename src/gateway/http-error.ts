@@ -1,5 +1,6 @@
 import type { Visitor } from "../access/index.ts";
 import { type Code, CodedError, otherRepository, shellWord } from "../base/index.ts";
+import { outOfMemory } from "../git/index.ts";
 
 /** The response to a request that fails before the first byte of its body is sent. */
 export interface HttpError {
@@ -44,6 +45,8 @@ export function httpError(error: unknown, path: string, storageName?: string, vi
   }
   if (code === "unauthenticated") return { status: 401, code, message, headers: challenge };
   if (code === "limit_exceeded") {
+    // No smaller request would help.
+    if (error.fields["problem"] === outOfMemory) return { status: 500, code, message, headers: {} };
     // If a retry cannot help, the request itself is too large.
     if (error.retryAfterMs === undefined) return { status: 413, code, message, headers: {} };
     const busy = error.fields["busy"] === true;

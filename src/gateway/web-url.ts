@@ -34,6 +34,8 @@ export function parseWebUrl(target: string): WebUrl | undefined {
 export function parseCloneUrl(target: string): WebUrl | undefined {
   const { rawPath, query } = splitTarget(target);
   const rest = rawPath.slice(1);
+  // Browsers and crawlers request these by themselves.
+  if (rest === "favicon.ico" || rest === "robots.txt") return undefined;
   if (!rawPath.startsWith("/") || /(?:^|\/)-(?:\/|$)|\.git\/|\/info\/(?:refs$|lfs\/)|\/git-\w+-pack$/.test(rest.slice(lengthOfMarks(rest))))
     return undefined;
   try {

@@ -37,6 +37,7 @@ export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } 
 export type { PacksToReplace, Repacked } from "./packing/packer.ts";
 export type { TidyOptions } from "./packing/tidy.ts";
 export type { CgroupsOptions } from "./processes/cgroups.ts";
+export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
 export type { ProgramOutput } from "./processes/talk.ts";

@@ -16,8 +16,8 @@ export interface IncomingRequest extends Pick<RequestContext, "signal" | "maxSta
   readonly hasCredentials: boolean;
   /** Returns what that proves about the sender. Errors: `unauthenticated`, `permission_denied`, `node_unavailable` if nobody can decide. */
   authorize(operation: Operation): Partial<Visitor> | Promise<Partial<Visitor>>;
-  /** Redirects or relays the request to an owner. False if this node serves it. */
-  forward(repository: RepositoryName, principal: Partial<Visitor>): Promise<boolean>;
+  /** Redirects or relays the request to an owner. False if this node serves it. A name is unresolved if its lookup failed. */
+  forward(repository: RepositoryName, principal: Partial<Visitor>, isResolved: boolean): Promise<boolean>;
   /** Waits for one of the listener's own permits. Errors: `limit_exceeded`. */
   acquirePermit(): Disposable | undefined | Promise<Disposable | undefined>;
   /** Tells the client the age of a stale response. */
@@ -81,7 +81,7 @@ export class Pipeline {
     if (repository && principal.repositoryId !== undefined) repository = { ...repository, id: principal.repositoryId };
 
     // The node that serves a request limits and logs it.
-    if (policy.routed && repository && (await request.forward(repository, principal))) return;
+    if (policy.routed && repository && (await request.forward(repository, principal, lookupError === undefined))) return;
 
     let isRunning = false;
     try {

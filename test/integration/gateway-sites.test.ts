@@ -2,9 +2,11 @@ import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import { HttpAccess, type HttpPost } from "../../src/access/index.ts";
-import { CodedError } from "../../src/base/index.ts";
+import { CodedError, systemClock } from "../../src/base/index.ts";
 import type { GatewayDeps, GatewayOptions } from "../../src/gateway/index.ts";
-import { unlimitedRead } from "../../src/policy/index.ts";
+import { CallLimits, noCallLimits } from "../../src/limits/index.ts";
+import { noMetrics } from "../../src/observability/index.ts";
+import { Pipeline, unlimitedRead } from "../../src/policy/index.ts";
 import type { MemberView } from "../../src/routing/index.ts";
 import type { WebRequest, WebSite } from "../../src/web/index.ts";
 import { EchoSmartHttp } from "../support/echo-smart-http.ts";
@@ -97,6 +99,18 @@ test("an owner answers reads after a redirect, and gets writes from the node tha
     expect(far.site.seen.at(-1)?.baseUrl).toBe(`http://127.0.0.1:${near.port}`);
   }
   expect(near.site.seen).toEqual([]);
+});
+
+test("a name that the relaying node cannot look up is unavailable, not missing", async () => {
+  const smartHttp = new EchoSmartHttp();
+  await using far = await node("owner-0", [], { smartHttp });
+  const limits = new CallLimits(noCallLimits, { clock: systemClock, metrics: noMetrics });
+  const pipeline = new Pipeline({ limits, exists: () => Promise.reject(new CodedError("store_unavailable", "down")) });
+  await using near = await node("near", [far.url], { pipeline }, { http: "relay" });
+  const statusOf = async (name: string) => (await ask(near.port, `/${name}/info/refs?service=git-upload-pack`)).status;
+  expect(await statusOf("a")).toBe(200);
+  smartHttp.refuse = new CodedError("repository_not_found", "repository not found");
+  expect([await statusOf("a"), await statusOf("a.git")]).toEqual([503, 404]);
 });
 
 test("an owner hears which part of a file the client wants, and of which version", async () => {

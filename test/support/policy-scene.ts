@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { expect } from "vitest";
@@ -34,17 +35,17 @@ let storeFault: S3Fault | undefined;
 export const denied = new Set<string>();
 let counter = 0;
 
+async function authorize(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const { access, repository, password, protocol } = (await json(request)) as Record<string, string>;
+  const isKnown = protocol === "ssh" || password === rightSecret;
+  const result = isKnown ? (denied.has(`${access} ${repository}`) ? "refuse" : "allow") : "authenticate";
+  response.end(JSON.stringify({ version: 1, result }));
+}
+
 /** Starts two nodes with every policy configured. The functions of this file work on them. */
 export async function startScene(): Promise<void> {
   const store = kept(await startS3Front({ store: new MemoryObjectStore(), fault: () => storeFault }));
-  const webhook = kept(
-    await listenHttp(async (request, response) => {
-      const { access, repository, password, protocol } = (await json(request)) as Record<string, string>;
-      const isKnown = protocol === "ssh" || password === rightSecret;
-      const result = isKnown ? (denied.has(`${access} ${repository}`) ? "refuse" : "allow") : "authenticate";
-      response.end(JSON.stringify({ version: 1, result }));
-    }),
-  );
+  const webhook = kept(await listenHttp((request, response) => void authorize(request, response)));
   const fixture = kept(await ServerFixture.open());
   auditFile = join(fixture.root, "audit.log");
   const hooks = join(fixture.root, "hooks");

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { createServer as createTcpServer } from "node:net";
 import { createGrpcAccess, type HttpAccess } from "../../access/index.ts";
 import type { AuditLog } from "../../audit/index.ts";
-import type { Clock, KnownRepository, Late, Random } from "../../base/index.ts";
+import type { Clock, Late, Random } from "../../base/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import { createGateway, type Gateway } from "../../gateway/index.ts";
@@ -11,7 +11,7 @@ import type { LargeFileService } from "../../lfs/index.ts";
 import type { CallLimits } from "../../limits/index.ts";
 import type { NodeTls } from "../../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
-import { Pipeline } from "../../policy/index.ts";
+import type { Pipeline } from "../../policy/index.ts";
 import type { ReadSpread } from "../../routing/index.ts";
 import { createRpcServer, type RpcServer } from "../../rpc/index.ts";
 import { createServices, type ServicesDeps, tokenAfterChange } from "../../services/index.ts";
@@ -20,6 +20,7 @@ import { type CloseStack, disposeAsync } from "../close-stack.ts";
 import type { KeptPorts } from "../data-dir/kept-addresses.ts";
 import type { NodeStatus } from "../node-status.ts";
 import { Advertisement } from "./advertisement.ts";
+import { createPipeline } from "./create-pipeline.ts";
 import { listenOnFree, type WantedAddress } from "./free-port.ts";
 import { openHttpAccess } from "./http-access.ts";
 import { openMetricsListener } from "./metrics-listener.ts";
@@ -86,7 +87,7 @@ export async function openListeners(
   deps: ListenersDeps,
 ): Promise<Listeners> {
   const { tls } = deps;
-  const pipeline = createPipeline(deps);
+  const pipeline = createPipeline(config, deps);
   const rpc = deps.closing.use("grpc", await createGrpc(config, pipeline, deps), (server) => server.destroy());
   const grpc = config.grpc && grpcPort !== undefined ? await listenForGrpc(rpc, config.grpc, grpcPort, avoid) : undefined;
   const grpcs =
@@ -108,14 +109,6 @@ export async function openListeners(
 
   if (config.prometheus) deps.closing.use("prometheus", await openMetricsListener(config.prometheus, deps.metrics), disposeAsync);
   return { rpc, gateway, advertisement: new Advertisement(config, { grpc, grpcs, http, https }, deps.ownHost) };
-}
-
-function createPipeline({ services: { repositories }, limits, audit }: ListenersDeps): Pipeline {
-  const exists = async (name: KnownRepository, signal: AbortSignal) =>
-    name.id === undefined
-      ? await repositories.value.exists(name, signal)
-      : (await repositories.value.generations?.idOf(name, signal)) === name.id;
-  return new Pipeline({ limits, audit, exists });
 }
 
 function createGrpc(

@@ -53,3 +53,8 @@ describe("what a client is told", () => {
     }
   });
 });
+
+test("git's memory limit is no fault of the request's size", () => {
+  const error = new CodedError("limit_exceeded", "git needs more memory", { problem: "out of memory" });
+  expect(httpError(error, "a")).toMatchObject({ status: 500, code: "limit_exceeded", message: "git needs more memory" });
+});

@@ -1,0 +1,30 @@
+import { type Clock, CodedError, type KnownRepository, startDeadline } from "../../base/index.ts";
+import type { Config } from "../../config/index.ts";
+import { Pipeline, type PipelineDeps } from "../../policy/index.ts";
+import type { ServicesDeps } from "../../services/index.ts";
+
+interface Deps extends Omit<PipelineDeps, "exists"> {
+  readonly services: Pick<ServicesDeps, "repositories">;
+  readonly clock: Clock;
+}
+
+/** With stale reads, a lookup waits no longer for the object store than a read does. */
+const staleLookupMs = 3000;
+
+/** The pipeline that both listeners share. */
+export function createPipeline(config: Config, { services: { repositories }, limits, audit, clock }: Deps): Pipeline {
+  const lookUp = async (name: KnownRepository, signal: AbortSignal) =>
+    name.id === undefined
+      ? await repositories.value.exists(name, signal)
+      : (await repositories.value.generations?.idOf(name, signal)) === name.id;
+  const lookUpBriefly = async (name: KnownRepository, signal: AbortSignal) => {
+    using deadline = startDeadline(clock, staleLookupMs, signal);
+    try {
+      return await lookUp(name, deadline.signal);
+    } catch (cause) {
+      if (signal.aborted || !deadline.signal.aborted) throw cause;
+      throw new CodedError("store_unavailable", "the object store timed out", {}, { retryAfterMs: 2000, cause });
+    }
+  };
+  return new Pipeline({ limits, audit, exists: config.objectStorage.onOutage === "stale" ? lookUpBriefly : lookUp });
+}
