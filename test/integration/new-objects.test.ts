@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { Draft } from "../../src/edits/index.ts";
@@ -86,4 +87,22 @@ test("a server-side commit over the size limit fails with that limit, and one th
   const long = Buffer.concat([commitOf(idOf(tree)).content, Buffer.alloc(16 * 1024 ** 2, "a")]);
   await expect(push(long)).rejects.toMatchObject({ code: "limit_exceeded", message: expect.stringContaining("at most 16777216") });
   await expect(push(Buffer.from(`tree ${idOf(tree)}\n\nNo author\n`))).rejects.toMatchObject({ problem: "bad object" });
+});
+
+test("a server-side commit that gets no git permit fails with a retry time", async () => {
+  await using dir = await tempDir();
+  await using node = await startServicesNode(dir.path, "n1", { git: { maxChildren: 1, maxWaiting: 0 } });
+  await node.storage.create("a.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
+  await using write = await node.deps.repositories.value.write(name, neverAborted);
+  const input = new PassThrough();
+  input.write("HEAD\n");
+  const tree = treeOf({});
+  const commit = commitOf(idOf(tree));
+  const update = { ref: "refs/heads/main", oldOid: "0".repeat(40), newOid: idOf(commit) };
+  let failure: unknown;
+  for await (const _line of write.base.output({ command: "cat-file", flags: ["--batch-check"], input }, neverAborted)) {
+    failure = await pushRef(write, update, [tree, commit], neverAborted).catch((error: unknown) => error);
+    input.end();
+  }
+  expect(failure).toMatchObject({ code: "limit_exceeded", retryAfterMs: expect.any(Number) });
 });

@@ -164,7 +164,7 @@ export class Push {
       return this.#allRefused(otherRejection("a damaged copy of the repository was removed; push again"));
     }
     if (problem.complaints !== "") this.#outbox.put(Buffer.from(problem.complaints, "latin1"));
-    const excess = error instanceof BadPack && error.code === "limit_exceeded" ? { error } : {};
+    const excess = CodedError.is(error, "limit_exceeded") ? { error } : {};
     return this.#allRefused({ problem: problem.isBadObject ? "bad object" : "other", reason: problem.reason, ...excess });
   }
 
