@@ -4,7 +4,7 @@ import { crc32, identify, isRunning, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 /** The limits of one cgroup. 0 sets no limit. */
-export interface CgroupLimits {
+interface CgroupLimits {
   readonly memoryBytes: number;
   readonly cpuShares: number;
   /** CPU time per 100 ms. */
