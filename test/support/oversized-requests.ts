@@ -50,7 +50,7 @@ export function nestedTrees(depth: number, inner: RawObject): RawObject[] {
   return trees;
 }
 
-export function rawPack(objects: readonly RawObject[]): Buffer {
+function rawPack(objects: readonly RawObject[]): Buffer {
   const header = Buffer.from("PACK\0\0\0\x02\0\0\0\0", "latin1");
   header.writeUInt32BE(objects.length, 8);
   const entries = objects.flatMap(({ type, content }) => {
