@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import { isAbsolute, join } from "node:path";
 import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import protobuf from "protobufjs";
-import { packageRoot } from "../base/index.ts";
+import { packageRoot, type Steps } from "../base/index.ts";
 import { countFields } from "./count-fields.ts";
 
 /** Must equal the options of the type generator (`.ci/gen.mjs`); otherwise the generated types are wrong. */
@@ -37,7 +37,7 @@ export function messageCodec<In extends object, Out extends object>(name: string
 }
 
 /** `countFields` for the requests of a method. */
-export function requestFieldCounter(service: string, method: string): (bytes: Uint8Array, max: number) => number {
+export function requestFieldCounter(service: string, method: string): (bytes: Uint8Array, max: number) => Steps<number> {
   const type = protoRoot.lookupService(service).methods[method]?.resolvedRequestType;
   if (!type) throw new TypeError(`no method ${service}/${method} in the .proto files`);
   return (bytes, max) => countFields(type, bytes, max);

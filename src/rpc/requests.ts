@@ -7,11 +7,16 @@ import {
   type MemoryReservation,
   nextSlice,
   readMessages,
+  runInSlices,
+  runSteps,
   Slices,
   startDeadline,
 } from "../base/index.ts";
 import { decodeRequest, decompressRequest, type RequestFormat } from "./wire/decode-request.ts";
 import { type EncodedMessage, MessageReader } from "./wire/message-reader.ts";
+
+/** A longer message is examined in slices. */
+const maxBytesAtOnce = 16 * 1024;
 
 /** The request of a method that takes only one. Dispose it when the call ends. */
 export class OneRequest implements Disposable {
@@ -72,8 +77,19 @@ export class OneRequest implements Disposable {
   }
 
   #take(bytes: Buffer): void {
+    const steps = decodeRequest(bytes, this.#format, this.#memory);
+    if (bytes.length > maxBytesAtOnce) {
+      runInSlices(steps).then(
+        (request) => {
+          this.#request = request;
+          this.#onReady();
+        },
+        (error: unknown) => this.#fail(error),
+      );
+      return;
+    }
     try {
-      this.#request = decodeRequest(bytes, this.#format, this.#memory);
+      this.#request = runSteps(steps);
     } catch (error) {
       this.#failure = error;
     }
@@ -157,7 +173,7 @@ export class RequestStream implements Disposable {
       reader.push(chunk);
       for (let message = reader.next(); message; message = reader.next()) {
         const bytes = message.isCompressed ? await decompressRequest(message.bytes, format, this.#memory) : message.bytes;
-        yield decodeRequest(bytes, format, this.#memory);
+        yield await runInSlices(decodeRequest(bytes, format, this.#memory));
         if (this.#memory === this.#firstMemory) this.#memory.shrink(reader.restBytes);
         else this.#memory[Symbol.dispose]();
         // A chunk can hold a million messages.

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import { type Clock, CodedError, type MemoryBudget, type RepositoryName, sharedAbortController } from "../base/index.ts";
+import { type Clock, CodedError, type MemoryBudget, type RepositoryName, type Steps, sharedAbortController } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { callStatusOf, decisiveError, statusTrailers } from "./errors.ts";
 import type { CallContext, Handler } from "./handler.ts";
@@ -29,7 +29,7 @@ export interface ServedMethod {
   readonly method: RpcMethod;
   readonly steps: CallStep;
   readonly decode: (bytes: Uint8Array) => object;
-  readonly countFields: (bytes: Uint8Array, max: number) => number;
+  readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
   readonly encode: (message: object) => Uint8Array;
   readonly encodeRequest: (message: object) => Uint8Array;
   /** The largest request message, in bytes. */

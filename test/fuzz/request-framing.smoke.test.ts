@@ -4,7 +4,7 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
-import { CodedError, MemoryBudget, neverAborted, systemClock } from "../../src/base/index.ts";
+import { CodedError, MemoryBudget, neverAborted, runSteps, systemClock } from "../../src/base/index.ts";
 import { openRequest } from "../../src/git/fetch/clone-request.ts";
 import { readFetchRequest } from "../../src/git/fetch/fetch-request.ts";
 import { Negotiation, RequestSplitter, readArchiveRequest } from "../../src/git/index.ts";
@@ -114,7 +114,7 @@ test("no message decodes to more items than were counted", () => {
       let counted: number;
       let message: { updates: unknown[]; repository: { gitAlternateObjectDirectories: unknown[] } | null };
       try {
-        counted = countFields(bytes, Number.POSITIVE_INFINITY);
+        counted = runSteps(countFields(bytes, Number.POSITIVE_INFINITY));
         message = format.decode(bytes);
       } catch {
         return fc.pre(false);

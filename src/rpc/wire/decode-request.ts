@@ -1,11 +1,11 @@
-import { CodedError, type MemoryReservation } from "../../base/index.ts";
+import { CodedError, type MemoryReservation, type Steps } from "../../base/index.ts";
 import { decompress } from "./decompress.ts";
 
 /** How the messages of a method's requests are read. */
 export interface RequestFormat {
   readonly decode: (bytes: Uint8Array) => object;
   /** Counts the fields of a message, but stops above `max`. */
-  readonly countFields: (bytes: Uint8Array, max: number) => number;
+  readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
   /** The header `grpc-encoding`. */
   readonly encoding: string | undefined;
   readonly maxBytes: number;
@@ -21,10 +21,10 @@ const maxUncountedBytes = 512;
 const usualBytes = 32 * 1024;
 
 /** Decodes a message, and adds what its fields take to `memory`. Errors: `limit_exceeded`, `protocol_error`. */
-export function decodeRequest(bytes: Buffer, format: RequestFormat, memory: MemoryReservation): object {
+export function* decodeRequest(bytes: Buffer, format: RequestFormat, memory: MemoryReservation): Steps<object> {
   try {
     if (bytes.length > maxUncountedBytes) {
-      const fields = format.countFields(bytes, maxFields);
+      const fields = yield* format.countFields(bytes, maxFields);
       if (fields > maxFields) throw new CodedError("limit_exceeded", `a request message may have at most ${maxFields} fields and items`);
       memory.grow(fields * fieldOverheadBytes);
     }
