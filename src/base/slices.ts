@@ -5,10 +5,17 @@ const itemsPerSlice = 512;
 
 /** Resolves when the last caller of `nextSlice` may go on. There is one event loop, so all long computations of the process share this. */
 let lastSlice: Promise<void> = Promise.resolve();
+let pausedCount = 0;
+
+/** Whether a computation waits for its next slice. A simulation must not take the process for idle then. */
+export function hasPausedSlices(): boolean {
+  return pausedCount > 0;
+}
 
 /** Pauses a long computation. One of them goes on in each turn of the event loop, so a turn stays short however many there are. */
 export function nextSlice(): Promise<void> {
-  lastSlice = lastSlice.then(endOfTurn);
+  pausedCount++;
+  lastSlice = lastSlice.then(endOfTurn).then(() => void pausedCount--);
   return lastSlice;
 }
 

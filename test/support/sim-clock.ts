@@ -1,5 +1,6 @@
 import { promiseHooks } from "node:v8";
 import type { Clock } from "../../src/base/index.ts";
+import { settle } from "./settle.ts";
 import { sleepOnTimer } from "./sleep-on-timer.ts";
 
 export interface SimClockOptions {
@@ -182,9 +183,4 @@ class PromiseActivity implements Disposable {
   [Symbol.dispose](): void {
     this.#stop();
   }
-}
-
-/** Lets promises settle. All promise reactions run before an immediate does. */
-function settle(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,4 +1,5 @@
 import type { Clock, Random } from "../../src/base/index.ts";
+import { settle } from "./settle.ts";
 
 /**
  * Runs concurrent code one step at a time, in an order chosen by a seed. Code that awaits `turn()` waits for its step.
@@ -49,9 +50,4 @@ export class StepScheduler {
       }
     }
   }
-}
-
-/** Lets promises settle. One round of the event loop runs all microtasks. */
-function settle(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,4 +1,5 @@
 import type { Clock, Random } from "../../../src/base/index.ts";
+import { settle } from "../../support/settle.ts";
 import { sleepOnTimer } from "../../support/sleep-on-timer.ts";
 
 /** A simulated process. After a crash none of its code runs again, but what it sent may still arrive. */
@@ -178,9 +179,4 @@ export class Schedule {
     this.#nextDueMs = dueMs;
     return true;
   }
-}
-
-/** Lets promises settle: one round of the event loop runs all their reactions. */
-function settle(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }
