@@ -5,7 +5,7 @@ import { checkGrpcToken, grpcToken, type TokenVerdict } from "./grpc-token.ts";
 export interface GrpcAccessOptions {
   /** The secret that callers must know. */
   readonly token: string;
-  /** Lets every call through, and only counts those that would be refused. */
+  /** Admits every call, and only counts those that would be rejected. */
   readonly transitioning: boolean;
 }
 
@@ -14,22 +14,22 @@ interface GrpcAccessDeps {
   readonly metrics: Metrics;
 }
 
-/** Decides which gRPC calls may go on. */
+/** Authenticates gRPC calls. */
 export interface GrpcAccess {
-  /** Whether everyone may call the service with this full name. */
-  isOpen(service: string): boolean;
-  /** Takes the header `authorization` of a call. Returns the error with which the call ends, or undefined if it may go on. */
+  /** Whether the service with this full name needs no authentication. */
+  isPublic(service: string): boolean;
+  /** Checks a call's `authorization` header. Returns the error that ends the call, or undefined if it is admitted. */
   refusalOf(authorization: string | undefined): CodedError | undefined;
-  /** A new token for relaying a call that was admitted, whose own may have expired in a queue. Undefined if admission proves nothing. */
+  /** A fresh token for relaying an admitted call, whose own may have expired in a queue. Undefined while authentication is not enforced. */
   tokenToRelay(): string | undefined;
 }
 
-/** Load balancers and service managers ask for a node's health, and have no token. */
-const openService = "grpc.health.v1.Health";
+/** Load balancers and service managers run health checks without a token. */
+const publicService = "grpc.health.v1.Health";
 
 const statusOf = { missing: "unauthenticated", wrong: "denied" } as const;
 
-/** Admits callers that prove to know the cluster's token. Counts them under the names of Gitaly's metrics. */
+/** Admits callers that prove knowledge of the cluster's token. Counts the results under Gitaly's metric names. */
 export function createGrpcAccess({ token, transitioning }: GrpcAccessOptions, { clock, metrics }: GrpcAccessDeps): GrpcAccess {
   const checked = metrics.counter("gitaly_authentications_total", "Calls by authentication result.", ["enforced", "status"]);
   const errors = metrics.counter("gitaly_authentication_errors_total", "Calls that failed authentication.", ["version", "error"]);
@@ -39,7 +39,7 @@ export function createGrpcAccess({ token, transitioning }: GrpcAccessOptions, { 
     if (verdict.kind === "wrong") errors.add(1, { version: verdict.version, error: verdict.reason });
   };
   return {
-    isOpen: (service) => service === openService,
+    isPublic: (service) => service === publicService,
     tokenToRelay: () => (transitioning ? undefined : grpcToken(token, clock.now())),
     refusalOf: (authorization) => {
       const verdict = checkGrpcToken(authorization, token, clock.now());

@@ -1,15 +1,15 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 
-/** A token counts for this long before and after the second in which it was made. */
+/** A token is valid for this long before and after its timestamp. */
 const toleranceMs = 30_000;
 
-/** What a call's token proves. `reason` is in Gitaly's words. */
+/** The result of verifying a token. `reason` uses Gitaly's wording. */
 export type TokenVerdict =
   | { readonly kind: "right" }
   | { readonly kind: "missing" }
   | { readonly kind: "wrong"; readonly version: string; readonly reason: string };
 
-/** Makes the value of the header `authorization` for a call that starts now, in version 2 of Gitaly's format. */
+/** Creates the `authorization` header value for a call that starts now, in Gitaly's v2 format. */
 export function grpcToken(secret: string, nowMs: number): string {
   const seconds = String(Math.floor(nowMs / 1000));
   return `Bearer v2.${sign(secret, seconds).toString("hex")}.${seconds}`;
@@ -19,15 +19,15 @@ export function grpcToken(secret: string, nowMs: number): string {
 export function checkGrpcToken(authorization: string | undefined, secret: string, nowMs: number): TokenVerdict {
   const [, version, signature = "", message = ""] = /^bearer ([^.]*)\.((?:[\da-f]{2})*)\.(.*)$/i.exec(authorization ?? "") ?? [];
   if (version === undefined) return { kind: "missing" };
-  const wrong = (reason: string): TokenVerdict => ({ kind: "wrong", version: version === "v2" ? version : "other", reason });
-  if (version !== "v2") return wrong("invalid token version");
+  const invalid = (reason: string): TokenVerdict => ({ kind: "wrong", version: version === "v2" ? version : "other", reason });
+  if (version !== "v2") return invalid("invalid token version");
   const given = Buffer.from(signature, "hex");
   const expected = sign(secret, message);
-  if (given.length !== expected.length || !timingSafeEqual(given, expected)) return wrong("wrong hmac signature");
-  if (!/^\d{1,15}$/.test(message)) return wrong("cannot parse timestamp");
+  if (given.length !== expected.length || !timingSafeEqual(given, expected)) return invalid("wrong hmac signature");
+  if (!/^\d{1,15}$/.test(message)) return invalid("cannot parse timestamp");
   const ageMs = nowMs - Number(message) * 1000;
-  if (ageMs > toleranceMs) return wrong("token has expired");
-  if (ageMs < -toleranceMs) return wrong("token's validity window is in future");
+  if (ageMs > toleranceMs) return invalid("token has expired");
+  if (ageMs < -toleranceMs) return invalid("token's validity window is in future");
   return { kind: "right" };
 }
 

@@ -2,7 +2,7 @@ import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, networkOf } from "../base/index.ts";
 
 const windowMs = 60_000;
-/** Wrong passwords in a minute from one address, for one user and for all of them. */
+/** Maximum failed attempts per minute from one address: for one user, and for all users. */
 const maxPerUser = 10;
 const maxPerAddress = 100;
 
@@ -11,29 +11,29 @@ interface Window {
   count: number;
 }
 
-/** Limits how often somebody may try a password that is not known to be right. */
-export class Attempts {
-  readonly #perUser: Windows;
-  readonly #perAddress: Windows;
+/** Rate-limits attempts with passwords that are not known to be valid. */
+export class LoginLimiter {
+  readonly #perUser: FixedWindowLimiter;
+  readonly #perAddress: FixedWindowLimiter;
 
   constructor(clock: Clock) {
-    this.#perUser = new Windows(maxPerUser, clock);
-    this.#perAddress = new Windows(maxPerAddress, clock);
+    this.#perUser = new FixedWindowLimiter(maxPerUser, clock);
+    this.#perAddress = new FixedWindowLimiter(maxPerAddress, clock);
   }
 
-  /** Counts an attempt as a wrong one. The result takes it back. Errors: `limit_exceeded`. */
+  /** Counts an attempt as failed. The returned function refunds it. Errors: `limit_exceeded`. */
   count(user: string, address: string): () => void {
     const network = networkOf(address) ?? address;
-    // A user who must wait does not use up what others at the address may try.
-    const takeBack = [this.#perUser.count(JSON.stringify([network, user])), this.#perAddress.count(network)];
+    // Per user first, so that a blocked user does not use up the address's budget.
+    const refunds = [this.#perUser.count(JSON.stringify([network, user])), this.#perAddress.count(network)];
     return () => {
-      for (const undo of takeBack) undo();
+      for (const undo of refunds) undo();
     };
   }
 }
 
-/** Limits how often something may happen in a minute, for each of many keys. */
-class Windows {
+/** A rate limiter with a fixed one-minute window per key. */
+class FixedWindowLimiter {
   readonly #limit: number;
   readonly #clock: Clock;
   readonly #windows = new LRUCache<string, Window>({ max: 10_000 });

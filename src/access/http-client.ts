@@ -1,37 +1,37 @@
 import { abortable, CodedError, readWholeBody, sendHttpRequest } from "../base/index.ts";
 import { secureContextOf } from "../network/index.ts";
 
-/** The answer to a POST. */
-export interface HttpAnswer {
+/** The response to a POST. */
+export interface HttpPostResponse {
   readonly status: number;
   readonly body: string;
 }
 
-/** How to reach a server other than by its URL alone. */
+/** Connection options beyond the URL. */
 export interface HttpRoute {
-  /** Certificates, in PEM, of those who may vouch for the server. Default: those whom the system trusts. */
+  /** Trusted CA certificates, in PEM. Default: the system's CAs. */
   readonly ca?: string;
   /** The Unix socket on which the server listens. */
   readonly socketPath?: string;
 }
 
-/** Sends JSON to a URL. Follows no redirect. Rejects if `signal` aborts, or if the answer is longer than 64 KiB. */
+/** Posts JSON to a URL. Follows no redirect. Rejects if `signal` aborts, or if the response is larger than 64 KiB. */
 export type HttpPost = (
   url: URL,
   body: string,
   headers: Readonly<Record<string, string>>,
   signal: AbortSignal,
   route?: HttpRoute,
-) => Promise<HttpAnswer>;
+) => Promise<HttpPostResponse>;
 
-/** A GET that is under way. */
+/** A GET in progress. */
 export interface HttpDownload {
-  /** `sizeBytes` is undefined if the server does not say it. */
-  readonly answer: Promise<{ readonly status: number; readonly sizeBytes: number | undefined; readonly body: AsyncIterable<Uint8Array> }>;
+  /** `sizeBytes` is undefined if the server sends no `Content-Length`. */
+  readonly response: Promise<{ readonly status: number; readonly sizeBytes: number | undefined; readonly body: AsyncIterable<Uint8Array> }>;
   close(): void;
 }
 
-/** Asks for an answer of any size. Follows no redirect. Closes the connection if `signal` aborts. */
+/** Starts a GET with a response of any size. Follows no redirect. Closes the connection if `signal` aborts. */
 export type StartDownload = (url: URL, headers: Readonly<Record<string, string>>, signal: AbortSignal, route?: HttpRoute) => HttpDownload;
 
 const maxAnswerBytes = 65_536;
@@ -46,11 +46,11 @@ export const postJson: HttpPost = async (url, body, headers, signal, route) => {
 
 export const startDownload: StartDownload = (url, headers, signal, route) => {
   const { response, close } = send(url, { method: "GET", headers }, signal, route);
-  const answer = response.then((body) => {
+  const download = response.then((body) => {
     const length = body.headers["content-length"];
     return { status: body.statusCode ?? 0, sizeBytes: length === undefined ? undefined : Number(length), body };
   });
-  return { answer, close };
+  return { response: download, close };
 };
 
 interface Message {

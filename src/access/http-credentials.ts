@@ -4,15 +4,17 @@ export interface Credentials {
   readonly password: string;
 }
 
-/** The name that somebody gave with a token. Some people give the token for both, and names are stored and shown in many places. */
-export function nameBeside({ user, password }: Credentials): string {
+/**
+ * The user name sent with a token. "" if it is the token itself, as some clients send it, because names are stored and displayed widely.
+ */
+export function tokenUserName({ user, password }: Credentials): string {
   return user === password ? "" : user;
 }
 
 const scheme = /^basic +([A-Za-z0-9+/=_-]+)$/i;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Reads an `Authorization` header with Basic credentials. Undefined if there are none, or if they are malformed. Nothing has checked them. */
+/** Parses an `Authorization` header with Basic credentials, without verifying them. Undefined if they are missing or malformed. */
 export function readCredentials(authorization: string | undefined): Credentials | undefined {
   const encoded = scheme.exec(authorization?.trim() ?? "")?.[1];
   if (encoded === undefined) return undefined;

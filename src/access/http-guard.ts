@@ -1,39 +1,39 @@
 import type { RepositoryName } from "../base/index.ts";
 import type { Credentials } from "./http-credentials.ts";
 
-/** What a request wants to do. */
+/** The operation to authorize. */
 export interface Operation {
   readonly access: "read" | "write";
   /** Undefined if the request is about the node itself. */
   readonly repository?: RepositoryName;
 }
 
-/** The sender of a request that was let in. */
-export interface Visitor {
-  /** "" if it did not say. Without a guard, nothing has checked the name. */
+/** The sender of an admitted request. */
+export interface Principal {
+  /** "" if anonymous. Without an authenticator, the name is unverified. */
   readonly user: string;
-  /** The network address from which the sender reached the first node; "" if it has gone. */
+  /** The client's network address as the first node saw it; "" if it has disconnected. */
   readonly address: string;
-  /** The largest pack that the visitor may push. Undefined: what the node takes. */
+  /** The largest pack that the principal may push. Undefined: the node's limit. */
   readonly maxPackBytes?: number;
-  /** The id of the only repository that the visitor may open. Undefined: any. */
+  /** The id of the only repository that the principal may open. Undefined: any. */
   readonly repositoryId?: string;
 }
 
-/** A request whose sender shows no token for a repository. */
-export interface HttpQuestion extends Operation {
-  /** The user whom a key of SSH has proved. Such a request has no credentials. */
+/** A request without a repository token. */
+export interface AuthRequest extends Operation {
+  /** The user authenticated by an SSH key. Such a request has no credentials. */
   readonly sshUser?: string;
   readonly credentials: Credentials | undefined;
-  /** The network address of the sender; "" if it has gone. */
+  /** The client's network address; "" if it has disconnected. */
   readonly address: string;
 }
 
-/** Knows who may do what. */
-export interface HttpGuard {
+/** Authenticates and authorizes requests. */
+export interface HttpAuthenticator {
   /**
-   * Returns who the sender is, or refuses the request. Errors: `unauthenticated`, `permission_denied`, `limit_exceeded` after too many wrong
-   * passwords, `node_unavailable` if nobody can decide now.
+   * Returns the sender's identity, or rejects the request. Errors: `unauthenticated`, `permission_denied`, `limit_exceeded` after too many
+   * failed attempts, `node_unavailable` if no decision is possible now.
    */
-  admit(question: HttpQuestion, signal: AbortSignal): Promise<Pick<Visitor, "user" | "maxPackBytes">>;
+  admit(request: AuthRequest, signal: AbortSignal): Promise<Pick<Principal, "user" | "maxPackBytes">>;
 }

@@ -6,26 +6,26 @@ import type { Logger } from "../observability/index.ts";
 export interface PasswordList {
   /** The bcrypt hash of each user's password. */
   readonly hashes: ReadonlyMap<string, string>;
-  /** The lines that let nobody in, by number from 1. */
+  /** The 1-based numbers of invalid lines. */
   readonly badLines: readonly number[];
 }
 
 const maxFileBytes = 16 * 1024 * 1024;
-/** The file is looked at again after this time. */
-const lookAgainMs = 1000;
-/** File systems store times in steps of up to two seconds, so a second change within one step may not show. */
+/** How often the file is checked for changes. */
+const recheckMs = 1000;
+/** File timestamps have a granularity of up to two seconds, so a second change within that time may go unnoticed. */
 const settledMs = 2500;
-/** A higher cost than 16 takes some seconds for each password. */
-const line = /^([^:\p{Cc}]{1,255}):(\$2[aby]\$(?:0[4-9]|1[0-6])\$[./A-Za-z0-9]{53})(?::.*)?$/u;
+/** A bcrypt cost above 16 takes several seconds per password. */
+const linePattern = /^([^:\p{Cc}]{1,255}):(\$2[aby]\$(?:0[4-9]|1[0-6])\$[./A-Za-z0-9]{53})(?::.*)?$/u;
 
-/** Parses lines of `USER:HASH`. Empty lines and lines that begin with `#` mean nothing. If a user has two lines, the first one counts. */
+/** Parses `USER:HASH` lines. Empty lines and lines that start with `#` are ignored. If a user has two lines, the first one applies. */
 export function parsePasswords(text: string): PasswordList {
   const hashes = new Map<string, string>();
   const badLines: number[] = [];
   for (const [index, raw] of text.split("\n").entries()) {
     const entry = raw.trimEnd();
     if (entry === "" || entry.startsWith("#")) continue;
-    const [, user, hash] = line.exec(entry) ?? [];
+    const [, user, hash] = linePattern.exec(entry) ?? [];
     if (user === undefined || hash === undefined) badLines.push(index + 1);
     else if (!hashes.has(user)) hashes.set(user, hash);
   }
@@ -44,15 +44,15 @@ export async function readPasswords(path: string): Promise<PasswordList> {
   }
 }
 
-/** A password file that is read again after each change. */
+/** A password file that is reloaded when it changes. */
 export class PasswordFile {
   readonly #path: string;
   readonly #deps: { readonly clock: Clock; readonly logger: Logger };
   #list: PasswordList = { hashes: new Map(), badLines: [] };
   #stamp = "";
   #isSettled = false;
-  #lookedAtMs = Number.NEGATIVE_INFINITY;
-  #looking: Promise<void> | undefined;
+  #checkedAtMs = Number.NEGATIVE_INFINITY;
+  #reloading: Promise<void> | undefined;
 
   private constructor(path: string, deps: { readonly clock: Clock; readonly logger: Logger }) {
     this.#path = path;
@@ -62,27 +62,27 @@ export class PasswordFile {
   /** Errors: `bad_config` if the file cannot be read. */
   static async open(path: string, deps: { readonly clock: Clock; readonly logger: Logger }): Promise<PasswordFile> {
     const file = new PasswordFile(path, deps);
-    await file.#look();
+    await file.#reloadIfChanged();
     return file;
   }
 
-  /** The hash of a user's password, as the file has it now or had it a second ago. If the file cannot be read, the last content counts. */
+  /** A user's password hash, at most a second stale. If the file cannot be read, its last content applies. */
   async hashOf(user: string): Promise<string | undefined> {
     const { clock, logger } = this.#deps;
-    if (clock.monotonic() - this.#lookedAtMs >= lookAgainMs) {
-      this.#looking ??= this.#look()
+    if (clock.monotonic() - this.#checkedAtMs >= recheckMs) {
+      this.#reloading ??= this.#reloadIfChanged()
         .catch((error: unknown) => logger.error("the password file cannot be read, so its last contents stay in use", { error }))
         .finally(() => {
-          this.#looking = undefined;
+          this.#reloading = undefined;
         });
-      await this.#looking;
+      await this.#reloading;
     }
     return this.#list.hashes.get(user);
   }
 
-  async #look(): Promise<void> {
+  async #reloadIfChanged(): Promise<void> {
     const { clock, logger } = this.#deps;
-    this.#lookedAtMs = clock.monotonic();
+    this.#checkedAtMs = clock.monotonic();
     const stats = await stat(this.#path, { bigint: true }).catch(() => undefined);
     const stamp = stats === undefined ? "" : [stats.dev, stats.ino, stats.size, stats.mtimeNs, stats.ctimeNs].join(":");
     const isSame = stats !== undefined && stamp === this.#stamp;

@@ -3,21 +3,21 @@ import { type Clock, CodedError } from "../base/index.ts";
 
 /** What a token allows. */
 export interface RepositoryGrant {
-  /** The only repository that it opens. */
+  /** The only repository that it grants access to. */
   readonly repositoryId: string;
   readonly write: boolean;
   /** Milliseconds since 1970, in whole seconds. */
   readonly expiresAtMs: number;
 }
 
-/** The start of every token, so that programs that look for leaked secrets can recognise it. */
+/** The prefix of every token, so that secret scanners can recognise it. */
 const prefix = "gitaly-token-1.";
-/** Prefix, access, end in seconds, repository, signature. All characters may stand in a URL. */
-const shape = /^(gitaly-token-1\.([rw])\.([1-9]\d{0,11})\.([\w-]{1,64}))\.([\w-]{43})$/;
-/** How far the clocks of two nodes may be apart. */
+/** Prefix, access, expiry in seconds, repository id, signature. All characters are URL-safe. */
+const tokenPattern = /^(gitaly-token-1\.([rw])\.([1-9]\d{0,11})\.([\w-]{1,64}))\.([\w-]{43})$/;
+/** Maximum clock skew between nodes. */
 const clockToleranceMs = 60_000;
 
-/** Makes and checks the tokens for single repositories. Every node with the same keys accepts them, without asking another one. */
+/** Issues and verifies repository-scoped tokens. Any node with the same keys verifies them locally. */
 export class RepositoryTokens {
   readonly #keys: readonly string[];
   readonly #clock: Clock;
@@ -41,13 +41,13 @@ export class RepositoryTokens {
     return `${text}.${sign(text, key)}`;
   }
 
-  /** Reads a password that may be a token. Undefined if it is none. Errors: `unauthenticated` for an invalid or expired token. */
+  /** Verifies a password that may be a token. Undefined if it is not a token. Errors: `unauthenticated` for an invalid or expired token. */
   read(password: string): RepositoryGrant | undefined {
     if (!password.startsWith(prefix)) return undefined;
-    const [, text = "", access, seconds, repositoryId = "", signature = ""] = shape.exec(password) ?? [];
-    // All keys are tried, so that the time does not tell which one fits.
-    const fitting = this.#keys.filter((key) => signature !== "" && timingSafeEqual(Buffer.from(signature), Buffer.from(sign(text, key))));
-    if (fitting.length === 0) throw new CodedError("unauthenticated", "this token is not valid, or was revoked");
+    const [, text = "", access, seconds, repositoryId = "", signature = ""] = tokenPattern.exec(password) ?? [];
+    // All keys are tried, so that timing does not reveal which one matches.
+    const matching = this.#keys.filter((key) => signature !== "" && timingSafeEqual(Buffer.from(signature), Buffer.from(sign(text, key))));
+    if (matching.length === 0) throw new CodedError("unauthenticated", "this token is not valid, or was revoked");
     const expiresAtMs = Number(seconds) * 1000;
     if (this.#clock.now() > expiresAtMs + clockToleranceMs) throw new CodedError("unauthenticated", "this token has expired");
     return { repositoryId, write: access === "w", expiresAtMs };

@@ -3,9 +3,9 @@ import { isIP } from "node:net";
 import { CodedError } from "../base/index.ts";
 
 /**
- * Refuses a request that a browser sends for a page of another site. The owner of a name can let it lead to this node after a browser has loaded
- * a page from there. The browser then takes the node for a part of that site, and the name in `Host` is all that shows it. `names` are the host
- * names of the node; undefined means any. Errors: `permission_denied`.
+ * Rejects cross-site browser requests, including DNS rebinding: a site's owner can point its name at this node after a browser has loaded a
+ * page from it. The browser then treats the node as same-origin, and only the `Host` header reveals it. `names` are the node's host names;
+ * undefined allows any. Errors: `permission_denied`.
  */
 export function checkSite({ host, origin }: IncomingHttpHeaders, names: ReadonlySet<string> | undefined): void {
   // Every browser sends the header.
@@ -20,7 +20,7 @@ export function checkSite({ host, origin }: IncomingHttpHeaders, names: Readonly
   }
 }
 
-/** The name or the address in a `Host` header, as it is compared. "" if it is malformed. */
+/** The normalized name or address in a `Host` header. "" if it is malformed. */
 function hostName(host: string): string {
   const [, address, name = ""] = /^(?:\[([\da-f:.]+)\]|([^:[\]]+?)\.?)(?::\d{0,5})?$/i.exec(host) ?? [];
   return (address ?? name).toLowerCase();

@@ -3,19 +3,19 @@ import { LRUCache } from "lru-cache";
 import { z } from "zod";
 import { type Clock, CodedError, parseJson, type Random, Semaphore, SingleFlight, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { Attempts } from "./http-attempts.ts";
+import { LoginLimiter } from "./http-attempts.ts";
 import type { HttpPost } from "./http-client.ts";
 import type { Credentials } from "./http-credentials.ts";
-import type { HttpGuard, HttpQuestion, Visitor } from "./http-guard.ts";
+import type { AuthRequest, HttpAuthenticator, Principal } from "./http-guard.ts";
 import { webhookSignature } from "./webhook-signature.ts";
 
 export interface WebhookOptions {
   readonly url: string;
-  /** Signs the questions. Undefined: they are not signed. */
+  /** Signs the requests. Undefined: they are not signed. */
   readonly secret: string | undefined;
-  /** The webhook has to answer within this time. */
+  /** Timeout of a webhook request. */
   readonly timeoutMs: number;
-  /** While the webhook does not answer, people go on reading what it let them read within this time. 0: nobody does. */
+  /** While the webhook is unavailable, reads that it allowed within this time stay allowed. 0 disables this. */
   readonly graceMs: number;
 }
 
@@ -26,122 +26,124 @@ interface WebhookDeps {
   readonly post: HttpPost;
 }
 
-/** Whom the webhook lets in. */
-type Guest = Pick<Visitor, "user" | "maxPackBytes">;
+/** The identity that the webhook admits. */
+type Identity = Pick<Principal, "user" | "maxPackBytes">;
 
-/** A yes of the webhook. */
+/** A cached "allow" response. */
 interface Permission {
-  readonly guest: Guest;
-  readonly givenMs: number;
-  /** Until then, the webhook is not asked again. */
+  readonly identity: Identity;
+  readonly grantedAtMs: number;
+  /** Until then, the webhook is not called again. */
   freshUntilMs: number;
 }
 
-/** A password that the webhook is being asked about. */
-interface Guess {
-  readonly takeBack: () => void;
-  questions: number;
+/** A password with webhook requests in flight. */
+interface PendingAttempt {
+  readonly refund: () => void;
+  inFlight: number;
   isWrong: boolean;
 }
 
-/** Git sends two to four requests for one clone or push, and the webhook is asked once for all of them. */
+/** Git sends two to four requests per clone or push, and the webhook is called once for all of them. */
 const freshMs = 10_000;
-/** Questions that run at once, and that wait. */
-const maxQuestions = 64;
+/** Maximum running and queued webhook requests. */
+const maxConcurrent = 64;
 const maxWaiting = 1000;
 
-const line = (maxLength: number) => z.string().transform((text) => text.replace(/\p{Cc}+/gu, " ").slice(0, maxLength));
-const answerSchema = z.object({
+const singleLine = (maxLength: number) => z.string().transform((text) => text.replace(/\p{Cc}+/gu, " ").slice(0, maxLength));
+const responseSchema = z.object({
   version: z.literal(1),
   result: z.enum(["allow", "refuse", "authenticate"]),
-  message: line(1000).optional(),
-  user: line(200).optional(),
+  message: singleLine(1000).optional(),
+  user: singleLine(200).optional(),
   max_push_bytes: z.int().positive().optional(),
 });
-type Answer = z.infer<typeof answerSchema>;
+type WebhookResponse = z.infer<typeof responseSchema>;
 
-/** Asks another program who may do what. Nobody may do anything while it does not answer, but for reads within the configured time. */
-export class Webhook implements HttpGuard {
+/**
+ * Delegates authentication and authorization to a webhook. Fails closed while it is unavailable, except for reads within the grace period.
+ */
+export class Webhook implements HttpAuthenticator {
   readonly #options: WebhookOptions;
   readonly #deps: WebhookDeps;
   readonly #key: Uint8Array;
   readonly #permissions = new LRUCache<string, Permission>({ max: 50_000 });
-  readonly #running = new SingleFlight<Answer>();
-  readonly #places = new Semaphore(maxQuestions, maxWaiting);
-  readonly #attempts: Attempts;
-  readonly #guesses = new Map<string, Guess>();
+  readonly #running = new SingleFlight<WebhookResponse>();
+  readonly #permits = new Semaphore(maxConcurrent, maxWaiting);
+  readonly #loginLimiter: LoginLimiter;
+  readonly #pendingAttempts = new Map<string, PendingAttempt>();
 
   constructor(options: WebhookOptions, deps: WebhookDeps) {
     this.#options = options;
     this.#deps = deps;
     this.#key = deps.random.bytes(32);
-    this.#attempts = new Attempts(deps.clock);
+    this.#loginLimiter = new LoginLimiter(deps.clock);
   }
 
-  async admit(question: HttpQuestion, signal: AbortSignal): Promise<Guest> {
+  async admit(request: AuthRequest, signal: AbortSignal): Promise<Identity> {
     const { clock } = this.#deps;
-    const body = JSON.stringify(questionOf(question));
+    const body = JSON.stringify(requestBodyOf(request));
     const key = this.#digest(body);
     const permission = this.#permissions.get(key);
-    if (permission && clock.monotonic() < permission.freshUntilMs) return permission.guest;
-    let answer: Answer;
+    if (permission && clock.monotonic() < permission.freshUntilMs) return permission.identity;
+    let response: WebhookResponse;
     try {
-      answer = await this.#running.run(key, signal, (shared) => this.#ask(question, body, permission !== undefined, shared));
+      response = await this.#running.run(key, signal, (shared) => this.#callWebhook(request, body, permission !== undefined, shared));
     } catch (error) {
       if (signal.aborted || CodedError.is(error, "limit_exceeded")) throw error;
-      return this.#withoutAnswer(question, permission, error);
+      return this.#admitDuringOutage(request, permission, error);
     }
-    if (answer.result !== "allow") this.#permissions.delete(key);
-    const guest = admitted(question, answer);
+    if (response.result !== "allow") this.#permissions.delete(key);
+    const identity = admittedIdentity(request, response);
     const nowMs = clock.monotonic();
-    this.#permissions.set(key, { guest, givenMs: nowMs, freshUntilMs: nowMs + freshMs });
-    return guest;
+    this.#permissions.set(key, { identity, grantedAtMs: nowMs, freshUntilMs: nowMs + freshMs });
+    return identity;
   }
 
-  /** `isKnown`: the webhook has let the person in before, so nobody guesses. */
-  async #ask({ credentials, address }: HttpQuestion, body: string, isKnown: boolean, signal: AbortSignal): Promise<Answer> {
+  /** `isKnown`: the webhook has allowed this request before, so it does not count as a login attempt. */
+  async #callWebhook({ credentials, address }: AuthRequest, body: string, isKnown: boolean, signal: AbortSignal): Promise<WebhookResponse> {
     const { clock, post } = this.#deps;
     const { url, secret, timeoutMs } = this.#options;
-    const answered = credentials && !isKnown ? this.#guess(credentials, address) : undefined;
+    const endAttempt = credentials && !isKnown ? this.#beginAttempt(credentials, address) : undefined;
     let isWrong = false;
     try {
       using deadline = startDeadline(clock, timeoutMs, signal);
-      using _place = await this.#places.acquire(deadline.signal);
-      const answer = readAnswer(await post(new URL(url), body, webhookSignature(body, secret, clock.now()), deadline.signal));
-      isWrong = answer.result === "authenticate";
-      return answer;
+      using _permit = await this.#permits.acquire(deadline.signal);
+      const response = parseResponse(await post(new URL(url), body, webhookSignature(body, secret, clock.now()), deadline.signal));
+      isWrong = response.result === "authenticate";
+      return response;
     } finally {
-      answered?.(isWrong);
+      endAttempt?.(isWrong);
     }
   }
 
   /**
-   * Counts a password as wrong until the webhook has answered. Programs clone many repositories at once, and the same password for all of them is
-   * one attempt.
+   * Counts a password as a failed attempt until the webhook has responded. Clients clone many repositories at once, so concurrent requests
+   * with the same password are one attempt.
    */
-  #guess({ user, password }: Credentials, address: string): (isWrong: boolean) => void {
+  #beginAttempt({ user, password }: Credentials, address: string): (isWrong: boolean) => void {
     const key = this.#digest(JSON.stringify([user, password, address]));
-    const guess = this.#guesses.get(key) ?? { takeBack: this.#attempts.count(user, address), questions: 0, isWrong: false };
-    this.#guesses.set(key, guess);
-    guess.questions++;
+    const attempt = this.#pendingAttempts.get(key) ?? { refund: this.#loginLimiter.count(user, address), inFlight: 0, isWrong: false };
+    this.#pendingAttempts.set(key, attempt);
+    attempt.inFlight++;
     return (isWrong) => {
-      guess.questions--;
-      guess.isWrong ||= isWrong;
-      if (guess.questions > 0) return;
-      this.#guesses.delete(key);
-      if (!guess.isWrong) guess.takeBack();
+      attempt.inFlight--;
+      attempt.isWrong ||= isWrong;
+      if (attempt.inFlight > 0) return;
+      this.#pendingAttempts.delete(key);
+      if (!attempt.isWrong) attempt.refund();
     };
   }
 
-  /** No password stays in memory. */
+  /** Keeps plaintext passwords out of the caches. */
   #digest(text: string): string {
     return createHmac("sha256", this.#key).update(text).digest("base64");
   }
 
-  #withoutAnswer({ access, repository }: HttpQuestion, permission: Permission | undefined, error: unknown): Guest {
+  #admitDuringOutage({ access, repository }: AuthRequest, permission: Permission | undefined, error: unknown): Identity {
     const { clock, logger } = this.#deps;
     const nowMs = clock.monotonic();
-    const goesOn = access === "read" && permission !== undefined && nowMs - permission.givenMs < this.#options.graceMs;
+    const goesOn = access === "read" && permission !== undefined && nowMs - permission.grantedAtMs < this.#options.graceMs;
     logger.warn("the authorization webhook does not respond", { error, access, ...repository, goesOn });
     if (!goesOn) {
       const message = `the server cannot check who may ${access === "read" ? "read" : "push"} here; try again later`;
@@ -149,12 +151,12 @@ export class Webhook implements HttpGuard {
     }
     // The next requests of the same clone do not wait for the webhook again.
     permission.freshUntilMs = nowMs + freshMs;
-    return permission.guest;
+    return permission.identity;
   }
 }
 
-/** What the webhook gets. Fields are added, never renamed. */
-function questionOf({ access, repository, credentials, address, sshUser }: HttpQuestion) {
+/** The webhook's request body. Fields are added, never renamed. */
+function requestBodyOf({ access, repository, credentials, address, sshUser }: AuthRequest) {
   return {
     version: 1,
     access,
@@ -165,25 +167,25 @@ function questionOf({ access, repository, credentials, address, sshUser }: HttpQ
   };
 }
 
-function readAnswer({ status, body }: Awaited<ReturnType<HttpPost>>): Answer {
+function parseResponse({ status, body }: Awaited<ReturnType<HttpPost>>): WebhookResponse {
   if (status !== 200) throw new CodedError("protocol_error", "the webhook returned a status other than 200", { status });
   const json = parseJson(body);
   if (json === undefined) throw new CodedError("protocol_error", "the webhook's response is not JSON");
-  const answer = answerSchema.safeParse(json);
-  if (answer.success) return answer.data;
+  const parsed = responseSchema.safeParse(json);
+  if (parsed.success) return parsed.data;
   throw new CodedError("protocol_error", "the webhook's response does not match the documented schema", {
-    fields: answer.error.issues.map(({ path }) => path.join(".")),
+    fields: parsed.error.issues.map(({ path }) => path.join(".")),
   });
 }
 
-/** Who is let in. Errors: those of `HttpGuard.admit`. */
-function admitted(
-  { credentials, sshUser }: HttpQuestion,
-  { result, message, user = sshUser ?? credentials?.user ?? "", max_push_bytes: maxPackBytes }: Answer,
-): Guest {
+/** The identity that the response admits. Errors: those of `HttpAuthenticator.admit`. */
+function admittedIdentity(
+  { credentials, sshUser }: AuthRequest,
+  { result, message, user = sshUser ?? credentials?.user ?? "", max_push_bytes: maxPackBytes }: WebhookResponse,
+): Identity {
   if (result === "allow") return { user, ...(maxPackBytes !== undefined && { maxPackBytes }) };
   if (sshUser !== undefined) throw new CodedError("permission_denied", message ?? "you may not do this");
-  // Git asks for a user and a password only after this status.
+  // Git prompts for credentials only after this status.
   if (result === "authenticate" || !credentials) {
     throw new CodedError(
       "unauthenticated",

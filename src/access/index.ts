@@ -2,16 +2,16 @@ export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
 export { grpcToken, secretInFile } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
 export {
-  type HttpAnswer,
   type HttpDownload,
   type HttpPost,
+  type HttpPostResponse,
   type HttpRoute,
   postJson,
   type StartDownload,
   startDownload,
 } from "./http-client.ts";
 export { readCredentials } from "./http-credentials.ts";
-export type { Operation, Visitor } from "./http-guard.ts";
+export type { Operation, Principal } from "./http-guard.ts";
 export { readPasswords } from "./http-password-file.ts";
 export { relayHeader } from "./http-relay-credentials.ts";
 export { RepositoryTokens } from "./http-repository-tokens.ts";

@@ -1,8 +1,7 @@
 import { createHmac } from "node:crypto";
 
 /**
- * The headers by which a webhook recognises the node's requests. The time is signed too, so that the webhook can refuse a request that somebody
- * recorded. Without a secret there are none.
+ * The signature headers of a webhook request; none without a secret. The timestamp is signed too, so that the webhook can reject replays.
  */
 export function webhookSignature(body: string, secret: string | undefined, nowMs: number): Readonly<Record<string, string>> {
   if (secret === undefined) return {};

@@ -1,8 +1,8 @@
 import { unlimitedRead } from "../policy/index.ts";
 import type { WebRequest, WebSite } from "../web/index.ts";
 import { assetPages } from "./layout/assets.ts";
-import { compressed } from "./layout/compressed.ts";
-import { failurePage } from "./layout/failure-page.tsx";
+import { compressResponse } from "./layout/compressed.ts";
+import { errorPage } from "./layout/failure-page.tsx";
 import type { LinkedRepository } from "./layout/page-url.ts";
 import { clusterPages } from "./node/cluster-pages.tsx";
 import { listPages } from "./node/list-pages.tsx";
@@ -18,30 +18,31 @@ const repositoryPages: Pages = { ...treePages, ...historyPages, ...ownersPages }
 /** The pages that show the cluster and its repositories in a browser. */
 export function createPages(deps: PagesDeps): WebSite {
   return {
-    find(method, path, ofRepository) {
+    find(method, path, hasRepository) {
       const [name = "", rest = ""] = /^([^/]*)\/?(.*)$/s.exec(path)?.slice(1) ?? [];
-      const page = pageNamed(ofRepository ? repositoryPages : nodePages, name, method);
+      const page = findPage(hasRepository ? repositoryPages : nodePages, name, method);
       if (page) {
-        const serve = async (request: WebRequest) => compressed(request, await page.serve(linked(request, deps.storageNames), rest, deps));
+        const serve = async (request: WebRequest) =>
+          compressResponse(request, await page.serve(withStorageLinks(request, deps.storageNames), rest, deps));
         return { ...page, serve };
       }
-      // Other parts of the node have addresses beside the pages, but not below a repository.
-      return ofRepository
-        ? { policy: unlimitedRead, serve: () => failurePage({ status: 404, message: "there is no such page" }) }
+      // Other handlers serve node-level URLs too, but none below a repository.
+      return hasRepository
+        ? { policy: unlimitedRead, serve: () => errorPage({ status: 404, message: "there is no such page" }) }
         : undefined;
     },
-    explain: failurePage,
+    errorResponse: errorPage,
   };
 }
 
-function pageNamed(pages: Pages, name: string, method: string): Page | undefined {
+function findPage(pages: Pages, name: string, method: string): Page | undefined {
   const page = Object.hasOwn(pages, name) ? pages[name] : undefined;
   const expected = page?.method ?? "GET";
   return method === expected || (method === "HEAD" && expected === "GET") ? page : undefined;
 }
 
-/** Lets the links of a page name the repository's storage if they must. */
-function linked(request: WebRequest, [first]: readonly string[]): WebRequest {
+/** Makes a page's links include the storage name, unless it is the first storage. */
+function withStorageLinks(request: WebRequest, [first]: readonly string[]): WebRequest {
   const { repository } = request;
   if (!repository || repository.storageName === first) return request;
   const named: LinkedRepository = { ...repository, namesStorage: true };

@@ -1,9 +1,8 @@
-import type { Clock, Late, MemoryBudget } from "../base/index.ts";
+import type { Clock, LateInit, MemoryBudget } from "../base/index.ts";
 import type { Repositories } from "../repository/index.ts";
 
-/** What the API is made from. */
 export interface ApiDeps {
-  readonly repositories: Late<Repositories>;
+  readonly repositories: LateInit<Repositories>;
   /** The first one needs no name in URLs. */
   readonly storageNames: readonly string[];
   readonly clock: Clock;

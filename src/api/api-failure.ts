@@ -1,6 +1,6 @@
 import { type Code, CodedError } from "../base/index.ts";
-import type { WebAnswer } from "../web/index.ts";
-import { jsonAnswer } from "./json-answer.ts";
+import type { WebResponse } from "../web/index.ts";
+import { jsonResponse } from "./json-answer.ts";
 
 /** The field `code` follows from the status alone, and released clients depend on that. */
 const codes: Readonly<Record<number, Code>> = {
@@ -18,30 +18,29 @@ const codes: Readonly<Record<number, Code>> = {
   504: "deadline_exceeded",
 };
 
-interface FailureOptions {
+interface ApiErrorOptions {
   /** The field `precise_code`. Default: the same as the field `code`. */
   readonly code?: Code;
-  /** Further fields of the answer, beside the message. */
+  /** Additional fields of the error response, beside the message. */
   readonly details?: Readonly<Record<string, unknown>>;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** A request that the API refuses. Its message and all its fields are in the answer. */
-export class ApiFailure extends CodedError {
+/** An API error. Its message and all its fields are sent to the client. */
+export class ApiError extends CodedError {
   readonly status: number;
-  readonly options: FailureOptions;
+  readonly options: ApiErrorOptions;
 
   /** `message` says what to do. */
-  constructor(status: number, message: string, options: FailureOptions = {}) {
+  constructor(status: number, message: string, options: ApiErrorOptions = {}) {
     super(options.code ?? codeOf(status), message, options.details);
     this.status = status;
     this.options = options;
   }
 
-  /** The answer to the request. */
-  get answer(): WebAnswer {
+  get response(): WebResponse {
     const { status, options, code, message } = this;
-    return jsonAnswer(
+    return jsonResponse(
       { error: { code: codeOf(status), precise_code: code, message, ...options.details } },
       { status, ...(options.headers && { headers: options.headers }) },
     );

@@ -1,97 +1,105 @@
 import { z } from "zod";
 import { MemoryBudget, startDeadline } from "../base/index.ts";
 import { openPolicy, unlimitedRead } from "../policy/index.ts";
-import type { WebAnswer, WebRequest, WebRoute, WebSite } from "../web/index.ts";
+import type { WebRequest, WebResponse, WebRoute, WebSite } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
-import { ApiFailure } from "./api-failure.ts";
+import { ApiError } from "./api-failure.ts";
 import { describeApi } from "./describe-api.ts";
-import { jsonAnswer } from "./json-answer.ts";
+import { jsonResponse } from "./json-answer.ts";
 import type { Operation } from "./operation.ts";
 import { operations } from "./operations.ts";
 import { apiUrl } from "./page.ts";
-import { checked, readBody } from "./request-body.ts";
-import { withTag } from "./with-tag.ts";
+import { readBody, validate } from "./request-body.ts";
+import { withEtag } from "./with-tag.ts";
 
 const noQuery = z.strictObject({});
-const addresses = operations.map(({ method, address }) => `${method} ${address}`);
-/** Git may need this long for a list. */
-const maxReadMs = 60_000;
+const addresses = operations.map(({ method, pathTemplate }) => `${method} ${pathTemplate}`);
+/** Timeout of reads that return JSON. Git may need this long for a list. */
+const readTimeoutMs = 60_000;
 
-interface OwnDeps extends ApiDeps {
+interface RouteDeps extends ApiDeps {
   readonly memory: MemoryBudget;
 }
 
 /** The JSON API: everything below `/REPOSITORY/-/api`, and its description at `/-/api/openapi.json`. */
 export function createApi(deps: ApiDeps): WebSite {
-  const own = { ...deps, memory: deps.memory ?? new MemoryBudget() };
+  const routeDeps = { ...deps, memory: deps.memory ?? new MemoryBudget() };
   return {
-    find(method, path, ofRepository) {
+    find(method, path, hasRepository) {
       const [, address = ""] = /^api(?:\/(.*))?$/s.exec(path) ?? [];
       if (path !== "api" && !path.startsWith("api/")) return undefined;
-      return ofRepository ? routeOf(method, address, own) : aboutNode(address);
+      return hasRepository ? routeOf(method, address, routeDeps) : nodeRoute(address);
     },
-    explain: async ({ status, code, message }) => new ApiFailure(status, message, { code }).answer,
+    errorResponse: async ({ status, code, message }) => new ApiError(status, message, { code }).response,
   };
 }
 
-/** Everybody may read what the API can do. */
-function aboutNode(address: string): WebRoute {
+/** The API description is public. */
+function nodeRoute(address: string): WebRoute {
   const serve = async (request: WebRequest) => {
-    if (address === "openapi.json") return withTag(request, jsonAnswer(describeApi("/{repository}/-/api")));
-    return new ApiFailure(404, "the API of a repository begins with /REPOSITORY/-/api; /-/api/openapi.json describes it").answer;
+    if (address === "openapi.json") return withEtag(request, jsonResponse(describeApi("/{repository}/-/api")));
+    return new ApiError(404, "the API of a repository begins with /REPOSITORY/-/api; /-/api/openapi.json describes it").response;
   };
   return { policy: openPolicy, serve };
 }
 
-function routeOf(method: string, address: string, deps: OwnDeps): WebRoute {
+function routeOf(method: string, address: string, deps: RouteDeps): WebRoute {
   const [, name = "", rest = ""] = /^([^/]*)\/?(.*)$/s.exec(address) ?? [];
   if (address === "openapi.json") {
     return {
       policy: unlimitedRead,
-      serve: async (request) => withTag(request, jsonAnswer(describeApi(apiUrl(repositoryOf(request), deps)))),
+      serve: async (request) => withEtag(request, jsonResponse(describeApi(apiUrl(repositoryOf(request), deps)))),
     };
   }
   if (address === "") {
     const index = async (request: WebRequest) =>
-      jsonAnswer({ description: `${apiUrl(repositoryOf(request), deps)}/openapi.json`, addresses });
+      jsonResponse({ description: `${apiUrl(repositoryOf(request), deps)}/openapi.json`, addresses });
     return { policy: unlimitedRead, serve: index };
   }
-  const there = operations.filter((operation) => isAt(operation, name, rest));
-  const found = there.find((operation) => operation.method === (method === "HEAD" ? "GET" : method));
-  if (!found) return { policy: unlimitedRead, serve: async () => whatExists(there).answer };
+  const matching = operations.filter((operation) => matchesPath(operation, name, rest));
+  const found = matching.find((operation) => operation.method === (method === "HEAD" ? "GET" : method));
+  if (!found) return { policy: unlimitedRead, serve: async () => noRouteError(matching).response };
   return { policy: found.policy, serve: (request) => run(found, request, rest, deps) };
 }
 
-/** Whether an operation has the address `/name/rest`. */
-function isAt({ address }: Operation, name: string, rest: string): boolean {
-  const [, first, ...parts] = address.split("/");
+/** Whether an operation's path matches `/name/rest`. */
+function matchesPath({ pathTemplate }: Operation, name: string, rest: string): boolean {
+  const [, first, ...parts] = pathTemplate.split("/");
   return first === name && parts.length > 0 === (rest !== "");
 }
 
-/** Says what a client can ask for in place of an address or a method that does not exist. */
-function whatExists(there: readonly Operation[]): ApiFailure {
-  if (there.length === 0) {
-    return new ApiFailure(404, "no such endpoint; these exist, and openapi.json describes them", { details: { addresses } });
+/** The 404 or 405 error, which lists the endpoints or methods that exist. */
+function noRouteError(matching: readonly Operation[]): ApiError {
+  if (matching.length === 0) {
+    return new ApiError(404, "no such endpoint; these exist, and openapi.json describes them", { details: { addresses } });
   }
-  const methods = there.map(({ method }) => method);
-  return new ApiFailure(405, "method not allowed for this endpoint", { details: { methods }, headers: { Allow: methods.join(", ") } });
+  const methods = matching.map(({ method }) => method);
+  return new ApiError(405, "method not allowed for this endpoint", { details: { methods }, headers: { Allow: methods.join(", ") } });
 }
 
-async function run(operation: Operation, request: WebRequest, rest: string, deps: OwnDeps): Promise<WebAnswer> {
+async function run(operation: Operation, request: WebRequest, rest: string, deps: RouteDeps): Promise<WebResponse> {
   using memory = deps.memory.reserve();
-  // A write has to end, and a file or a patch takes as long as its reader.
-  const mayTakeLong = operation.method !== "GET" || !operation.answers[200]?.schema;
-  using deadline = mayTakeLong ? undefined : startDeadline(deps.clock, maxReadMs, request.signal);
+  // No timeout for a write, which must finish, or for a file or patch, which streams at the client's pace.
+  const mayTakeLong = operation.method !== "GET" || !operation.responses[200]?.schema;
+  using deadline = mayTakeLong ? undefined : startDeadline(deps.clock, readTimeoutMs, request.signal);
   try {
-    const query = checked(operation.query ?? noQuery, Object.fromEntries(request.query));
+    const query = validate(operation.query ?? noQuery, Object.fromEntries(request.query));
     const body = operation.body && (await readBody(request, operation.body, memory));
-    const asked = { ...request, signal: deadline?.signal ?? request.signal, repository: repositoryOf(request), rest, query, body, memory };
-    const answer = await operation.serve(asked, deps);
-    return operation.method === "GET" ? withTag(request, answer) : answer;
+    const apiRequest = {
+      ...request,
+      signal: deadline?.signal ?? request.signal,
+      repository: repositoryOf(request),
+      rest,
+      query,
+      body,
+      memory,
+    };
+    const response = await operation.serve(apiRequest, deps);
+    return operation.method === "GET" ? withEtag(request, response) : response;
   } catch (error) {
-    if (error instanceof ApiFailure) return error.answer;
+    if (error instanceof ApiError) return error.response;
     if (!deadline?.signal.aborted || request.signal.aborted) throw error;
-    return new ApiFailure(504, "the request timed out; narrow it, for example to a subdirectory").answer;
+    return new ApiError(504, "the request timed out; narrow it, for example to a subdirectory").response;
   }
 }
 

@@ -5,15 +5,15 @@ import { operations } from "./operations.ts";
 /** A part of the document, as JSON. */
 type Json = Readonly<Record<string, unknown>>;
 
-/** What a part of an address means, with an example. */
-const partDocs: Readonly<Record<string, readonly [meaning: string, example: string]>> = {
+/** The description and an example of each path parameter. */
+const pathParameterDocs: Readonly<Record<string, readonly [meaning: string, example: string]>> = {
   revision: ["A branch, a tag, a commit's id, or `HEAD`. Suffixes such as `~2` work. Slashes in it are written as `%2F`.", "main"],
   path: ["A path in the repository. Slashes may be written as `%2F`.", "README.md"],
   range: ["A range, `A...B` or `A..B`, or a single revision.", "main~1...main"],
   name: ["The name, without `refs/heads/` or `refs/tags/`. Slashes may be written as `%2F`.", "fix/typo"],
 };
 
-const failureShape = z
+const errorSchema = z
   .object({
     error: z.looseObject({
       code: z.string().describe("The class of the error, which follows from the status. One of the codes in docs/reference/errors.md."),
@@ -23,72 +23,72 @@ const failureShape = z
   })
   .meta({ id: "Failure", description: "An error. Some errors have additional fields with details." });
 
-const about = `Reads and changes a repository without a clone.
+const apiDescription = `Reads and changes a repository without a clone.
 Lists have a \`Link\` header with the URL of the next page.
 Names and texts are bytes in git. Those that are not valid UTF-8 have them in base64 beside the text, in a field such as \`path_base64\`.
 A request can send that field instead of the text. In URLs, such bytes are percent-encoded, as in \`%FF\`.`;
 
-let operationsDescribed: Json | undefined;
+let cachedOperations: Json | undefined;
 
-/** Describes the API as an OpenAPI document. `url` is where the API of a repository begins; it may have `{repository}` in it. */
+/** Builds the OpenAPI document. `url` is the base URL of a repository's API; it may contain `{repository}`. */
 export function describeApi(url: string): Json {
   const variables = { repository: { default: "demo/app.git", description: "The repository's path." } };
   const license = { name: "Apache-2.0", identifier: "Apache-2.0" };
-  // This takes some milliseconds, so other calls should not wait for it again.
-  operationsDescribed ??= describeOperations();
+  // Cached, because it blocks the event loop for some milliseconds.
+  cachedOperations ??= describeOperations();
   return {
     openapi: "3.1.0",
-    info: { title: "gitaly-gossip repository API", version: "1", description: about, license },
+    info: { title: "gitaly-gossip repository API", version: "1", description: apiDescription, license },
     servers: [url.includes("{repository}") ? { url, variables } : { url }],
     security: [{}, { password: [] }],
-    ...operationsDescribed,
+    ...cachedOperations,
   };
 }
 
 function describeOperations(): Json {
   const schemas: Record<string, unknown> = {};
   const paths: Record<string, Record<string, unknown>> = {};
-  const failure = { description: "The request failed.", content: jsonOf(failureShape, schemas) };
+  const errorResponse = { description: "The request failed.", content: jsonContent(errorSchema, schemas) };
   for (const operation of operations) {
-    for (const address of addressesOf(operation)) {
-      const described = describe(operation, address, failure, schemas);
+    for (const address of pathsOf(operation)) {
+      const described = describe(operation, address, errorResponse, schemas);
       paths[address] = { ...paths[address], [operation.method.toLowerCase()]: described };
     }
   }
   return { paths, components: { schemas, securitySchemes: { password: { type: "http", scheme: "basic" } } } };
 }
 
-function addressesOf({ address, pathIsOptional }: Operation): readonly string[] {
-  return pathIsOptional ? [address.replace(/\/\{path\}$/, ""), address] : [address];
+function pathsOf({ pathTemplate, pathIsOptional }: Operation): readonly string[] {
+  return pathIsOptional ? [pathTemplate.replace(/\/\{path\}$/, ""), pathTemplate] : [pathTemplate];
 }
 
-function describe(operation: Operation, address: string, failure: Json, components: Record<string, unknown>): Json {
-  const { id, summary, description, query, body, answers } = operation;
-  const isShort = address !== operation.address;
+function describe(operation: Operation, address: string, errorResponse: Json, components: Record<string, unknown>): Json {
+  const { id, summary, description, query, body, responses: answers } = operation;
+  const isShort = address !== operation.pathTemplate;
   const responses = Object.entries(answers).map(([status, { meaning, schema, headers = [] }]) => {
-    const content = schema ? jsonOf(schema, components) : { "*/*": {} };
+    const content = schema ? jsonContent(schema, components) : { "*/*": {} };
     const named = headers.map((name) => [name, { schema: { type: "string" } }]);
     return [status, { description: meaning, ...(named.length > 0 && { headers: Object.fromEntries(named) }), content }];
   });
   return {
-    // Each path of the document needs a name of its own.
+    // Operation ids must be unique.
     operationId: isShort ? `${id}OfRoot` : id,
     summary,
     ...(description !== undefined && { description }),
-    parameters: [...partsOf(address), ...(query ? parametersOf(query) : [])],
-    ...(body && { requestBody: { required: true, content: jsonOf(body, components) } }),
-    responses: { ...Object.fromEntries(responses), default: failure },
+    parameters: [...pathParameters(address), ...(query ? queryParameters(query) : [])],
+    ...(body && { requestBody: { required: true, content: jsonContent(body, components) } }),
+    responses: { ...Object.fromEntries(responses), default: errorResponse },
   };
 }
 
-function partsOf(address: string): readonly Json[] {
+function pathParameters(address: string): readonly Json[] {
   return Array.from(address.matchAll(/\{(\w+)\}/g), ([, name = ""]) => {
-    const [description, example] = partDocs[name] ?? [];
+    const [description, example] = pathParameterDocs[name] ?? [];
     return { name, in: "path", required: true, description, schema: { type: "string", minLength: 1 }, example };
   });
 }
 
-function parametersOf(query: z.ZodType): readonly Json[] {
+function queryParameters(query: z.ZodType): readonly Json[] {
   const { properties = {} } = z.toJSONSchema(query, { io: "input" });
   return Object.entries(properties).map(([name, given]) => {
     const { description, ...schema } = given as Json;
@@ -96,8 +96,8 @@ function parametersOf(query: z.ZodType): readonly Json[] {
   });
 }
 
-/** A JSON body with this schema. Schemas that have a name stand among the components. */
-function jsonOf(schema: z.ZodType, components: Record<string, unknown>): Json {
+/** A JSON body with this schema. Named schemas are added to `components`. */
+function jsonContent(schema: z.ZodType, components: Record<string, unknown>): Json {
   const { properties, $defs = {} } = z.toJSONSchema(z.object({ body: schema }), { io: "input" });
   const own = JSON.parse(JSON.stringify({ body: properties?.["body"], $defs }).replaceAll("#/$defs/", "#/components/schemas/")) as {
     readonly body: Json;

@@ -1,9 +1,9 @@
 import { type ByteString, foldCase, toByteString } from "../base/index.ts";
 
-/** What a `name` in a query means. */
+/** The description of the `name` query parameter. */
 export const nameDoc = "Case-insensitive substring filter on names. `*` is a wildcard.";
 
-/** Whether a name has all parts of a pattern, in their order. The time for that grows only with the name. */
+/** Matches names that contain all parts of the pattern, in order. The cost depends only on the name's length. */
 export function nameFilter(pattern = ""): (name: ByteString) => boolean {
   const parts = foldCase(toByteString(pattern)).split("*");
   return (name) => {

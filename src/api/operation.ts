@@ -1,13 +1,13 @@
 import type { z } from "zod";
 import type { MemoryReservation } from "../base/index.ts";
 import type { RoutePolicy } from "../policy/index.ts";
-import type { WebAnswer, WebRequest } from "../web/index.ts";
+import type { WebRequest, WebResponse } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 
-/** What an operation gets. */
+/** The request that an operation receives. */
 export interface ApiRequest<Query = unknown, Body = unknown> extends Omit<WebRequest, "query" | "body" | "repository"> {
   readonly repository: NonNullable<WebRequest["repository"]>;
-  /** What follows the operation's name in the address, not decoded. */
+  /** What follows the operation's name in the URL path, not decoded. */
   readonly rest: string;
   readonly query: Query;
   readonly body: Body;
@@ -15,32 +15,31 @@ export interface ApiRequest<Query = unknown, Body = unknown> extends Omit<WebReq
   readonly memory: MemoryReservation;
 }
 
-/** Something that clients can do. The description of the API is made from these. */
+/** An API endpoint. The OpenAPI document is generated from these. */
 export interface Operation<Query extends z.ZodType = z.ZodType, Body extends z.ZodType = z.ZodType> {
-  /** How programs that are made from the description call it. */
+  /** The OpenAPI `operationId`. */
   readonly id: string;
   readonly method: "GET" | "POST" | "PATCH" | "DELETE";
   readonly policy: RoutePolicy;
   /** For example `/tree/{revision}/{path}`. */
-  readonly address: string;
-  /** Whether the address may end before `/{path}`. Default false. */
+  readonly pathTemplate: string;
+  /** Whether the URL may end before `/{path}`. Default false. */
   readonly pathIsOptional?: boolean;
-  /** One sentence without its dot. */
+  /** One sentence, without a final period. */
   readonly summary: string;
-  /** More about it. */
   readonly description?: string;
   /** Default: there are no parameters. */
   readonly query?: Query;
   /** Default: the request has no body. */
   readonly body?: Body;
-  /** By status: what a success answers, and in which form. Without a schema, that is no JSON. */
-  readonly answers: Readonly<
+  /** The success responses, by status. One without a schema is not JSON. */
+  readonly responses: Readonly<
     Record<number, { readonly meaning: string; readonly schema?: z.ZodType; readonly headers?: readonly string[] }>
   >;
-  readonly serve: (request: ApiRequest<z.output<Query>, z.output<Body>>, deps: ApiDeps) => Promise<WebAnswer>;
+  readonly serve: (request: ApiRequest<z.output<Query>, z.output<Body>>, deps: ApiDeps) => Promise<WebResponse>;
 }
 
-/** Gives an operation the types of its own schemas, and lets it stand among others. */
-export function operation<Query extends z.ZodType, Body extends z.ZodType>(own: Operation<Query, Body>): Operation {
-  return own as unknown as Operation;
+/** Type-checks an operation against its own schemas, then erases their types so that it fits in a list. */
+export function operation<Query extends z.ZodType, Body extends z.ZodType>(definition: Operation<Query, Body>): Operation {
+  return definition as unknown as Operation;
 }

@@ -9,7 +9,7 @@ import { tagOperations } from "./refs/tags.ts";
 import { createCommit } from "./writes/create-commit.ts";
 import { mergeBranch } from "./writes/merge-branch.ts";
 
-/** Everything that clients can do with a repository, in the order of the description. */
+/** All operations, in the order of the OpenAPI document. */
 export const operations: readonly Operation[] = [
   ...[listTree, findFiles, readFile],
   ...[listCommits, readCommit, compare, diff],

@@ -1,11 +1,11 @@
 import { z } from "zod";
 import type { ByteString, RepositoryName } from "../base/index.ts";
-import { encodeBytes, repositoryPath, type WebAnswer } from "../web/index.ts";
+import { encodeBytes, repositoryPath, type WebResponse } from "../web/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
-import { jsonAnswer } from "./json-answer.ts";
+import { jsonResponse } from "./json-answer.ts";
 import type { ApiRequest } from "./operation.ts";
 
-/** The parameters of a list. `cursor` is how its cursors look. */
+/** The pagination parameters of a list. `cursor` is the pattern of its cursors. */
 export function pageQuery(cursor: RegExp) {
   const cursorDoc = "Pagination cursor. The `Link` response header has the URL of the next page.";
   return {
@@ -14,47 +14,46 @@ export function pageQuery(cursor: RegExp) {
   };
 }
 
-/** Says that the rest of a list has an address. */
+/** The response headers of a paginated list. */
 export const pageHeaders = ["Link"];
 
-/** A place in a list of what objects hold. Their ids keep the pages of a list together while branches move. */
-interface ListPlace {
+/** A position in a list derived from objects. Their ids keep the pages consistent while branches move. */
+interface ListPosition {
   readonly oids: readonly string[];
-  /** So many items come before. */
+  /** The number of items to skip. */
   readonly offset: number;
 }
 
-/** The cursors of lists that one object holds. */
-export const cursorInOne = /^(?:[0-9a-f]{40}|[0-9a-f]{64})-[0-9]{1,9}$/;
-/** The cursors of lists that compare two objects. */
-export const cursorInTwo = /^(?:(?:[0-9a-f]{40}|[0-9a-f]{64})-){2}[0-9]{1,9}$/;
+/** The cursor pattern of lists derived from one object. */
+export const oneObjectCursor = /^(?:[0-9a-f]{40}|[0-9a-f]{64})-[0-9]{1,9}$/;
+/** The cursor pattern of lists that compare two objects. */
+export const twoObjectCursor = /^(?:(?:[0-9a-f]{40}|[0-9a-f]{64})-){2}[0-9]{1,9}$/;
 
-/** Writes a place as a cursor. */
-export function cursorAt({ oids, offset }: ListPlace): string {
+export function encodeCursor({ oids, offset }: ListPosition): string {
   return [...oids, offset].join("-");
 }
 
-/** Reads a cursor of `cursorAt`. Without one, the list begins. */
-export function placeAt(cursor: string | undefined): ListPlace {
+/** The inverse of `encodeCursor`. Without a cursor, the start of the list. */
+export function decodeCursor(cursor: string | undefined): ListPosition {
   const oids = cursor?.split("-") ?? [];
   return { offset: Number(oids.pop() ?? 0), oids };
 }
 
-/** Answers with a part of a list. `next` is the cursor of the next part; undefined after the last one. */
-export function pageAnswer(request: ApiRequest<object>, items: readonly unknown[], next: string | undefined, deps: ApiDeps): WebAnswer {
-  if (next === undefined) return jsonAnswer(items);
+/** Responds with one page of a list. `next` is the cursor of the next page; undefined on the last one. */
+export function pageResponse(request: ApiRequest<object>, items: readonly unknown[], next: string | undefined, deps: ApiDeps): WebResponse {
+  if (next === undefined) return jsonResponse(items);
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries({ ...request.query, cursor: next })) query.set(name, String(value));
-  const address = `${apiUrl(request.repository, deps)}${request.path.slice("api".length)}?${query}`;
-  return jsonAnswer(items, { headers: { Link: `<${address}>; rel="next"` } });
+  const url = `${apiUrl(request.repository, deps)}${request.path.slice("api".length)}?${query}`;
+  return jsonResponse(items, { headers: { Link: `<${url}>; rel="next"` } });
 }
 
-/** Where the API of a repository begins. No host stands in it, because the client may know another one than the node that answers. */
+/** The base URL of a repository's API. It has no host, because the client may be talking to another node than the one that responds. */
 export function apiUrl(repository: RepositoryName, { storageNames }: Pick<ApiDeps, "storageNames">): string {
   return `${repositoryPath(repository, repository.storageName !== storageNames[0])}/-/api`;
 }
 
-/** The address of a thing, by the names that follow `apiUrl`. */
-export function addressOf({ repository }: ApiRequest, deps: ApiDeps, ...names: readonly ByteString[]): string {
+/** The URL of a resource, from the path segments that follow `apiUrl`. */
+export function resourceUrl({ repository }: ApiRequest, deps: ApiDeps, ...names: readonly ByteString[]): string {
   return [apiUrl(repository, deps), ...names.map(encodeBytes)].join("/");
 }

@@ -1,9 +1,9 @@
 import type { z } from "zod";
 import { type LongArray, type MemoryReservation, nextSlice, outlineJson, parseJson } from "../base/index.ts";
 import type { WebRequest } from "../web/index.ts";
-import { ApiFailure } from "./api-failure.ts";
+import { ApiError } from "./api-failure.ts";
 
-/** A node reads a whole body before it works with it. */
+/** Bodies are buffered whole before they are processed. */
 const maxBodyBytes = 16 * 1024 * 1024;
 /** The most items of an array. */
 export const maxItems = 100_000;
@@ -15,24 +15,24 @@ const maxValuesAtOnce = 20_000;
 const copies = 4;
 const valueOverheadBytes = 100;
 
-/** Reads the JSON of a request and validates it. `memory` gets what it takes. Errors: `ApiFailure`, `limit_exceeded`. */
+/** Reads the JSON of a request and validates it. `memory` gets what it takes. Errors: `ApiError`, `limit_exceeded`. */
 export async function readBody<T>(
   request: Pick<WebRequest, "headers" | "body">,
   schema: z.ZodType<T>,
   memory: MemoryReservation,
 ): Promise<T> {
-  // A page of another site can send forms, but not this type.
+  // Prevents CSRF: a cross-site form cannot send this content type.
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers["content-type"] ?? "")) {
-    throw new ApiFailure(415, "send JSON with the header Content-Type: application/json");
+    throw new ApiError(415, "send JSON with the header Content-Type: application/json");
   }
   const chunks: Uint8Array[] = [];
   const { values, largestPart, longArray } = await outlineJson(collect(request.body(), chunks, memory), maxValues);
   if (largestPart > maxValuesAtOnce) {
-    throw new ApiFailure(413, `the JSON may have at most ${maxValuesAtOnce} values in an item of its longest array, or outside that array`);
+    throw new ApiError(413, `the JSON may have at most ${maxValuesAtOnce} values in an item of its longest array, or outside that array`);
   }
   memory.grow(values * valueOverheadBytes);
   const text = Buffer.concat(chunks.splice(0));
-  return longArray ? await readInParts(text, longArray, schema) : checked(schema, parsed(text.toString("utf8")));
+  return longArray ? await readInParts(text, longArray, schema) : validate(schema, parsed(text.toString("utf8")));
 }
 
 /** Passes the body on, and keeps it in `chunks`. */
@@ -40,8 +40,7 @@ async function* collect(body: AsyncIterable<Uint8Array>, chunks: Uint8Array[], m
   let left = maxBodyBytes;
   for await (const chunk of body) {
     left -= chunk.length;
-    if (left < 0)
-      throw new ApiFailure(413, "the request body exceeds 16 MiB; split the files across several commits, or push them with git");
+    if (left < 0) throw new ApiError(413, "the request body exceeds 16 MiB; split the files across several commits, or push them with git");
     memory.grow(copies * chunk.length + valueOverheadBytes);
     chunks.push(chunk);
     yield chunk;
@@ -60,8 +59,8 @@ async function readInParts<T>(text: Buffer, { name, borders }: LongArray, schema
     // Two commas, or one before the closing bracket.
     if (part.length === 0) throw notJson();
     if (items.length + part.length > maxItems)
-      throw new ApiFailure(400, `${field.slice(0, 200)}: an array may have at most ${maxItems} items`);
-    body = checked(schema, { ...rest, [field]: part }, { field, firstIndex: items.length }) as Record<string, unknown>;
+      throw new ApiError(400, `${field.slice(0, 200)}: an array may have at most ${maxItems} items`);
+    body = validate(schema, { ...rest, [field]: part }, { field, firstIndex: items.length }) as Record<string, unknown>;
     items.push(...(body[field] as unknown[]));
   }
   return { ...body, [field]: items } as T;
@@ -73,17 +72,17 @@ function parsed(text: string): unknown {
   return value;
 }
 
-function notJson(): ApiFailure {
-  return new ApiFailure(400, "the body is not valid JSON");
+function notJson(): ApiError {
+  return new ApiError(400, "the body is not valid JSON");
 }
 
-/** Checks a part of a request. `part` says where the items of an array begin that is incomplete. Errors: `ApiFailure` with the first problem. */
-export function checked<T>(schema: z.ZodType<T>, value: unknown, part?: { readonly field: string; readonly firstIndex: number }): T {
+/** Checks a part of a request. `part` says where the items of an array begin that is incomplete. Errors: `ApiError` with the first problem. */
+export function validate<T>(schema: z.ZodType<T>, value: unknown, part?: { readonly field: string; readonly firstIndex: number }): T {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
   const path = [...(issue?.path ?? [])];
   if (part && path[0] === part.field && typeof path[1] === "number") path[1] += part.firstIndex;
   const field = path.join(".");
-  throw new ApiFailure(400, `${field === "" ? "" : `${field}: `}${issue?.message}; /-/api/openapi.json describes every request`);
+  throw new ApiError(400, `${field === "" ? "" : `${field}: `}${issue?.message}; /-/api/openapi.json describes every request`);
 }

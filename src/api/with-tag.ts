@@ -1,14 +1,14 @@
 import { createHash } from "node:crypto";
-import { isKnown, notModified, type WebAnswer, type WebRequest } from "../web/index.ts";
+import { matchesEtag, notModified, type WebRequest, type WebResponse } from "../web/index.ts";
 
-/** Gives an answer a tag, by which a client need not get it twice. */
-export function withTag(request: Pick<WebRequest, "headers">, answer: WebAnswer): WebAnswer {
-  const { status = 200, headers = {}, body } = answer;
-  if (status !== 200 || headers["ETag"] !== undefined || !(typeof body === "string" || body instanceof Uint8Array)) return answer;
+/** Adds an ETag to a response, or returns 304 if the request's `If-None-Match` matches it. */
+export function withEtag(request: Pick<WebRequest, "headers">, response: WebResponse): WebResponse {
+  const { status = 200, headers = {}, body } = response;
+  if (status !== 200 || headers["ETag"] !== undefined || !(typeof body === "string" || body instanceof Uint8Array)) return response;
   const etag = `"${createHash("sha256")
     .update(body)
     .update(headers["Link"] ?? "")
     .digest("base64url")
     .slice(0, 27)}"`;
-  return isKnown(request, etag) ? notModified(etag, headers) : { ...answer, headers: { ...headers, ETag: etag } };
+  return matchesEtag(request, etag) ? notModified(etag, headers) : { ...response, headers: { ...headers, ETag: etag } };
 }

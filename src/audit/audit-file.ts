@@ -1,26 +1,26 @@
 import { closeSync, fstatSync, openSync, readSync, statSync, writeSync } from "node:fs";
 import { type Clock, CodedError, errnoOf } from "../base/index.ts";
 
-/** After this time, a write looks whether the file was moved away. */
-const lookAgainMs = 1000;
+/** How often a write checks whether the file was rotated. */
+const recheckMs = 1000;
 
 /**
- * A file that only grows. It is opened anew when another program has moved or removed it. Several processes can write to it. Writes are
- * synchronous, so that a line is there before its client hears of the result.
+ * An append-only file that is reopened after it is moved or removed. Several processes can write to it. Writes are synchronous, so that a
+ * line is written before the client gets its response.
  */
 export class AuditFile implements Disposable {
   readonly #path: string;
   readonly #clock: Clock;
   #descriptor: number | undefined;
-  #lookedAtMs: number;
-  /** Whether the last line may lack its end, because the disk was full or a process died. */
+  #checkedAtMs: number;
+  /** Whether the last line may be incomplete, because the disk was full or a process died. */
   #isTorn = false;
 
   /** Errors: `bad_config` if the file cannot be written. */
   constructor(path: string, clock: Clock) {
     this.#path = path;
     this.#clock = clock;
-    this.#lookedAtMs = clock.monotonic();
+    this.#checkedAtMs = clock.monotonic();
     try {
       this.#descriptor = this.#open();
     } catch (error) {
@@ -31,8 +31,8 @@ export class AuditFile implements Disposable {
   /** Errors: those of the platform. */
   write(line: string): void {
     const nowMs = this.#clock.monotonic();
-    if (nowMs - this.#lookedAtMs >= lookAgainMs) {
-      this.#lookedAtMs = nowMs;
+    if (nowMs - this.#checkedAtMs >= recheckMs) {
+      this.#checkedAtMs = nowMs;
       if (this.#wasMoved()) this.reopen();
     }
     this.#descriptor ??= this.#open();
@@ -42,7 +42,7 @@ export class AuditFile implements Disposable {
     this.#isTorn = false;
   }
 
-  /** Lets the next line open the file anew. */
+  /** Makes the next write reopen the file. */
   reopen(): void {
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
     this.#descriptor = undefined;
@@ -54,20 +54,19 @@ export class AuditFile implements Disposable {
 
   #open(): number {
     const descriptor = openSync(this.#path, "a", 0o600);
-    this.#isTorn = lacksEnd(this.#path);
+    this.#isTorn = endsMidLine(this.#path);
     return descriptor;
   }
 
   #wasMoved(): boolean {
     if (this.#descriptor === undefined) return false;
-    const there = statSync(this.#path, { throwIfNoEntry: false });
-    const held = fstatSync(this.#descriptor);
-    return there?.ino !== held.ino || there.dev !== held.dev;
+    const onDisk = statSync(this.#path, { throwIfNoEntry: false });
+    const opened = fstatSync(this.#descriptor);
+    return onDisk?.ino !== opened.ino || onDisk.dev !== opened.dev;
   }
 }
 
-/** Whether a file ends inside a line. */
-function lacksEnd(path: string): boolean {
+function endsMidLine(path: string): boolean {
   try {
     if (!statSync(path).isFile()) return false;
     const descriptor = openSync(path, "r");
@@ -78,7 +77,7 @@ function lacksEnd(path: string): boolean {
       closeSync(descriptor);
     }
   } catch {
-    // The node may only write to it, or it is new and has no last byte.
+    // The file is write-only for the node, or is empty.
     return false;
   }
 }

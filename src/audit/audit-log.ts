@@ -2,7 +2,7 @@ import { type Caller, type Clock, CodedError, displayText, type KnownRepository 
 import type { Counter, Logger, Metrics } from "../observability/index.ts";
 import { AuditFile } from "./audit-file.ts";
 
-/** One ref that somebody wanted to change. */
+/** One requested ref update. */
 export interface AuditedRef {
   readonly ref: string;
   readonly old: string;
@@ -23,18 +23,18 @@ export interface AuditEvent {
   readonly details?: Readonly<Record<string, string | number | undefined>>;
 }
 
-/** Where the node says who did what. */
+/** Records who did what. */
 export interface AuditLog {
   write(event: AuditEvent): void;
 }
 
 export interface AuditLogOptions {
-  /** Undefined: no file of its own. */
+  /** Undefined: no separate audit file. */
   readonly file: string | undefined;
-  /** Whether the node's log has the lines. */
+  /** Whether the lines also go to the node's log. */
   readonly log: boolean;
   readonly node: string;
-  /** Secrets that a person may give for a user's name by mistake. */
+  /** Secrets to redact if they are sent as a user name by mistake. */
   readonly secrets: readonly string[];
 }
 
@@ -46,8 +46,14 @@ export interface AuditLogDeps {
 
 const maxRefs = 100;
 const maxTextLength = 500;
-/** After these errors, a change may have been made all the same. */
-const unclear: ReadonlySet<string> = new Set(["cancelled", "deadline_exceeded", "node_unavailable", "outcome_unknown", "internal"]);
+/** After these errors, the outcome of a write is unknown. */
+const unknownOutcomeCodes: ReadonlySet<string> = new Set([
+  "cancelled",
+  "deadline_exceeded",
+  "node_unavailable",
+  "outcome_unknown",
+  "internal",
+]);
 
 /** Writes a line of JSON for each event, into a file or the node's log. If the file cannot be written, the lines go to the node's log as errors. */
 export class FileAuditLog implements AuditLog, Disposable {
@@ -79,7 +85,7 @@ export class FileAuditLog implements AuditLog, Disposable {
     }
   }
 
-  /** Opens the file anew, because it was moved away. */
+  /** Reopens the file after log rotation. */
   reopen(): void {
     this.#file?.reopen();
   }
@@ -93,8 +99,8 @@ export class FileAuditLog implements AuditLog, Disposable {
       action: caller.action,
       access,
       result: resultOf(access, error, refs),
-      ...(error === undefined ? {} : CodedError.is(error) ? { code: error.code, reason: clipped(error.message) } : { code: "internal" }),
-      user: this.#isSecret(caller.user) ? "***" : clipped(caller.user),
+      ...(error === undefined ? {} : CodedError.is(error) ? { code: error.code, reason: truncate(error.message) } : { code: "internal" }),
+      user: this.#isSecret(caller.user) ? "***" : truncate(caller.user),
       gl_id: caller.glId,
       gl_repository: caller.glRepository,
       protocol: caller.protocol,
@@ -104,7 +110,7 @@ export class FileAuditLog implements AuditLog, Disposable {
       repository: repository?.relativePath,
       repository_id: repository?.id,
       ...details,
-      ...(refs && { refs: refs.slice(0, maxRefs).map(shownRef), refs_total: refs.length }),
+      ...(refs && { refs: refs.slice(0, maxRefs).map(formatRef), refs_total: refs.length }),
     };
   }
 
@@ -114,14 +120,15 @@ export class FileAuditLog implements AuditLog, Disposable {
 }
 
 function resultOf(access: AuditEvent["access"], error: unknown, refs: AuditEvent["refs"]): "ok" | "refused" | "unknown" {
-  if (error !== undefined) return access === "write" && (!CodedError.is(error) || unclear.has(error.code)) ? "unknown" : "refused";
+  if (error !== undefined)
+    return access === "write" && (!CodedError.is(error) || unknownOutcomeCodes.has(error.code)) ? "unknown" : "refused";
   return refs && refs.length > 0 && refs.every(({ reason }) => reason !== undefined) ? "refused" : "ok";
 }
 
-function shownRef({ ref, reason, ...ids }: AuditedRef): AuditedRef {
-  return { ref: clipped(displayText(ref)), ...ids, ...(reason === undefined ? {} : { reason: clipped(reason) }) };
+function formatRef({ ref, reason, ...ids }: AuditedRef): AuditedRef {
+  return { ref: truncate(displayText(ref)), ...ids, ...(reason === undefined ? {} : { reason: truncate(reason) }) };
 }
 
-function clipped(text: string): string {
+function truncate(text: string): string {
   return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
 }

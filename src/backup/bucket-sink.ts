@@ -6,7 +6,7 @@ import { checkKey, type Sink, type SinkEntry, type SinkFile } from "./sink.ts";
 export interface BucketSinkOptions {
   /** Precedes every key. It need not end in a slash. */
   readonly prefix: string;
-  /** Streams wait here until their size is known, and so that uploads can be retried. */
+  /** Streams are spooled here, so that their size is known and uploads can be retried. */
   readonly tempDir: string;
 }
 

@@ -11,7 +11,7 @@ export interface BackupRequest {
   readonly id: string;
   /** Whether to store only what an earlier backup lacks. Without a usable one, the backup is a full one. */
   readonly incremental: boolean;
-  /** The earlier backup. If it is "" or the repository was not part of it, the repository's latest one counts. */
+  /** The earlier backup. If it is "" or the repository was not part of it, the repository's latest one is used. */
   readonly earlierId: string;
 }
 
@@ -21,12 +21,12 @@ interface BackupDeps {
 }
 
 /** What an increment builds on. */
-interface Earlier {
+interface BackupBase {
   readonly steps: readonly Step[];
   readonly refs: RefList;
 }
 
-const nothing: Earlier = { steps: [], refs: new Map() };
+const emptyBase: BackupBase = { steps: [], refs: new Map() };
 
 /**
  * Stores the refs, objects and custom hooks of one version of a repository, or records that it does not exist. Errors: `git_failed`, those of the
@@ -47,36 +47,36 @@ export async function createBackup({ repositories, clock }: BackupDeps, request:
       signal,
     );
   }
-  const earlier = request.incremental ? await findEarlier(request, version, signal) : nothing;
+  const earlier = request.incremental ? await findBase(request, version, signal) : emptyBase;
   const step = nextStep(location, id, earlier.steps);
   const refs = refListOf(version);
   const hooks = await repositories.customHooks.get(name, signal);
   if (refs.size > 0) await sink.write(step.bundle_path, bundleOf(version, refs, earlier.refs, signal), signal);
   if (hooks.length > 0) await sink.write(step.custom_hooks_path, hookArchive(hooks, clock.now() / 1000), signal);
   await sink.write(step.ref_path, refLines(refs), signal);
-  const facts = {
+  const metadata = {
     empty: refs.size === 0,
     non_existent: false,
     object_format: version.objectFormat,
     head_reference: displayText(version.head),
   };
-  await writeManifest(location, id, { ...facts, steps: [...earlier.steps, step] }, signal);
+  await writeManifest(location, id, { ...metadata, steps: [...earlier.steps, step] }, signal);
 }
 
-async function findEarlier({ location, earlierId }: BackupRequest, version: RepositoryVersion, signal: AbortSignal): Promise<Earlier> {
+async function findBase({ location, earlierId }: BackupRequest, version: RepositoryVersion, signal: AbortSignal): Promise<BackupBase> {
   const named = earlierId === "" ? undefined : await readManifest(location, earlierId, signal);
   const manifest = named ?? (await readLatestManifest(location, signal));
-  if (!manifest || manifest.non_existent || manifest.object_format !== version.objectFormat) return nothing;
+  if (!manifest || manifest.non_existent || manifest.object_format !== version.objectFormat) return emptyBase;
   let refs: RefList | undefined;
   for (const step of manifest.steps) {
     refs = await readRefList(location.sink, step.ref_path, signal);
     // Gitaly fetches each step without pruning, so it cannot restore `a/b` after `a`, or the other way round.
-    if (!refs || [...refs.keys()].some((name) => collides(name, version.refs))) return nothing;
+    if (!refs || [...refs.keys()].some((name) => collides(name, version.refs))) return emptyBase;
   }
-  return refs ? { steps: manifest.steps, refs } : nothing;
+  return refs ? { steps: manifest.steps, refs } : emptyBase;
 }
 
-/** Whether a name is a directory of one of the refs, or one of them is a directory of it. */
+/** Whether a name has a directory/file conflict with one of the refs. */
 function collides(name: ByteString, refs: RefView): boolean {
   if (refs.get(name)) return false;
   for (const _below of refs.withPrefix(`${name}/`)) return true;
@@ -84,8 +84,8 @@ function collides(name: ByteString, refs: RefView): boolean {
 }
 
 /**
- * A bundle with all refs, and the objects that `known` does not reach. `git bundle` would write none if there are no such objects, and Gitaly
- * cannot restore a step that has refs and no bundle. On a plain disk it could also see newer refs than the version's.
+ * A bundle with all refs, and the objects that are unreachable from `known`. `git bundle` would write none if there are no such objects,
+ * and Gitaly cannot restore a step that has refs and no bundle. On a standalone node it could also see newer refs than the version's.
  */
 async function* bundleOf(version: RepositoryVersion, refs: RefList, known: RefList, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const stored = await objectTypes(version, known.values(), signal);

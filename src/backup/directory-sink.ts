@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex } from "../base/index.ts";
 import { checkKey, type Sink, type SinkEntry, type SinkFile } from "./sink.ts";
 
-/** Holds the files that are being written, so that Gitaly never takes one for the latest manifest or backup id. */
+/** Holds the files that are being written, so that Gitaly never mistakes one for the latest manifest or backup id. */
 const tempDirName = ".tmp";
 /** A temporary file that was not written for this long belongs to a killed node. Nodes may share the directory. */
 const abandonedAfterMs = 24 * 3_600_000;
@@ -21,14 +21,14 @@ export class DirectorySink implements Sink {
   }
 
   async open(key: string, signal: AbortSignal): Promise<SinkFile | undefined> {
-    const handle = await open(this.#pathOf(key)).catch(unlessMissing);
+    const handle = await open(this.#pathOf(key)).catch(ignoreMissing);
     if (!handle) return undefined;
     const body = async function* (): AsyncGenerator<Uint8Array> {
       try {
         yield* handle.createReadStream({ autoClose: false, signal }) as AsyncIterable<Buffer>;
       } catch (error) {
         signal.throwIfAborted();
-        throw translated(error);
+        throw translateError(error);
       }
     };
     return { body: body(), [Symbol.asyncDispose]: () => handle.close() };
@@ -49,17 +49,17 @@ export class DirectorySink implements Sink {
     } catch (error) {
       await rm(temporary, { force: true }).catch(() => {});
       signal.throwIfAborted();
-      throw translated(error);
+      throw translateError(error);
     }
   }
 
   async list(dir: string, signal: AbortSignal): Promise<readonly SinkEntry[]> {
     const path = this.#pathOf(dir);
     const entries: SinkEntry[] = [];
-    for (const name of (await readdir(path).catch(unlessMissing)) ?? []) {
+    for (const name of (await readdir(path).catch(ignoreMissing)) ?? []) {
       signal.throwIfAborted();
-      const facts = await stat(join(path, name)).catch(unlessMissing);
-      if (facts?.isFile()) entries.push({ name, modifiedMs: facts.mtimeMs });
+      const stats = await stat(join(path, name)).catch(ignoreMissing);
+      if (stats?.isFile()) entries.push({ name, modifiedMs: stats.mtimeMs });
     }
     return entries;
   }
@@ -69,8 +69,8 @@ export class DirectorySink implements Sink {
   async #removeAbandoned(): Promise<void> {
     const dir = join(this.#root, tempDirName);
     for (const name of await readdir(dir)) {
-      const facts = await stat(join(dir, name)).catch(unlessMissing);
-      if (facts?.isFile() && this.#clock.now() - facts.mtimeMs > abandonedAfterMs) await rm(join(dir, name), { force: true });
+      const stats = await stat(join(dir, name)).catch(ignoreMissing);
+      if (stats?.isFile() && this.#clock.now() - stats.mtimeMs > abandonedAfterMs) await rm(join(dir, name), { force: true });
     }
   }
 
@@ -84,12 +84,12 @@ async function sync(path: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-function unlessMissing(error: unknown): undefined {
+function ignoreMissing(error: unknown): undefined {
   if (errnoOf(error) === "ENOENT") return undefined;
-  throw translated(error);
+  throw translateError(error);
 }
 
-function translated(error: unknown): unknown {
+function translateError(error: unknown): unknown {
   if (CodedError.is(error)) return error;
   return new CodedError("store_unavailable", "the backup directory cannot be read or written", { errno: errnoOf(error) }, { cause: error });
 }

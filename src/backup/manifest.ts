@@ -30,7 +30,7 @@ export interface BackupLocation {
   readonly sink: Sink;
   /** A directory in the sink, or "". */
   readonly prefix: string;
-  /** The name under which the repository is kept. */
+  /** The name under which the repository is stored. */
   readonly vanity: RepositoryName;
 }
 
@@ -72,7 +72,7 @@ export async function readManifest(location: BackupLocation, id: string, signal:
 /** Undefined if the repository has no backup. Errors: those of `readManifest`. */
 export async function readLatestManifest(location: BackupLocation, signal: AbortSignal): Promise<Manifest | undefined> {
   const entries = (await location.sink.list(manifestDir(location), signal)).filter(({ name }) => name.endsWith(suffix));
-  // A bucket's times have whole seconds. The copy is written after its original, so it wins a tie.
+  // A bucket's timestamps have a resolution of one second. The copy is written after its original, so it wins a tie.
   const name = newest(
     entries.map((entry) => (entry.name === latestId + suffix ? { ...entry, modifiedMs: entry.modifiedMs + 0.001 } : entry)),
   );

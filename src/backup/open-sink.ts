@@ -9,11 +9,11 @@ import type { Sink } from "./sink.ts";
 const pathStyle = ["use_path_style", "s3ForcePathStyle", "s3_force_path_style", "hostname_immutable"];
 const plainHttp = ["disable_https", "disableSSL", "disable_ssl"];
 /** These choose and tune Go's SDK. */
-const withoutEffect = ["awssdk", "rate_limiter_capacity", "request_checksum_calculation", "response_checksum_validation"];
-const knownParameters = new Set(["region", "endpoint", "prefix", ...pathStyle, ...plainHttp, ...withoutEffect]);
+const ignoredParameters = ["awssdk", "rate_limiter_capacity", "request_checksum_calculation", "response_checksum_validation"];
+const knownParameters = new Set(["region", "endpoint", "prefix", ...pathStyle, ...plainHttp, ...ignoredParameters]);
 
 /**
- * Opens the place that a Go CDK URL names, as Gitaly reads it: a path, `file:///DIR` or `s3://BUCKET?region=…&endpoint=…&prefix=…`. Sends no
+ * Opens the sink that a Go CDK URL names, as Gitaly reads it: a path, `file:///DIR` or `s3://BUCKET?region=…&endpoint=…&prefix=…`. Sends no
  * request. Errors: `bad_config`.
  */
 export async function openSink(url: string, tempDir: string, deps: OpenObjectStoreDeps): Promise<Sink> {

@@ -13,7 +13,7 @@ export interface RestoreRequest {
   readonly location: BackupLocation;
   /** "" for the repository's latest backup. */
   readonly id: string;
-  /** Whether the latest backup counts if the repository has none with that id. */
+  /** Whether to fall back to the latest backup if the repository has none with that id. */
   readonly useLatest: boolean;
 }
 
@@ -42,7 +42,7 @@ export async function restoreBackup(
   const { sink } = location;
   const { steps } = manifest;
   const last = steps.at(-1) as Step;
-  // The ref list counts, not `empty`: Gitaly leaves that set in the increments of a backup that began empty.
+  // The ref list is authoritative, not `empty`: Gitaly leaves that set in the increments of a backup that began empty.
   const refs = (await readRefList(sink, last.ref_path, signal)) ?? (manifest.empty ? new Map() : undefined);
   if (!refs) throw new CodedError("corrupt", "the ref list of the backup is missing", { key: last.ref_path });
   const replica: Replica = {
@@ -66,8 +66,8 @@ export async function restoreBackup(
 /** Old manifests do not name the branch. */
 function headOf({ head_reference: head }: Manifest, refs: RefList): ByteString {
   if (head) return toByteString(head);
-  const isIt = (name: ByteString) => name.startsWith("refs/heads/") && refs.has(name) && refs.get(name) === refs.get("HEAD");
-  return [defaultHead, "refs/heads/master", ...refs.keys()].find(isIt) ?? defaultHead;
+  const matchesHead = (name: ByteString) => name.startsWith("refs/heads/") && refs.has(name) && refs.get(name) === refs.get("HEAD");
+  return [defaultHead, "refs/heads/master", ...refs.keys()].find(matchesHead) ?? defaultHead;
 }
 
 async function readHooks(sink: Sink, { custom_hooks_path: key }: Step, signal: AbortSignal): Promise<readonly HookFile[] | undefined> {

@@ -50,7 +50,7 @@ export async function readWhole(sink: Sink, key: string, maxBytes: number, signa
   return Buffer.concat(chunks);
 }
 
-/** The name of the entry that was written last. Of equally old ones, the last by name counts, as in Gitaly. */
+/** The name of the entry that was written last. On a tie, the last by name wins, as in Gitaly. */
 export function newest(entries: Iterable<SinkEntry>): string | undefined {
   let found: SinkEntry | undefined;
   for (const entry of entries) {

@@ -9,19 +9,19 @@ export function toByteString(text: string): ByteString {
   return Buffer.from(text, "utf8").toString("latin1");
 }
 
-/** Decodes the bytes as UTF-8 for people and logs. U+FFFD stands for invalid sequences. */
+/** Decodes the bytes as UTF-8 for display and logs. Invalid sequences become U+FFFD. */
 export function displayText(bytes: ByteString): string {
   return Buffer.from(bytes, "latin1").toString("utf8");
 }
 
-/** The text in lower case, as git compares without regard to case: only the letters of ASCII change. */
+/** Lowercases ASCII letters only, as git does for case-insensitive comparison. */
 export function foldCase(bytes: ByteString): ByteString {
   return bytes.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }
 
 /**
- * Takes away white space at both ends, as git does. `trim` would also take \xa0, which is a space in latin1 and the last byte of some letters
- * in UTF-8.
+ * Trims whitespace at both ends, as git does. `trim` would also strip \xa0, which is a space in latin1 and the last byte of some UTF-8
+ * sequences.
  */
 export function trimBytes(bytes: ByteString): ByteString {
   let start = 0;
@@ -32,10 +32,10 @@ export function trimBytes(bytes: ByteString): ByteString {
 }
 
 /**
- * Removes these characters from the end of a text, however many there are. A pattern such as `/\n+$/` needs hours for a long text that has many of
- * them before its last one.
+ * Strips all trailing occurrences of these characters. A regex such as `/\n+$/` backtracks for hours on a long string with many of them
+ * before its last character.
  */
-export function withoutEnd(text: string, characters: string): string {
+export function trimTrailing(text: string, characters: string): string {
   let end = text.length;
   while (end > 0 && characters.includes(text.charAt(end - 1))) end--;
   return text.slice(0, end);

@@ -1,4 +1,4 @@
-/** Who sends a request, as far as the node knows. */
+/** The sender of a request, as far as the node knows. */
 export interface Caller {
   /** The user's name; "" if the request names none. */
   readonly user: string;
@@ -8,23 +8,23 @@ export interface Caller {
   readonly glRepository?: string;
   /** GitLab's path of the project, for example `group/project`. */
   readonly glProjectPath?: string;
-  /** Whether a program of the operator writes, which has checked itself what is allowed. It restores a backup, for example. */
+  /** Whether the writer is an operator's tool that does its own authorization, such as a backup restore. */
   readonly isProgram?: boolean;
-  /** How the user reached the first server. Undefined if that is not known. */
+  /** The protocol by which the user reached the first server. Undefined if unknown. */
   readonly protocol?: "http" | "ssh" | "web";
-  /** The network address that the request came from. */
+  /** The remote address of the request. */
   readonly address?: string | undefined;
-  /** The IP address of the user, if GitLab has named it. */
+  /** The user's IP address, if GitLab forwarded it. */
   readonly forwardedFor?: string;
   /** Opaque data that GitLab wants back in `/allowed` and `/post_receive`, in base64. It has options such as `skip_ci`. */
   readonly clientContext?: string;
-  /** The largest pack that the user may push. Default: that of the node. */
+  /** The maximum size of a pack that the user may push. Default: the node's limit. */
   readonly maxPackBytes?: number | undefined;
-  /** What was asked for: the full name of a gRPC method, or a request of git over HTTP such as `git-receive-pack`. */
+  /** The requested operation: the full name of a gRPC method, or a smart HTTP service such as `git-receive-pack`. */
   readonly action?: string;
-  /** Joins the lines of all logs about one request. */
+  /** Correlates the lines of all logs for one request. */
   readonly correlationId?: string;
 }
 
-/** Stands for a caller of whom nothing is known. */
+/** Placeholder for an unidentified caller. */
 export const unknownCaller: Caller = { user: "" };

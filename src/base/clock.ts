@@ -1,7 +1,7 @@
 import { CodedError } from "./errors.ts";
-import { forgetAbort, onAbort, sharedAbortController } from "./signals.ts";
+import { offAbort, onAbort, sharedAbortController } from "./signals.ts";
 
-/** Time as an argument. Only this file may touch the platform's timers and clocks. */
+/** Injectable time source. Only this file may use the platform's timers and clocks. */
 export interface Clock {
   /** Milliseconds since 1970. The value may jump, so use it for records and tokens, never to measure. */
   now(): number;
@@ -13,20 +13,20 @@ export interface Clock {
   timer(ms: number, fn: () => void): Disposable;
 }
 
-/** The longest delay of the platform's timers, 24.8 days. They take a longer one for 1 ms. */
-const longestMs = 2 ** 31 - 1;
+/** The maximum delay of the platform's timers, 24.8 days. They treat a longer one as 1 ms. */
+const maxDelayMs = 2 ** 31 - 1;
 
-/** Caps a delay for a library that starts a timer of its own. A {@link Clock} takes any delay. */
+/** Caps a delay for a library that starts its own timer. A {@link Clock} accepts any delay. */
 export function platformDelay(ms: number): number {
-  return Math.min(ms, longestMs);
+  return Math.min(ms, maxDelayMs);
 }
 
-/** Calls `fn` after `ms`, with one platform timer after another if one cannot wait that long. */
-function startTimer(ms: number, fn: () => void, holdsProcess: boolean): Disposable {
+/** Calls `fn` after `ms`, chaining platform timers if the delay exceeds their maximum. */
+function startTimer(ms: number, fn: () => void, keepsProcessAlive: boolean): Disposable {
   let handle: NodeJS.Timeout;
-  const wait = (leftMs: number) => {
-    handle = leftMs > longestMs ? setTimeout(wait, longestMs, leftMs - longestMs) : setTimeout(fn, leftMs);
-    if (!holdsProcess) handle.unref();
+  const wait = (remainingMs: number) => {
+    handle = remainingMs > maxDelayMs ? setTimeout(wait, maxDelayMs, remainingMs - maxDelayMs) : setTimeout(fn, remainingMs);
+    if (!keepsProcessAlive) handle.unref();
   };
   wait(ms);
   return { [Symbol.dispose]: () => clearTimeout(handle) };
@@ -41,7 +41,7 @@ function sleepOn(start: (fn: () => void) => Disposable, signal: AbortSignal): Pr
       reject(signal.reason);
     };
     const timer = start(() => {
-      forgetAbort(signal, giveUp);
+      offAbort(signal, giveUp);
       resolve();
     });
     onAbort(signal, giveUp);
@@ -55,12 +55,12 @@ export const systemClock: Clock = {
   timer: (ms, fn) => startTimer(ms, fn, false),
 };
 
-/** Resolves once the event loop has handled all input that it reads in its current turn. */
-export function endOfTurn(): Promise<void> {
+/** Resolves after the poll phase of the current event loop iteration, when all its input has been handled. */
+export function afterPollPhase(): Promise<void> {
   return new Promise((resolve) => void setImmediate(resolve));
 }
 
-/** The same clock for work in the background: its waits do not keep the process alive. */
+/** The same clock for background work: its sleeps do not keep the process alive. */
 export function backgroundClock(clock: Clock): Clock {
   return {
     now: () => clock.now(),
@@ -70,15 +70,15 @@ export function backgroundClock(clock: Clock): Clock {
   };
 }
 
-/** Keeps the process alive from `take` until `drop`, for work whose sockets and timers do not. */
-export class ProcessHold implements Disposable {
-  readonly #timer = setInterval(() => {}, longestMs).unref();
+/** Keeps the process alive between `ref` and `unref`, for work whose sockets and timers do not. */
+export class ProcessKeepAlive implements Disposable {
+  readonly #timer = setInterval(() => {}, maxDelayMs).unref();
 
-  take(): void {
+  ref(): void {
     this.#timer.ref();
   }
 
-  drop(): void {
+  unref(): void {
     this.#timer.unref();
   }
 
@@ -95,7 +95,7 @@ export interface Deadline extends Disposable {
   readonly signal: AbortSignal;
 }
 
-/** Starts a deadline that passes in `ms` milliseconds, or when `parent` aborts. */
+/** Starts a deadline that expires in `ms` milliseconds, or when `parent` aborts. */
 export function startDeadline(clock: Clock, ms: number, parent?: AbortSignal): Deadline {
   const controller = sharedAbortController(parent);
   const onParent = () => controller.abort(parent?.reason);
@@ -106,7 +106,7 @@ export function startDeadline(clock: Clock, ms: number, parent?: AbortSignal): D
     signal: controller.signal,
     [Symbol.dispose]: () => {
       timer[Symbol.dispose]();
-      if (parent) forgetAbort(parent, onParent);
+      if (parent) offAbort(parent, onParent);
     },
   };
 }

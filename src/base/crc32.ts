@@ -10,10 +10,10 @@ const table = Uint32Array.from({ length: 256 }, (_, index) => {
 const shortBytes = 64;
 const platformCrc32 = "crc32" in zlib ? zlib.crc32 : undefined;
 
-/** CRC-32 (IEEE) of `bytes`, or of what had the sum `before`, with `bytes` after it. */
-export function crc32(bytes: Uint8Array, before = 0): number {
-  if (platformCrc32 && bytes.length > shortBytes) return platformCrc32(bytes, before);
-  let crc = ~before;
+/** CRC-32 (IEEE) of `bytes`. Pass the CRC of the preceding data as `initial` to continue it. */
+export function crc32(bytes: Uint8Array, initial = 0): number {
+  if (platformCrc32 && bytes.length > shortBytes) return platformCrc32(bytes, initial);
+  let crc = ~initial;
   for (let i = 0; i < bytes.length; i++) crc = (crc >>> 8) ^ (table[(crc ^ (bytes[i] as number)) & 0xff] as number);
   return (crc ^ 0xffffffff) >>> 0;
 }

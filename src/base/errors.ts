@@ -8,9 +8,9 @@ export type Code =
   | "repository_not_found"
   /** The named repository exists already. */
   | "repository_exists"
-  /** Something other than a repository exists already. */
+  /** A resource other than a repository already exists. */
   | "already_exists"
-  /** Something other than a repository is missing. */
+  /** A resource other than a repository is missing. */
   | "not_found"
   /** The state of the system forbids the call until someone changes it. */
   | "failed_precondition"
@@ -42,7 +42,7 @@ export type Code =
   | "unauthenticated"
   /** The credentials do not allow this. */
   | "permission_denied"
-  /** A peer broke its protocol. */
+  /** A peer violated the protocol. */
   | "protocol_error"
   /** A git process failed. */
   | "git_failed"
@@ -52,7 +52,7 @@ export type Code =
   | "data_dir_in_use"
   /** The peer belongs to another cluster, or does not share its keys or versions. */
   | "cluster_mismatch"
-  /** A write came inside a transaction that runs on a replica. */
+  /** A write was attempted inside a transaction that runs on a replica. */
   | "write_inside_read_only_transaction"
   /** The documentation describes this feature, but it is not implemented yet. */
   | "not_built_yet"
@@ -67,7 +67,7 @@ const brand = Symbol.for("gitaly-gossip.CodedError");
 export class CodedError extends Error {
   readonly code: Code;
   readonly fields: Fields;
-  /** Milliseconds after which the caller may try again; undefined if a retry cannot help. */
+  /** Milliseconds after which the caller may retry; undefined if a retry cannot help. */
   readonly retryAfterMs: number | undefined;
   readonly [brand] = true;
 
@@ -79,9 +79,7 @@ export class CodedError extends Error {
     this.retryAfterMs = options.retryAfterMs;
   }
 
-  /**
-   * Reports whether `value` is a CodedError, also of another copy of this package. With `code`, only that code counts.
-   */
+  /** Reports whether `value` is a CodedError, even from another copy of this package. If `code` is given, it must match. */
   static is(value: unknown, code?: Code): value is CodedError {
     return value instanceof Error && brand in value && (code === undefined || (value as CodedError).code === code);
   }

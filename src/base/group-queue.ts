@@ -1,63 +1,62 @@
-export interface GroupQueueOptions {
-  /** The largest group. */
-  readonly maxGroupSize: number;
-  /** Most items of one key that wait. */
+export interface BatchQueueOptions {
+  readonly maxBatchSize: number;
+  /** Maximum number of queued items per key. */
   readonly maxWaiting: number;
 }
 
-interface Line<T> {
+interface KeyQueue<T> {
   readonly waiting: T[];
   readonly drained: Promise<void>;
 }
 
 /**
- * Serves the items of each key in groups, one group at a time. The first item does not wait for others: a group has what arrived while the one
- * before it was served.
+ * Processes the items of each key in batches, one batch at a time. The first item does not wait for others: a batch holds what arrived
+ * while the previous one was processed.
  */
-export class GroupQueue<T> {
-  readonly #options: GroupQueueOptions;
-  readonly #serve: (group: readonly T[], key: string) => Promise<readonly T[]>;
-  readonly #lines = new Map<string, Line<T>>();
+export class BatchQueue<T> {
+  readonly #options: BatchQueueOptions;
+  readonly #processBatch: (batch: readonly T[], key: string) => Promise<readonly T[]>;
+  readonly #queues = new Map<string, KeyQueue<T>>();
 
-  /** `serve` must not reject. The items that it returns are served again, before those that wait. */
-  constructor(options: GroupQueueOptions, serve: (group: readonly T[], key: string) => Promise<readonly T[]>) {
+  /** `processBatch` must not reject. The items that it returns are requeued at the front. */
+  constructor(options: BatchQueueOptions, processBatch: (batch: readonly T[], key: string) => Promise<readonly T[]>) {
     this.#options = options;
-    this.#serve = serve;
+    this.#processBatch = processBatch;
   }
 
-  /** Returns false if too many items wait. */
+  /** Returns false if the key's queue is full. */
   add(key: string, item: T): boolean {
-    const line = this.#lines.get(key);
-    if (line) {
-      if (line.waiting.length >= this.#options.maxWaiting) return false;
-      line.waiting.push(item);
+    const queue = this.#queues.get(key);
+    if (queue) {
+      if (queue.waiting.length >= this.#options.maxWaiting) return false;
+      queue.waiting.push(item);
     } else {
       const waiting = [item];
-      this.#lines.set(key, { waiting, drained: this.#drain(key, waiting) });
+      this.#queues.set(key, { waiting, drained: this.#drain(key, waiting) });
     }
     return true;
   }
 
-  /** Takes out an item that still waits. Returns false if it does not. */
+  /** Removes an item that is still queued. Returns false if it is not. */
   withdraw(key: string, item: T): boolean {
-    const waiting = this.#lines.get(key)?.waiting ?? [];
-    const at = waiting.indexOf(item);
-    if (at !== -1) waiting.splice(at, 1);
-    return at !== -1;
+    const waiting = this.#queues.get(key)?.waiting ?? [];
+    const index = waiting.indexOf(item);
+    if (index !== -1) waiting.splice(index, 1);
+    return index !== -1;
   }
 
-  /** Resolves when everything that waits now is served. */
+  /** Resolves when all currently queued items are processed. */
   async drained(): Promise<void> {
-    await Promise.all([...this.#lines.values()].map(({ drained }) => drained));
+    await Promise.all([...this.#queues.values()].map(({ drained }) => drained));
   }
 
   async #drain(key: string, waiting: T[]): Promise<void> {
-    // Items that arrive at the same moment are served together.
+    // Items added in the same tick share a batch.
     await Promise.resolve();
     try {
-      while (waiting.length > 0) waiting.unshift(...(await this.#serve(waiting.splice(0, this.#options.maxGroupSize), key)));
+      while (waiting.length > 0) waiting.unshift(...(await this.#processBatch(waiting.splice(0, this.#options.maxBatchSize), key)));
     } finally {
-      this.#lines.delete(key);
+      this.#queues.delete(key);
     }
   }
 }

@@ -1,20 +1,29 @@
 export type { AddedLater } from "./added-later.ts";
 export { Backoff, backoffMs, withJitter } from "./backoff.ts";
-export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteString, trimBytes, withoutEnd } from "./bytes.ts";
+export { type ByteString, compareUtf8, displayText, foldCase, sameBytes, toByteString, trimBytes, trimTrailing } from "./bytes.ts";
 export { type Caller, unknownCaller } from "./caller.ts";
-export { backgroundClock, type Clock, type Deadline, endOfTurn, ProcessHold, platformDelay, startDeadline, systemClock } from "./clock.ts";
+export {
+  afterPollPhase,
+  backgroundClock,
+  type Clock,
+  type Deadline,
+  ProcessKeepAlive,
+  platformDelay,
+  startDeadline,
+  systemClock,
+} from "./clock.ts";
 export { commaList } from "./comma-list.ts";
 export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
 export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";
 export { parseGoDuration } from "./go-duration.ts";
-export { GroupQueue } from "./group-queue.ts";
+export { BatchQueue } from "./group-queue.ts";
 export { grpcUrl, hostPort, hostPortOf, splitHostPort } from "./host-port.ts";
 export { sendHttpRequest } from "./http-request.ts";
-export { ipToBytes, networkOf, plainHost, withoutMapping } from "./ip-bytes.ts";
+export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.ts";
 export { type LongArray, outlineJson } from "./json-outline.ts";
-export { checkRepositoryId, type KnownRepository, otherRepository } from "./known-repository.ts";
-export { Late } from "./late.ts";
+export { checkRepositoryId, type KnownRepository, wrongRepositoryError } from "./known-repository.ts";
+export { LateInit } from "./late.ts";
 export { parseLifetime } from "./lifetime.ts";
 export { makeDir } from "./make-dir.ts";
 export { MemoryBudget, type MemoryReservation } from "./memory-budget.ts";
@@ -24,7 +33,7 @@ export { packageVersion } from "./package-version.ts";
 export { parseJson } from "./parse-json.ts";
 export { defaultPlacement, type Placement, parseZoneText, zoneText } from "./placement.ts";
 export { decodeUrlPart, standardPostgresUrl } from "./postgres-url.ts";
-export { identify, isRunning, type ProcessIdentity } from "./process-identity.ts";
+export { identifyProcess, isRunning, type ProcessIdentity } from "./process-identity.ts";
 export { quarantineHolder, quarantinePath } from "./quarantine-path.ts";
 export { type Random, randomHex, shuffle, systemRandom } from "./random.ts";
 export { readWholeBody } from "./read-body.ts";
@@ -32,11 +41,11 @@ export { readMessages } from "./read-messages.ts";
 export { checkRelativePath } from "./relative-path.ts";
 export { defaultStorageName, type QuarantineName, type RepositoryName, type RequestedRepository } from "./repository-name.ts";
 export { attribute, newRequester, type Requester, requesterOf } from "./requester.ts";
-export { Running } from "./running.ts";
+export { TaskTracker } from "./running.ts";
 export { Semaphore } from "./semaphore.ts";
-export { shellWord } from "./shell-word.ts";
-export { abortable, forgetAbort, linkSignals, neverAborted, onAbort, sharedAbortController } from "./signals.ts";
+export { shellQuote } from "./shell-word.ts";
+export { abortable, linkSignals, neverAborted, offAbort, onAbort, sharedAbortController } from "./signals.ts";
 export { SingleFlight } from "./single-flight.ts";
 export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
-export { through } from "./through.ts";
+export { pipeThrough } from "./through.ts";
 export { writeMessage } from "./write-message.ts";

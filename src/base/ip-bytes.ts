@@ -16,20 +16,20 @@ export function ipToBytes(host: string): Uint8Array | undefined {
 const mappedPrefix = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff);
 
 /** The 4 bytes of an IPv4-mapped IPv6 address. Others stay as they are. */
-export function withoutMapping(bytes: Uint8Array): Uint8Array {
+export function unmapIpv4Bytes(bytes: Uint8Array): Uint8Array {
   return bytes.length === 16 && mappedPrefix.every((byte, index) => bytes[index] === byte) ? bytes.subarray(12) : bytes;
 }
 
 /** Converts an IPv4-mapped IPv6 address to IPv4. Other hosts stay as they are. */
-export function plainHost(host: string): string {
+export function unmapIpv4Host(host: string): string {
   return host.startsWith("::ffff:") && isIPv4(host.slice(7)) ? host.slice(7) : host;
 }
 
 /**
- * What limits count as one client: its IPv4 address, or the first 64 bits of its IPv6 address, since a host can use all addresses that begin with
- * them. In hexadecimal; undefined for other text.
+ * The key by which limits identify a client: its IPv4 address, or the /64 prefix of its IPv6 address, since a host can use any address in
+ * that prefix. In hexadecimal; undefined if `address` is not an IP address.
  */
 export function networkOf(address: string): string | undefined {
   const bytes = ipToBytes(address);
-  return bytes && Buffer.from(withoutMapping(bytes).subarray(0, 8)).toString("hex");
+  return bytes && Buffer.from(unmapIpv4Bytes(bytes).subarray(0, 8)).toString("hex");
 }

@@ -8,10 +8,10 @@ export interface KnownRepository extends RepositoryName {
 
 /** Checks that a repository that was found by its name has the expected id. Errors: `permission_denied`. */
 export function checkRepositoryId(expected: KnownRepository, id: string): void {
-  if (expected.id !== undefined && expected.id !== id) throw otherRepository();
+  if (expected.id !== undefined && expected.id !== id) throw wrongRepositoryError();
 }
 
-/** The error for credentials that are valid for another repository only. It does not tell whether this one exists. */
-export function otherRepository(): CodedError {
+/** The error for credentials that are scoped to another repository. It does not reveal whether this one exists. */
+export function wrongRepositoryError(): CodedError {
   return new CodedError("permission_denied", "this token is for another repository, or for an earlier one of the same name");
 }

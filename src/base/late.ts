@@ -1,11 +1,8 @@
 import { type Code, CodedError } from "./errors.ts";
 import { abortable } from "./signals.ts";
 
-/**
- * A part of a node that exists only some time after the start. Callers that come too early get an error that they can
- * retry.
- */
-export class Late<T> {
+/** A node component that becomes available only some time after startup. Early callers get a retryable error. */
+export class LateInit<T> {
   readonly #error: { readonly code: Code; readonly message: string };
   readonly #promise: Promise<T>;
   #resolve: (value: T) => void = () => {};
@@ -20,12 +17,12 @@ export class Late<T> {
     });
   }
 
-  /** Tells people why the part is missing. */
+  /** Human-readable reason why the value is not set yet. */
   get reason(): string {
     return this.#reason;
   }
 
-  explain(reason: string): void {
+  setReason(reason: string): void {
     this.#reason = reason;
   }
 
@@ -34,7 +31,7 @@ export class Late<T> {
     this.#resolve(value);
   }
 
-  /** The part. Throws the error that the constructor took if the part is not set yet. */
+  /** Throws the error passed to the constructor if the value is not set yet. */
   get value(): T {
     if (this.#value === undefined) {
       throw new CodedError(this.#error.code, this.#error.message, { reason: this.#reason }, { retryAfterMs: 1000 });
@@ -46,7 +43,7 @@ export class Late<T> {
     return this.#value;
   }
 
-  /** Resolves with the part once it is set. */
+  /** Resolves with the value once it is set. */
   wait(signal: AbortSignal): Promise<T> {
     return abortable(this.#promise, signal);
   }

@@ -1,6 +1,6 @@
 import { abortable } from "./signals.ts";
 
-/** A lock with one holder at a time. Waiters get it in the order in which they came. */
+/** An exclusive lock. Waiters acquire it in FIFO order. */
 export class Mutex {
   #tail: Promise<void> = Promise.resolve();
 

@@ -6,18 +6,18 @@ export interface Placement {
   readonly zone: string;
   /** Whether all owners are in `zone`. If no node of the ring is, this has no effect. */
   readonly pinned: boolean;
-  /** The least number of owners while many calls read the repository at once; else 0. */
+  /** The minimum number of owners while the repository is hot (has many concurrent reads); else 0. */
   readonly hotReplicas: number;
 }
 
 export const defaultPlacement: Placement = Object.freeze({ replicas: 0, zone: "", pinned: false, hotReplicas: 0 });
 
-/** The text in which records and the catalog keep the zone of a placement; "" for any. */
+/** Serializes the zone of a placement for records and the catalog; "" for any. */
 export function zoneText({ zone, pinned }: Pick<Placement, "zone" | "pinned">): string {
   return zone === "" ? "" : `${pinned ? "only" : "prefer"} ${zone}`;
 }
 
-/** Reads what {@link zoneText} wrote. What a later version wrote counts as any zone. */
+/** Parses the output of {@link zoneText}. An unknown format from a later version means any zone. */
 export function parseZoneText(text: string): Pick<Placement, "zone" | "pinned"> {
   const [, rule, zone = ""] = /^(only|prefer) (.+)$/su.exec(text) ?? [];
   return { zone, pinned: rule === "only" };

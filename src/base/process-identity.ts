@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { errnoOf } from "./errors.ts";
 
-/** Identifies a process even after the kernel has given its pid to another one. */
+/** Identifies a process even after its pid has been reused. */
 export interface ProcessIdentity {
   readonly pid: number;
   /** Start time in the kernel's ticks; "" on platforms without `/proc`. */
@@ -9,12 +9,12 @@ export interface ProcessIdentity {
 }
 
 /** The identity of the process that has this pid now. */
-export function identify(pid: number): ProcessIdentity {
+export function identifyProcess(pid: number): ProcessIdentity {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
     // The second field is the command in parentheses and may hold any character. The state is the third field, the start time the 22nd.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    // A dead process keeps its pid until its parent asks for its end.
+    // A zombie keeps its pid until its parent reaps it.
     const isDead = fields[0] === "Z" || fields[0] === "X";
     return { pid, startTime: isDead ? "" : (fields[19] ?? "") };
   } catch {
@@ -22,16 +22,16 @@ export function identify(pid: number): ProcessIdentity {
   }
 }
 
-/** Reports whether the process still runs. A later process with the same pid does not count. */
+/** Reports whether the process is still running. A later process with the same pid does not match. */
 export function isRunning(identity: ProcessIdentity): boolean {
-  let mayLook = true;
+  let hasPermission = true;
   try {
     process.kill(identity.pid, 0);
   } catch (error) {
     // EPERM: the pid belongs to another user's process, which may be a later one.
     if (errnoOf(error) !== "EPERM") return false;
-    mayLook = false;
+    hasPermission = false;
   }
-  const { startTime } = identify(identity.pid);
-  return identity.startTime === "" || startTime === identity.startTime || (startTime === "" && !mayLook);
+  const { startTime } = identifyProcess(identity.pid);
+  return identity.startTime === "" || startTime === identity.startTime || (startTime === "" && !hasPermission);
 }

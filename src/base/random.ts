@@ -1,6 +1,6 @@
 import { randomBytes, randomFillSync } from "node:crypto";
 
-/** Randomness as an argument. */
+/** Injectable source of randomness. */
 export interface Random {
   /** In [0, 1). */
   float(): number;

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import { forgetAbort, onAbort } from "./signals.ts";
+import { offAbort, onAbort } from "./signals.ts";
 
 /**
  * Yields the items of an object stream, or the bytes of another stream as they arrive. Unlike the stream's own iterator, it does not destroy the
@@ -34,6 +34,6 @@ export async function* readMessages(stream: Readable, signal: AbortSignal): Asyn
   } finally {
     stream.off("readable", onWake);
     stream.off("end", onEnd);
-    forgetAbort(signal, onWake);
+    offAbort(signal, onWake);
   }
 }

@@ -4,19 +4,19 @@ export interface RepositoryName {
   readonly relativePath: string;
 }
 
-/** The objects of a push that somebody is asked about, as a request names them. */
+/** A request's reference to the quarantined objects of a push that is being checked. */
 export interface QuarantineName {
-  /** The directory of the objects, relative to the repository. Nobody has checked it. */
+  /** The object directory, relative to the repository. Not validated. */
   readonly path: string;
-  /** Whether the request wants these objects alone. Otherwise it wants those of the repository too. */
-  readonly isAlone: boolean;
+  /** Whether the request reads only the quarantined objects, without the repository's. */
+  readonly isQuarantineOnly: boolean;
 }
 
 /** A repository as a request names it. */
 export interface RequestedRepository extends RepositoryName {
-  /** Undefined unless the request is about a push that is not through yet. */
+  /** Undefined unless the request refers to a push in progress. */
   readonly quarantine?: QuarantineName;
 }
 
-/** The name of a cluster's storage unless it is configured. Version 0.1.0 knows no other. */
+/** The default name of a cluster's storage. Version 0.1.0 supports no other. */
 export const defaultStorageName = "default";

@@ -1,16 +1,16 @@
-/** Work that may go on after the caller that started it has left. A part waits for it when it closes. */
-export class Running {
+/** Tracks tasks that may outlive their caller, so that a component can await them when it closes. */
+export class TaskTracker {
   readonly #promises = new Set<Promise<unknown>>();
 
-  /** Returns `promise` and remembers it until it settles. */
+  /** Returns `promise` and tracks it until it settles. */
   track<T>(promise: Promise<T>): Promise<T> {
     this.#promises.add(promise);
-    const forget = () => void this.#promises.delete(promise);
-    promise.then(forget, forget);
+    const untrack = () => void this.#promises.delete(promise);
+    promise.then(untrack, untrack);
     return promise;
   }
 
-  /** Resolves when everything that runs now has ended, with or without an error. */
+  /** Resolves when all currently tracked tasks have settled. */
   async settled(): Promise<void> {
     await Promise.allSettled(this.#promises);
   }

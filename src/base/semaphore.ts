@@ -1,9 +1,7 @@
 import { CodedError } from "./errors.ts";
-import { forgetAbort, onAbort } from "./signals.ts";
+import { offAbort, onAbort } from "./signals.ts";
 
-/**
- * Limits the holders to `limit`. At most `maxQueue` callers wait, in the order in which they came; more are refused.
- */
+/** Grants up to `limit` permits. At most `maxQueue` callers wait, in FIFO order; more are rejected. */
 export class Semaphore {
   readonly #limit: number;
   readonly #maxQueue: number;
@@ -15,16 +13,16 @@ export class Semaphore {
     this.#maxQueue = maxQueue;
   }
 
-  /** The number of callers that hold a place. */
+  /** The number of permits in use. */
   get held(): number {
     return this.#held;
   }
 
-  /** Waits for a place. Throws `limit_exceeded` if the queue is full, or the signal's reason if the signal aborts. */
+  /** Waits for a permit. Throws `limit_exceeded` if the queue is full, or the signal's reason if the signal aborts. */
   async acquire(signal: AbortSignal): Promise<Disposable> {
     signal.throwIfAborted();
-    const place = this.tryAcquire();
-    if (place) return place;
+    const permit = this.tryAcquire();
+    if (permit) return permit;
     if (this.#queue.length >= this.#maxQueue) {
       throw new CodedError(
         "limit_exceeded",
@@ -34,34 +32,34 @@ export class Semaphore {
       );
     }
     await new Promise<void>((resolve, reject) => {
-      const turn = () => {
-        forgetAbort(signal, giveUp);
+      const grant = () => {
+        offAbort(signal, giveUp);
         resolve();
       };
       const giveUp = () => {
-        this.#queue.splice(this.#queue.indexOf(turn), 1);
+        this.#queue.splice(this.#queue.indexOf(grant), 1);
         reject(signal.reason);
       };
       onAbort(signal, giveUp);
-      this.#queue.push(turn);
+      this.#queue.push(grant);
     });
-    return this.#place();
+    return this.#permit();
   }
 
-  /** Takes a place if one is free now. */
+  /** Acquires a permit if one is available now. */
   tryAcquire(): Disposable | undefined {
     if (this.#held >= this.#limit) return undefined;
     this.#held++;
-    return this.#place();
+    return this.#permit();
   }
 
-  #place(): Disposable {
+  #permit(): Disposable {
     let released = false;
     return {
       [Symbol.dispose]: () => {
         if (released) return;
         released = true;
-        // The place goes directly to the next waiter, so that a new caller cannot overtake it.
+        // The permit goes directly to the next waiter, so that a new caller cannot overtake it.
         const next = this.#queue.shift();
         if (next) next();
         else this.#held--;

@@ -15,10 +15,10 @@ export function sharedAbortController(parent?: AbortSignal): AbortController {
  * Holds the callbacks of a shared signal. Its controller calls them itself, because the platform is slow to add and
  * remove listeners.
  */
-const calls = Symbol("calls");
+const callbacks = Symbol("calls");
 
 interface SharedSignal extends AbortSignal {
-  [calls]?: Set<() => void> | undefined;
+  [callbacks]?: Set<() => void> | undefined;
 }
 
 class SharedAbortController extends AbortController {
@@ -26,42 +26,36 @@ class SharedAbortController extends AbortController {
     super();
     const signal: SharedSignal = this.signal;
     setMaxListeners(0, signal);
-    signal[calls] = undefined;
+    signal[callbacks] = undefined;
   }
 
   override abort(reason?: unknown): void {
     const signal: SharedSignal = this.signal;
     if (signal.aborted) return;
     super.abort(reason);
-    for (const fn of signal[calls] ?? []) fn();
-    signal[calls] = undefined;
+    for (const fn of signal[callbacks] ?? []) fn();
+    signal[callbacks] = undefined;
   }
 }
 
-/**
- * Calls `fn` once when the signal aborts. Does nothing if the signal is aborted already. {@link forgetAbort} removes
- * `fn`.
- */
+/** Calls `fn` once when the signal aborts. Does nothing if the signal is already aborted. {@link offAbort} removes `fn`. */
 export function onAbort(signal: SharedSignal, fn: () => void): void {
-  if (!(calls in signal)) signal.addEventListener("abort", fn, { once: true });
+  if (!(callbacks in signal)) signal.addEventListener("abort", fn, { once: true });
   else if (!signal.aborted) {
-    signal[calls] ??= new Set();
-    signal[calls].add(fn);
+    signal[callbacks] ??= new Set();
+    signal[callbacks].add(fn);
   }
 }
 
 /** Removes a callback that {@link onAbort} added. */
-export function forgetAbort(signal: SharedSignal, fn: () => void): void {
-  if (calls in signal) signal[calls]?.delete(fn);
+export function offAbort(signal: SharedSignal, fn: () => void): void {
+  if (callbacks in signal) signal[callbacks]?.delete(fn);
   else signal.removeEventListener("abort", fn);
 }
 
 export const neverAborted: AbortSignal = sharedAbortController().signal;
 
-/**
- * Resolves with `promise`, or rejects with the signal's reason as soon as the signal aborts. The promise's work goes
- * on.
- */
+/** Resolves with `promise`, or rejects with the signal's reason as soon as the signal aborts. The underlying work is not cancelled. */
 export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   if (signal.aborted) {
     promise.catch(() => {});
@@ -72,11 +66,11 @@ export function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<
     onAbort(signal, giveUp);
     promise.then(
       (value) => {
-        forgetAbort(signal, giveUp);
+        offAbort(signal, giveUp);
         resolve(value);
       },
       (error: unknown) => {
-        forgetAbort(signal, giveUp);
+        offAbort(signal, giveUp);
         reject(error);
       },
     );
@@ -94,7 +88,7 @@ export function linkSignals(...signals: AbortSignal[]): { signal: AbortSignal } 
   return {
     signal: controller.signal,
     [Symbol.dispose]: () => {
-      for (const signal of signals) forgetAbort(signal, abort);
+      for (const signal of signals) offAbort(signal, abort);
     },
   };
 }

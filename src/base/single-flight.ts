@@ -7,8 +7,8 @@ interface Flight<T> {
 }
 
 /**
- * Lets concurrent calls for one key share one run of the work. The work's signal aborts only when every caller has
- * gone. A failure reaches every caller that still waits.
+ * Deduplicates concurrent calls for one key: they share one run of the work. The work's signal aborts only when every caller has aborted. A
+ * failure reaches every caller that is still waiting.
  */
 export class SingleFlight<T> {
   readonly #flights = new Map<string, Flight<T>>();

@@ -1,4 +1,4 @@
-import { endOfTurn } from "./clock.ts";
+import { afterPollPhase } from "./clock.ts";
 
 /** At a few microseconds for each item, a slice takes about a millisecond. A small request needs several turns of the event loop. */
 const itemsPerSlice = 512;
@@ -15,7 +15,7 @@ export function hasPausedSlices(): boolean {
 /** Pauses a long computation. One of them goes on in each turn of the event loop, so a turn stays short however many there are. */
 export function nextSlice(): Promise<void> {
   pausedCount++;
-  lastSlice = lastSlice.then(endOfTurn).then(() => void pausedCount--);
+  lastSlice = lastSlice.then(afterPollPhase).then(() => void pausedCount--);
   return lastSlice;
 }
 

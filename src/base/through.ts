@@ -1,8 +1,8 @@
 import type { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
-/** Sends bytes through a stream that changes them. Both end when the reader stops. */
-export async function* through(source: AsyncIterable<Uint8Array>, transform: Transform): AsyncGenerator<Buffer> {
+/** Pipes bytes through a transform stream. Both end when the reader stops. */
+export async function* pipeThrough(source: AsyncIterable<Uint8Array>, transform: Transform): AsyncGenerator<Buffer> {
   const feeding = pipeline(source, transform);
   // The reader gets the same error from `transform`.
   feeding.catch(() => {});

@@ -1,16 +1,16 @@
 import type { Writable } from "node:stream";
-import { forgetAbort, onAbort } from "./signals.ts";
+import { offAbort, onAbort } from "./signals.ts";
 
 /**
- * Writes one item to an object stream, and resolves when the next one may follow. A stream whose other end is gone may
- * never drain, so the wait ends when the signal aborts.
+ * Writes one item to an object stream, respecting backpressure. A stream whose peer is gone may never drain, so the wait ends when the
+ * signal aborts.
  */
 export async function writeMessage(stream: Writable, message: object, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   if (stream.destroyed || stream.writableEnded || stream.write(message)) return;
   await new Promise<void>((resolve, reject) => {
     const onDrain = () => {
-      forgetAbort(signal, giveUp);
+      offAbort(signal, giveUp);
       resolve();
     };
     const giveUp = () => {

@@ -17,10 +17,10 @@ export async function adoptPack(artifacts: ArtifactCache, generation: Generation
   const indexDigest = content ? digestOfBytes(content.index) : await digestFile(local.indexFile, neverAborted);
   const pack = generation.packs.find((candidate) => artifactDigest(candidate.index.name) === indexDigest);
   if (!pack) return false;
-  const fits = content
+  const matches = content
     ? digestOfBytes(content.pack) === artifactDigest(pack.pack.name)
     : await isPackOf(local, pack, generation.objectFormat === "sha1" ? 20 : 32);
-  if (!fits) return false;
+  if (!matches) return false;
   await Promise.all([
     artifacts.link(pack.pack, local.packFile, neverAborted),
     artifacts.link(pack.index, local.indexFile, neverAborted),
@@ -38,7 +38,7 @@ export async function adoptFile(artifacts: ArtifactCache, artifact: Artifact | u
   }
 }
 
-/** Whether size and checksum fit: an index ends with its pack's checksum and its own one, a pack ends with its checksum. */
+/** Whether size and checksum match: an index ends with its pack's checksum and its own, a pack ends with its checksum. */
 async function isPackOf({ packFile, indexFile }: LocalPack, pack: Pack, checksumBytes: number): Promise<boolean> {
   if ((await stat(packFile)).size !== pack.pack.sizeBytes) return false;
   const [ofPack, ofIndex] = await Promise.all([lastBytes(packFile, checksumBytes), lastBytes(indexFile, 2 * checksumBytes)]);

@@ -1,5 +1,5 @@
 import { stat } from "node:fs/promises";
-import { type Clock, CodedError, Mutex, Running, Semaphore, SingleFlight } from "../base/index.ts";
+import { type Clock, CodedError, Mutex, Semaphore, SingleFlight, TaskTracker } from "../base/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
 import type { Artifact, Generation, RepositoryStorage } from "../storage/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
@@ -19,7 +19,7 @@ export interface ArtifactCacheOptions {
   readonly dir: string;
   readonly maxBytes: number;
   readonly minFreeBytes: number;
-  /** Downloads at one time. */
+  /** Maximum concurrent downloads. */
   readonly maxFills: number;
 }
 
@@ -37,7 +37,7 @@ export interface ArtifactCacheDeps {
   readonly retire: (dir: PinnedDir) => void;
 }
 
-/** The result of a check or a download: the file was right, it was downloaded, or it is missing. */
+/** The result of a check or a download: the file was valid, it was downloaded, or it is missing. */
 type Outcome = "kept" | "fetched" | "gone";
 
 /**
@@ -52,17 +52,17 @@ export class ArtifactCache {
   readonly #users = new ArtifactUsers();
   /** Lets one check or download of an artifact run at a time. */
   readonly #flights = new SingleFlight<Outcome>();
-  readonly #running = new Running();
+  readonly #running = new TaskTracker();
   readonly #fills: Semaphore;
-  /** Lets one call at a time measure the disk and evict: several would each evict for the same shortage. */
-  readonly #room = new Mutex();
+  /** Serializes measuring the disk and evicting: concurrent calls would each evict for the same shortfall. */
+  readonly #evictionLock = new Mutex();
   #sweep: Promise<void> | undefined;
   #sizeBytes = 0;
   /** Total size of the artifacts that are being downloaded. */
   #reservedBytes = 0;
   /** The files that running downloads write. */
   readonly #incoming = new Set<string>();
-  /** The part of `#sizeBytes` and `#reservedBytes` in artifacts that are larger than the whole cache. They go after use. */
+  /** The part of `#sizeBytes` and `#reservedBytes` in artifacts that are larger than the whole cache. They are evicted after use. */
   #oversizeBytes = 0;
 
   constructor(options: ArtifactCacheOptions, deps: ArtifactCacheDeps) {
@@ -80,7 +80,7 @@ export class ArtifactCache {
     return this.#sizeBytes + (await this.#writtenBytes());
   }
 
-  /** Takes over the artifacts that an earlier process left, the oldest as the least recently used. Compares their digests at first use. */
+  /** Loads the artifacts that an earlier process left, the oldest as the least recently used. Verifies their digests at first use. */
   async load(): Promise<void> {
     const found = await findArtifacts(this.#options.dir, (path) => this.#deps.trash.discard(path));
     for (const { name, path, sizeBytes } of found) this.#insert(newEntry(name, path, sizeBytes));
@@ -99,11 +99,11 @@ export class ArtifactCache {
     signal: AbortSignal,
   ): Promise<{ path: string; fetched: boolean }> {
     const path = artifactPath(this.#options.dir, artifact.name);
-    // Before the first wait, so that no other call evicts the artifact meanwhile.
+    // Before the first `await`, so that no other call evicts the artifact meanwhile.
     this.#users.add(artifact.name, user);
     for (;;) {
-      const outcome = await this.#alone(artifact.name, signal, async (ownSignal) => {
-        if (await this.#isGood(artifact, ownSignal)) return "kept";
+      const outcome = await this.#singleFlight(artifact.name, signal, async (ownSignal) => {
+        if (await this.#isIntact(artifact, ownSignal)) return "kept";
         const fill = () => this.#fill(generation, artifact, ownSignal);
         await (this.#deps.tracer?.step("fetch into the cache", { bytes: artifact.sizeBytes }, fill) ?? fill());
         return "fetched";
@@ -128,31 +128,31 @@ export class ArtifactCache {
       if (!entry) continue;
       if (recompute && entry.checkedAtMs + recheckAfterMs(entry.sizeBytes) <= this.#deps.clock.monotonic())
         entry.trustedMtimeMs = undefined;
-      const outcome = await this.#alone(artifact.name, signal, async (ownSignal) =>
-        (await this.#isGood(artifact, ownSignal)) ? "kept" : "gone",
+      const outcome = await this.#singleFlight(artifact.name, signal, async (ownSignal) =>
+        (await this.#isIntact(artifact, ownSignal)) ? "kept" : "gone",
       );
       if (outcome !== "kept") damaged++;
     }
     return damaged;
   }
 
-  /** Compares the digest of an artifact's file, however recently that was done. Undefined if the cache has no intact copy. */
+  /** Verifies the digest of an artifact's file, however recently that was done. Undefined if the cache has no intact copy. */
   async verifiedPath(artifact: Artifact, signal: AbortSignal): Promise<string | undefined> {
     const entry = this.#entries.get(artifact.name);
     if (!entry) return undefined;
     entry.trustedMtimeMs = undefined;
-    return (await this.#isGood(artifact, signal)) ? entry.path : undefined;
+    return (await this.#isIntact(artifact, signal)) ? entry.path : undefined;
   }
 
   /** Adds a hard link to a file that is known to match the artifact. */
   async link(artifact: Artifact, file: string, signal: AbortSignal): Promise<void> {
-    await this.#alone(artifact.name, signal, async (ownSignal) => {
-      if (!(await this.#isGood(artifact, ownSignal))) await this.#install("link", artifact, file);
+    await this.#singleFlight(artifact.name, signal, async (ownSignal) => {
+      if (!(await this.#isIntact(artifact, ownSignal))) await this.#install("link", artifact, file);
       return "kept";
     });
   }
 
-  /** Tells the cache that a directory no longer exists, so that the artifacts it linked to may be evicted. */
+  /** Reports that a directory no longer exists, so that the artifacts it linked to may be evicted. */
   release(user: PinnedDir): void {
     this.#sortByUse();
     for (const name of this.#users.remove(user)) this.#evictNamed(name);
@@ -170,12 +170,12 @@ export class ArtifactCache {
 
   /** Evicts artifacts as soon as no directory links to them. */
   drop(artifacts: readonly Artifact[]): void {
-    for (const { name } of artifacts) if (this.#users.giveUp(name)) this.#evictNamed(name);
+    for (const { name } of artifacts) if (this.#users.markForEviction(name)) this.#evictNamed(name);
   }
 
   /** Evicts until `bytes` more can be written beside the artifacts. Errors: `limit_exceeded` if the disk is too small. */
-  async makeRoomFor(bytes: number, signal: AbortSignal): Promise<void> {
-    await this.#room.run(() => this.#freeFor(bytes), signal);
+  async ensureFreeSpace(bytes: number, signal: AbortSignal): Promise<void> {
+    await this.#evictionLock.run(() => this.#freeFor(bytes), signal);
   }
 
   /** Resolves when all running downloads and checks have ended. */
@@ -183,7 +183,7 @@ export class ArtifactCache {
     await this.#running.settled();
   }
 
-  #alone(name: string, signal: AbortSignal, work: (signal: AbortSignal) => Promise<Outcome>): Promise<Outcome> {
+  #singleFlight(name: string, signal: AbortSignal, work: (signal: AbortSignal) => Promise<Outcome>): Promise<Outcome> {
     return this.#flights.run(name, signal, (ownSignal) => this.#running.track(work(ownSignal)));
   }
 
@@ -198,12 +198,12 @@ export class ArtifactCache {
   }
 
   /** Whether the file exists and matches its name. Removes a file that does not. */
-  async #isGood(artifact: Artifact, signal: AbortSignal): Promise<boolean> {
+  async #isIntact(artifact: Artifact, signal: AbortSignal): Promise<boolean> {
     const entry = this.#entries.get(artifact.name);
     if (!entry) return false;
     const stats = await statIfExists(entry.path);
     if (!stats) {
-      this.#lost(entry);
+      this.#onLost(entry);
       return false;
     }
     if (stats.size === artifact.sizeBytes) {
@@ -215,11 +215,11 @@ export class ArtifactCache {
         return true;
       }
     }
-    this.#damaged(entry);
+    this.#onDamaged(entry);
     return false;
   }
 
-  #damaged(entry: Entry): void {
+  #onDamaged(entry: Entry): void {
     if (this.#entries.get(entry.name) !== entry) return;
     this.#deps.metrics.damaged.add();
     this.#deps.logger.warn("a cached artifact failed its checksum and was removed", { artifact: entry.name });
@@ -227,7 +227,7 @@ export class ArtifactCache {
   }
 
   /** Another program has removed the file, perhaps with the whole cache. Checks the other files too, so that `sizeBytes` stays right. */
-  #lost(entry: Entry): void {
+  #onLost(entry: Entry): void {
     if (this.#entries.get(entry.name) === entry) this.#remove(entry);
     this.#sweep ??= this.#running.track(this.#forgetLost()).finally(() => {
       this.#sweep = undefined;
@@ -247,22 +247,22 @@ export class ArtifactCache {
 
   async #fill(generation: Generation, artifact: Artifact, signal: AbortSignal): Promise<void> {
     const { clock, metrics, storage, trash } = this.#deps;
-    using _place = await this.#fills.acquire(signal);
+    using _permit = await this.#fills.acquire(signal);
     const incoming = await trash.newPath();
     const startedMs = clock.monotonic();
     metrics.fillsInFlight.add(1);
     this.#reserve(artifact.sizeBytes, 1);
     this.#incoming.add(incoming);
     try {
-      await this.#room.run(() => this.#makeRoom(artifact), signal);
+      await this.#evictionLock.run(() => this.#evictFor(artifact), signal);
       try {
         await storage.fetchArtifact(generation, artifact, incoming, signal);
       } catch (error) {
         if (!isDiskFull(error)) throw error;
         // Tries again even if nothing could be evicted: another call may have freed space.
-        await this.#room.run(() => this.#freeDisk(artifact.sizeBytes + this.#options.minFreeBytes), signal);
-        await storage.fetchArtifact(generation, artifact, incoming, signal).catch((again: unknown) => {
-          throw isDiskFull(again) ? diskFull({ neededBytes: artifact.sizeBytes }, again) : again;
+        await this.#evictionLock.run(() => this.#freeDisk(artifact.sizeBytes + this.#options.minFreeBytes), signal);
+        await storage.fetchArtifact(generation, artifact, incoming, signal).catch((retryError: unknown) => {
+          throw isDiskFull(retryError) ? diskFull({ neededBytes: artifact.sizeBytes }, retryError) : retryError;
         });
       }
       if (!(await this.#install("move", artifact, incoming))) trash.discard(incoming);
@@ -278,7 +278,7 @@ export class ArtifactCache {
     }
   }
 
-  /** Takes over a file whose digest was compared. Returns false if the cache has the artifact already. */
+  /** Installs a file whose digest was verified. Returns false if the cache has the artifact already. */
   async #install(how: "move" | "link", artifact: Artifact, file: string): Promise<boolean> {
     const stats = await stat(file);
     if (stats.size !== artifact.sizeBytes) {
@@ -297,7 +297,7 @@ export class ArtifactCache {
   }
 
   /** Evicts until `artifact`, whose bytes are reserved already, fits into the limits. Errors: `limit_exceeded` if it cannot fit. */
-  async #makeRoom(artifact: Artifact): Promise<void> {
+  async #evictFor(artifact: Artifact): Promise<void> {
     const { maxBytes } = this.#options;
     // An artifact that is larger than the whole cache is removed after use. Evicting the others for it would gain nothing.
     if (artifact.sizeBytes <= maxBytes) this.#evictWhile(() => this.#sizeBytes + this.#reservedBytes - this.#oversizeBytes > maxBytes);
@@ -306,17 +306,17 @@ export class ArtifactCache {
 
   async #freeFor(bytes: number): Promise<void> {
     for (;;) {
-      // The free bytes are read first: what a download writes between the two reads must not look like a shortage.
+      // The free bytes are read first: what a download writes between the two reads must not look like a shortfall.
       const spareBytes = await this.#deps.disk.spareBytes();
-      const short = bytes + this.#reservedBytes - (await this.#writtenBytes()) - spareBytes;
-      if (short <= 0) return;
+      const shortfall = bytes + this.#reservedBytes - (await this.#writtenBytes()) - spareBytes;
+      if (shortfall <= 0) return;
       // If the artifact does not even fit into an empty cache, evicting the others would gain nothing.
-      if (this.#idleBytes() < short || !(await this.#freeDisk(short))) throw diskFull({ neededBytes: short });
+      if (this.#evictableBytes() < shortfall || !(await this.#freeDisk(shortfall))) throw diskFull({ neededBytes: shortfall });
     }
   }
 
   /** Bytes that eviction could free now. */
-  #idleBytes(): number {
+  #evictableBytes(): number {
     let bytes = 0;
     for (const entry of this.#entries.values()) if (this.#isEvictable(entry)) bytes += entry.sizeBytes;
     return bytes;

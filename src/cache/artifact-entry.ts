@@ -3,19 +3,19 @@ export interface Entry {
   readonly name: string;
   readonly path: string;
   readonly sizeBytes: number;
-  /** The file's modification time when its digest was last compared; undefined if this process has not compared it. */
+  /** The file's modification time when its digest was last verified; undefined if this process has not verified it. */
   trustedMtimeMs: number | undefined;
   checkedAtMs: number;
 }
 
-/** An entry whose digest has not been compared yet. */
+/** An entry whose digest has not been verified yet. */
 export function newEntry(name: string, path: string, sizeBytes: number): Entry {
   return { name, path, sizeBytes, trustedMtimeMs: undefined, checkedAtMs: Number.NEGATIVE_INFINITY };
 }
 
 /**
- * How long a digest counts as compared while the file's size and modification time stay the same. It grows with the file's size, so that
- * a client that makes git fail on purpose costs little disk and processor time.
+ * How long a digest counts as verified while the file's size and modification time are unchanged. It grows with the file's size, so that a
+ * client that makes git fail on purpose costs little disk and CPU time.
  */
 export function recheckAfterMs(sizeBytes: number): number {
   return Math.max(10_000, sizeBytes / 2000);

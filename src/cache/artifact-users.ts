@@ -1,20 +1,20 @@
 import type { PinnedDir } from "./pinned-dirs.ts";
 
-/** Knows which directories link to an artifact or will. An artifact must not be evicted while one of them is pinned. */
+/** Tracks which directories link to an artifact or will. An artifact must not be evicted while one of them is pinned. */
 export class ArtifactUsers {
   readonly #users = new Map<string, Set<PinnedDir>>();
   readonly #used = new Map<PinnedDir, Set<string>>();
   readonly #touched = new Set<PinnedDir>();
   /** Artifacts to evict when their last directory is gone. */
-  readonly #givenUp = new Set<string>();
+  readonly #pendingEviction = new Set<string>();
 
   add(artifactName: string, user: PinnedDir): void {
-    this.#givenUp.delete(artifactName);
-    setAt(this.#users, artifactName).add(user);
-    setAt(this.#used, user).add(artifactName);
+    this.#pendingEviction.delete(artifactName);
+    getOrCreateSet(this.#users, artifactName).add(user);
+    getOrCreateSet(this.#used, user).add(artifactName);
   }
 
-  /** Forgets a directory that no longer exists. Returns the artifacts that were given up and have no directory any more. */
+  /** Forgets a directory that no longer exists. Returns the artifacts that are marked for eviction and now unused. */
   remove(user: PinnedDir): readonly string[] {
     const free: string[] = [];
     for (const name of this.#used.get(user) ?? []) {
@@ -22,16 +22,16 @@ export class ArtifactUsers {
       users?.delete(user);
       if (users && users.size > 0) continue;
       this.#users.delete(name);
-      if (this.#givenUp.delete(name)) free.push(name);
+      if (this.#pendingEviction.delete(name)) free.push(name);
     }
     this.#used.delete(user);
     return free;
   }
 
-  /** Returns whether the artifact has no directory. If it has one, `remove` returns it later, unless somebody else uses it until then. */
-  giveUp(artifactName: string): boolean {
+  /** Returns whether no directory uses the artifact. Otherwise `remove` returns it later, unless it is used again first. */
+  markForEviction(artifactName: string): boolean {
     if (!this.#users.has(artifactName)) return true;
-    this.#givenUp.add(artifactName);
+    this.#pendingEviction.add(artifactName);
     return false;
   }
 
@@ -58,7 +58,7 @@ export class ArtifactUsers {
   }
 }
 
-function setAt<K, V>(map: Map<K, Set<V>>, key: K): Set<V> {
+function getOrCreateSet<K, V>(map: Map<K, Set<V>>, key: K): Set<V> {
   let set = map.get(key);
   if (!set) {
     set = new Set();

@@ -26,13 +26,13 @@ export interface CacheDiskDeps {
   readonly diskSpace?: ((path: string) => Promise<DiskSpace>) | undefined;
 }
 
-/** With less room than this the cache can hold hardly any repository. */
-const minRoomBytes = 128 * 1024 ** 2;
+/** With less space than this the cache can hold hardly any repository. */
+const minUsableBytes = 128 * 1024 ** 2;
 
 /** The part of the disk that the cache leaves free if `minFreeBytes` is more than the whole disk. */
 const fallbackShare = 0.1;
 
-/** How often the disk is checked while another program removes the cache. */
+/** Maximum attempts of a disk check while another program removes the cache. */
 const maxAttempts = 3;
 
 const probe = Buffer.alloc(4096);
@@ -71,10 +71,10 @@ export class CacheDisk {
    * Returns why the cache can take no repositories now and what to do about it; "" if it can. `cachedBytes` is what the cache could free
    * by eviction. Never rejects.
    */
-  async trouble(cachedBytes: number): Promise<string> {
+  async checkHealth(cachedBytes: number): Promise<string> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.#lackOfRoom(cachedBytes);
+        return await this.#checkSpace(cachedBytes);
       } catch (error) {
         const errnos = errnosOf(error);
         // Another program is removing the cache, which is no reason to leave the ring.
@@ -84,14 +84,14 @@ export class CacheDisk {
     }
   }
 
-  async #lackOfRoom(cachedBytes: number): Promise<string> {
+  async #checkSpace(cachedBytes: number): Promise<string> {
     const isFull = await this.#isFull();
     const spareBytes = await this.spareBytes();
-    const roomBytes = cachedBytes + (isFull ? Math.min(0, spareBytes) : spareBytes);
-    const neededBytes = Math.min(minRoomBytes, this.#options.maxBytes);
-    if (roomBytes >= neededBytes) return "";
+    const usableBytes = cachedBytes + (isFull ? Math.min(0, spareBytes) : spareBytes);
+    const neededBytes = Math.min(minUsableBytes, this.#options.maxBytes);
+    if (usableBytes >= neededBytes) return "";
     return (
-      `the cache's disk has room for ${mebibytes(roomBytes)} of repositories and needs ${mebibytes(neededBytes)}: ` +
+      `the cache's disk has room for ${mebibytes(usableBytes)} of repositories and needs ${mebibytes(neededBytes)}: ` +
       "free some space, lower cache.min_free_bytes, or set cache.dir to a larger disk"
     );
   }

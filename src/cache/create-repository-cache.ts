@@ -10,12 +10,12 @@ import { CacheDisk, type DiskSpace } from "./cache-disk.ts";
 import { type CacheMetrics, cacheMetrics } from "./cache-metrics.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import { packArtifacts } from "./hydrate.ts";
-import { Lease } from "./lease.ts";
-import { KeptCopies } from "./only-copies.ts";
-import { PackLines } from "./pack-lines.ts";
+import { Pin } from "./lease.ts";
+import { PersistedOnlyCopies } from "./only-copies.ts";
+import { PackLineages } from "./pack-lines.ts";
 import { PinnedDirs } from "./pinned-dirs.ts";
 import { purgeArtifacts } from "./purge-artifacts.ts";
-import type { CachePurge, LocalRepositoryCache, RepositoryLease } from "./repository-cache.ts";
+import type { CachePurge, LocalRepositoryCache, RepositoryPin } from "./repository-cache.ts";
 import { Trash } from "./trash.ts";
 
 export interface RepositoryCacheOptions {
@@ -27,7 +27,7 @@ export interface RepositoryCacheOptions {
   readonly minFreeBytes: number;
   /** Downloads that run in parallel. Default 16. */
   readonly maxFills: number;
-  /** Git directories, and as many object directories, that are kept for repositories that no call reads. Default 10,000. */
+  /** Maximum cached git directories, and likewise object directories, of repositories that no call reads. Default 10,000. */
   readonly maxIdleDirs: number;
 }
 
@@ -53,8 +53,8 @@ export interface RepositoryCacheDeps {
 const maxProbes = 5;
 
 /**
- * Opens the cache in `options.dir`, which no other process may use. Keeps the artifacts of an earlier process and compares them with their
- * digests at first use. Removes everything that was derived from them. Errors: `bad_config` if the directory cannot be used.
+ * Opens the cache in `options.dir`, which no other process may use. Keeps the artifacts of an earlier process and verifies their digests at
+ * first use. Removes everything that was derived from them. Errors: `bad_config` if the directory cannot be used.
  */
 export async function createRepositoryCache(
   options: Partial<RepositoryCacheOptions> & Pick<RepositoryCacheOptions, "dir">,
@@ -66,7 +66,7 @@ export async function createRepositoryCache(
 }
 
 class DiskRepositoryCache implements LocalRepositoryCache {
-  readonly onlyCopies: KeptCopies;
+  readonly onlyCopies: PersistedOnlyCopies;
   readonly #dir: string;
   readonly #deps: RepositoryCacheDeps;
   readonly #logger: Logger;
@@ -76,7 +76,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
   readonly #artifacts: ArtifactCache;
   readonly #objectDirs: PinnedDirs;
   readonly #gitDirs: PinnedDirs;
-  readonly #lines = new PackLines();
+  readonly #lines = new PackLineages();
   readonly #quarantines = new Set<string>();
   readonly #stop = sharedAbortController();
 
@@ -94,7 +94,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
       );
     this.#objectDirs = dirs("objects", (dir) => this.#artifacts.release(dir));
     this.#gitDirs = dirs("snapshots");
-    this.onlyCopies = new KeptCopies(join(options.dir, "only-copies"), { artifacts: () => this.#artifacts, trash: this.#trash });
+    this.onlyCopies = new PersistedOnlyCopies(join(options.dir, "only-copies"), { artifacts: () => this.#artifacts, trash: this.#trash });
     this.#artifacts = new ArtifactCache(
       { ...options, dir: join(options.dir, "artifacts") },
       {
@@ -119,7 +119,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
       await this.#artifacts.load();
       await makeDir(join(this.#dir, "tmp"));
     } catch (error) {
-      // A full disk may have room later, and the node can do without a cache until then.
+      // A full disk may have free space later, and the node can work without a cache until then.
       if (isDiskFull(error)) this.#logger.warn("the cache's disk is full", { error });
       else
         throw new CodedError(
@@ -135,11 +135,11 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     return this.#artifacts.sizeBytes;
   }
 
-  async trouble(): Promise<string> {
-    return await this.#disk.trouble(await this.#artifacts.diskBytes());
+  async checkHealth(): Promise<string> {
+    return await this.#disk.checkHealth(await this.#artifacts.diskBytes());
   }
 
-  async acquire(path: string, signal: AbortSignal): Promise<Lease> {
+  async acquire(path: string, signal: AbortSignal): Promise<Pin> {
     let last: { generation: Generation; error: unknown } | undefined;
     for (let probe = 0; ; probe++) {
       const generation = await this.#deps.storage.newest(path, signal);
@@ -156,32 +156,32 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     }
   }
 
-  async acquireGeneration(generation: Generation, signal: AbortSignal): Promise<Lease> {
+  async acquireGeneration(generation: Generation, signal: AbortSignal): Promise<Pin> {
     this.#stop.signal.throwIfAborted();
     const packsKey = this.#lines.keyOf(generation);
     using linked = linkSignals(signal, this.#stop.signal);
     const refs = await this.#deps.storage.refTable(generation, linked.signal);
-    return new Lease(
+    return new Pin(
       { generation, refs, packsKey, stopped: this.#stop.signal },
       {
         artifacts: this.#artifacts,
         objectDirs: this.#objectDirs,
         gitDirs: this.#gitDirs,
         metrics: this.#metrics,
-        onMissing: (error, asked) => this.#explainMissing(generation, error, asked),
+        onMissing: (error, callerSignal) => this.#explainMissing(generation, error, callerSignal),
       },
     );
   }
 
   async fill(path: string, signal: AbortSignal): Promise<number> {
-    await using lease = await this.acquire(path, signal);
-    await lease.snapshot(signal);
-    return lease.fetchedBytes;
+    await using pin = await this.acquire(path, signal);
+    await pin.snapshot(signal);
+    return pin.fetchedBytes;
   }
 
   async quarantine(neededBytes = 0): Promise<{ readonly dir: string } & AsyncDisposable> {
     this.#stop.signal.throwIfAborted();
-    if (neededBytes > 0) await this.#artifacts.makeRoomFor(neededBytes, this.#stop.signal);
+    if (neededBytes > 0) await this.#artifacts.ensureFreeSpace(neededBytes, this.#stop.signal);
     const dir = join(this.#dir, "quarantine", randomHex(this.#deps.random, 12));
     await makeDir(dir, 0o700).catch((error: unknown) => {
       throw isDiskFull(error) ? diskFull({}, error) : error;
@@ -220,9 +220,9 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     return purgeArtifacts(join(this.#dir, "artifacts"), purge, deps, signal);
   }
 
-  async reportDamage(lease: RepositoryLease, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {
-    const broken = lease instanceof Lease ? await lease.retireBrokenDirs() : 0;
-    const artifacts = packArtifacts(lease.generation);
+  async reportDamage(pin: RepositoryPin, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {
+    const broken = pin instanceof Pin ? await pin.retireBrokenDirs() : 0;
+    const artifacts = packArtifacts(pin.generation);
     const sizeBytes = artifacts.reduce((sum, artifact) => sum + artifact.sizeBytes, 0);
     return broken + (await this.#artifacts.verify(artifacts, sizeBytes <= options.maxComparedBytes, signal));
   }

@@ -10,7 +10,7 @@ export interface ArtifactFile {
   readonly sizeBytes: number;
 }
 
-/** Where an artifact lies below `dir`: in one of 256 directories, by its digest. */
+/** The path of an artifact below `dir`: in one of 256 directories, by its digest. */
 export function artifactPath(dir: string, name: string): string {
   return join(dir, artifactDigest(name).slice(0, 2), name);
 }

@@ -11,16 +11,16 @@ export interface HeldDirOptions {
   readonly key: string;
   /** How many items the generation has there. */
   readonly size: number;
-  /** A file or directory that it always has. */
-  readonly witness: string;
+  /** A file or directory that it always contains, for existence checks. */
+  readonly sentinel: string;
 }
 
-/** A lease's hold on one of its generation's directories. A directory that is gone or damaged is replaced by a new one. */
+/** A pin's hold on one of its generation's directories. A directory that is gone or damaged is replaced by a new one. */
 export class HeldDir {
   readonly #options: HeldDirOptions;
   readonly #dirs: PinnedDirs;
   #current: PinnedDir;
-  /** Directories that were replaced since. A git process of this lease may still read them. */
+  /** Directories that were replaced since. A git process of this pin may still read them. */
   readonly #former: PinnedDir[] = [];
   #checked = false;
   #released = false;
@@ -31,7 +31,7 @@ export class HeldDir {
     this.#current = this.#pin();
   }
 
-  /** The path, if there is nothing to do for it. Nobody has looked whether the directory still exists. */
+  /** The path, if the directory is fully built. Does not check that it still exists. */
   get path(): string | undefined {
     const { retired, path, size } = this.#current;
     return retired || size < this.#options.size ? undefined : path;
@@ -42,10 +42,13 @@ export class HeldDir {
     return this.#current;
   }
 
-  /** Looks once whether another lease's directory still exists. Errors: `cancelled` if the hold was released. Nobody would release a new pin. */
+  /**
+   * Checks once that a directory built for another pin still exists. Errors: `cancelled` if the hold was released, since a new pin would
+   * leak.
+   */
   async check(): Promise<void> {
     const { path } = this.#current;
-    if (!this.#checked && path !== undefined && !(await this.isAt(path))) this.#dirs.retire(this.#current);
+    if (!this.#checked && path !== undefined && !(await this.existsAt(path))) this.#dirs.retire(this.#current);
     this.#checked = true;
     if (this.#released) throw new CodedError("cancelled", "the lease was disposed while its snapshot was being made");
     if (!this.#current.retired) return;
@@ -53,14 +56,14 @@ export class HeldDir {
     this.#current = this.#pin();
   }
 
-  /** Another program is removing the cache, so the next `check` looks again. */
-  suspect(): void {
+  /** Another program is removing the cache, so the next `check` checks again. */
+  invalidateCheck(): void {
     this.#checked = false;
   }
 
   /** Whether the directory still exists at `path`. */
-  async isAt(path: string): Promise<boolean> {
-    return await stat(join(path, this.#options.witness)).then(
+  async existsAt(path: string): Promise<boolean> {
+    return await stat(join(path, this.#options.sentinel)).then(
       () => true,
       (error: unknown) => !errnosOf(error).has("ENOENT"),
     );
@@ -70,11 +73,11 @@ export class HeldDir {
     return await this.#dirs.ready(this.#current, this.#options.size, signal, fill);
   }
 
-  /** Makes sure that no later snapshot gets the directory if `isWhole` denies it. Returns whether it did. */
-  async retireUnless(isWhole: (path: string) => Promise<boolean>): Promise<boolean> {
+  /** Retires the directory if `isComplete` returns false, so that no later snapshot gets it. Returns whether it did. */
+  async retireUnless(isComplete: (path: string) => Promise<boolean>): Promise<boolean> {
     const { path } = this;
     const dir = this.#current;
-    if (path === undefined || (await isWhole(path))) return false;
+    if (path === undefined || (await isComplete(path))) return false;
     this.#dirs.retire(dir);
     return true;
   }

@@ -33,7 +33,7 @@ export async function fillObjectDir(
   const packs = generation.packs.slice(from);
   const commitGraph = from === 0 ? generation.commitGraph : undefined;
   if (from === 0) await mkdir(join(into, "pack"), { recursive: true });
-  const paths = await allOrNone(packArtifacts({ packs, commitGraph }), file, signal);
+  const paths = await fetchAll(packArtifacts({ packs, commitGraph }), file, signal);
   const links = packs.map(async (pack) => {
     const base = packBaseIn(into, generation, pack);
     // The index comes last, because git uses a pack as soon as it sees the index.
@@ -65,7 +65,7 @@ export async function linkPacks(from: string, generation: Generation, packs: rea
   await linkOnce(join(from, commitGraphFile), join(into, commitGraphFile));
 }
 
-async function allOrNone(
+async function fetchAll(
   artifacts: readonly Artifact[],
   file: (artifact: Artifact, signal: AbortSignal) => Promise<string>,
   signal: AbortSignal,
@@ -97,7 +97,7 @@ export async function buildGitDir(into: string, format: ObjectFormat, head: Byte
 }
 
 /** Whether the files of all packs and the commit-graph exist and have the right sizes. */
-export async function isWholeObjectDir(dir: string, generation: Generation): Promise<boolean> {
+export async function isCompleteObjectDir(dir: string, generation: Generation): Promise<boolean> {
   const links = generation.packs.flatMap((pack) =>
     filesOf(pack).map(async ([suffix, { sizeBytes }]) => (await stat(packBaseIn(dir, generation, pack) + suffix)).size === sizeBytes),
   );
@@ -107,7 +107,7 @@ export async function isWholeObjectDir(dir: string, generation: Generation): Pro
 }
 
 /** Whether the directory has everything that git needs to recognise a repository. */
-export async function isWholeGitDir(dir: string): Promise<boolean> {
+export async function isCompleteGitDir(dir: string): Promise<boolean> {
   const parts = await Promise.allSettled(["refs", "HEAD", "packed-refs", "config"].map((name) => stat(join(dir, name))));
   return parts.every(({ status }) => status === "fulfilled");
 }

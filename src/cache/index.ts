@@ -6,4 +6,4 @@ export {
 } from "./create-repository-cache.ts";
 export { digestFile } from "./digest-file.ts";
 export { linkPacks, packBaseIn } from "./hydrate.ts";
-export type { LocalRepositoryCache, RepositoryCache, RepositoryLease } from "./repository-cache.ts";
+export type { LocalRepositoryCache, RepositoryCache, RepositoryPin } from "./repository-cache.ts";

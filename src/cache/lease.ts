@@ -6,11 +6,11 @@ import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
 import { errnosOf } from "./errnos.ts";
 import { HeldDir } from "./held-dir.ts";
-import { buildGitDir, fillObjectDir, isWholeGitDir, isWholeObjectDir, refsKey } from "./hydrate.ts";
+import { buildGitDir, fillObjectDir, isCompleteGitDir, isCompleteObjectDir, refsKey } from "./hydrate.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
-import type { RepositoryLease } from "./repository-cache.ts";
+import type { RepositoryPin } from "./repository-cache.ts";
 
-export interface LeaseOptions {
+export interface PinOptions {
   readonly generation: Generation;
   readonly refs: RefTable;
   readonly packsKey: string;
@@ -18,7 +18,7 @@ export interface LeaseOptions {
   readonly stopped: AbortSignal;
 }
 
-export interface LeaseDeps {
+export interface PinDeps {
   readonly artifacts: ArtifactCache;
   readonly objectDirs: PinnedDirs;
   readonly gitDirs: PinnedDirs;
@@ -27,15 +27,15 @@ export interface LeaseDeps {
   readonly onMissing: (error: CodedError, signal: AbortSignal) => Promise<CodedError>;
 }
 
-/** How often a snapshot is tried while another program removes the cache. */
+/** Maximum attempts of a snapshot while another program removes the cache. */
 const maxAttempts = 3;
 
-/** Pins the directories of one generation. The refs are in memory, so a lease exists before any pack is downloaded. */
-export class Lease implements RepositoryLease {
+/** Pins the directories of one generation. The refs are in memory, so a pin exists before any pack is downloaded. */
+export class Pin implements RepositoryPin {
   readonly generation: Generation;
   readonly refs: RefTable;
-  readonly #options: LeaseOptions;
-  readonly #deps: LeaseDeps;
+  readonly #options: PinOptions;
+  readonly #deps: PinDeps;
   readonly #objects: HeldDir;
   /** A git directory without refs, which all repositories share. */
   readonly #bare: HeldDir;
@@ -44,13 +44,13 @@ export class Lease implements RepositoryLease {
   #fetchedBytes = 0;
   #released = false;
 
-  constructor(options: LeaseOptions, deps: LeaseDeps) {
+  constructor(options: PinOptions, deps: PinDeps) {
     this.generation = options.generation;
     this.refs = options.refs;
     this.#options = options;
     this.#deps = deps;
     const { repoId, n, packs } = options.generation;
-    this.#objects = new HeldDir({ repoId, n, key: options.packsKey, size: packs.length, witness: "pack" }, deps.objectDirs);
+    this.#objects = new HeldDir({ repoId, n, key: options.packsKey, size: packs.length, sentinel: "pack" }, deps.objectDirs);
     this.#bare = this.#holdGitDir(`bare-${this.objectFormat}`, 0, "");
   }
 
@@ -66,7 +66,7 @@ export class Lease implements RepositoryLease {
     return this.generation.symbolicRefs;
   }
 
-  /** Bytes that were downloaded for this lease. */
+  /** Bytes that were downloaded for this pin. */
   get fetchedBytes(): number {
     return this.#fetchedBytes;
   }
@@ -77,7 +77,7 @@ export class Lease implements RepositoryLease {
       const building = git.path === undefined || this.#objects.path === undefined;
       const [gitDir, objectDir] = await Promise.all([this.#gitDir(git, linked), this.#objectDir(linked)]);
       // A download takes time, in which another program may have removed the git directory.
-      const lost = building && !((await git.isAt(gitDir)) && (await this.#objects.isAt(objectDir)));
+      const lost = building && !((await git.existsAt(gitDir)) && (await this.#objects.existsAt(objectDir)));
       return lost && !isLast ? undefined : { gitDir, objectDir };
     });
   }
@@ -92,9 +92,9 @@ export class Lease implements RepositoryLease {
   /** Retires the directories that lack a file, so that the next snapshot builds new ones. Returns their number. */
   async retireBrokenDirs(): Promise<number> {
     const results = await Promise.all([
-      this.#objects.retireUnless((path) => isWholeObjectDir(path, this.generation)),
-      this.#bare.retireUnless(isWholeGitDir),
-      this.#withRefs?.retireUnless(isWholeGitDir),
+      this.#objects.retireUnless((path) => isCompleteObjectDir(path, this.generation)),
+      this.#bare.retireUnless(isCompleteGitDir),
+      this.#withRefs?.retireUnless(isCompleteGitDir),
     ]);
     return results.filter((retired) => retired).length;
   }
@@ -108,7 +108,7 @@ export class Lease implements RepositoryLease {
     this.#deps.artifacts.trim();
   }
 
-  /** Runs `open` again where it gave nothing or found files missing, because another program removes the cache. */
+  /** Retries `open` if it returned undefined or found files missing, because another program is removing the cache. */
   async #withCache<T>(signal: AbortSignal, open: (signal: AbortSignal, isLast: boolean) => Promise<T | undefined>): Promise<T> {
     if (this.#released) throw new CodedError("internal", "snapshot() was called on a disposed lease");
     using linked = linkSignals(signal, this.#options.stopped);
@@ -121,14 +121,14 @@ export class Lease implements RepositoryLease {
         if (CodedError.is(error, "artifact_missing")) throw await this.#deps.onMissing(error, linked.signal);
         if (isLast || !errnosOf(error).has("ENOENT")) throw error;
       }
-      this.#bare.suspect();
-      this.#withRefs?.suspect();
-      this.#objects.suspect();
+      this.#bare.invalidateCheck();
+      this.#withRefs?.invalidateCheck();
+      this.#objects.invalidateCheck();
     }
   }
 
   #holdGitDir(repoId: string, n: number, key: string): HeldDir {
-    return new HeldDir({ repoId, n, key, size: 1, witness: "HEAD" }, this.#deps.gitDirs);
+    return new HeldDir({ repoId, n, key, size: 1, sentinel: "HEAD" }, this.#deps.gitDirs);
   }
 
   #gitDirWithRefs(): HeldDir {

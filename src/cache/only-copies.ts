@@ -6,22 +6,22 @@ import type { ArtifactCache } from "./artifact-cache.ts";
 import type { OnlyCopies } from "./repository-cache.ts";
 import type { Trash } from "./trash.ts";
 
-export interface KeptCopiesDeps {
+export interface PersistedOnlyCopiesDeps {
   readonly artifacts: () => Pick<ArtifactCache, "verifiedPath" | "link">;
   readonly trash: Trash;
 }
 
 /**
- * Remembers the artifacts that must not be evicted, across restarts: `dir` has a file for each, which holds the JSON list of the
- * repositories that need it.
+ * Persists across restarts which artifacts must not be evicted: `dir` has a file for each, which holds the JSON list of the repositories
+ * that need it.
  */
-export class KeptCopies implements OnlyCopies {
+export class PersistedOnlyCopies implements OnlyCopies {
   readonly #dir: string;
-  readonly #deps: KeptCopiesDeps;
+  readonly #deps: PersistedOnlyCopiesDeps;
   /** The repositories' paths, by artifact name. Forks share artifacts. */
   readonly #paths = new Map<string, Set<string>>();
 
-  constructor(dir: string, deps: KeptCopiesDeps) {
+  constructor(dir: string, deps: PersistedOnlyCopiesDeps) {
     this.#dir = dir;
     this.#deps = deps;
   }
@@ -33,7 +33,7 @@ export class KeptCopies implements OnlyCopies {
     });
     for (const name of names) {
       const paths = parseJson(await readFile(join(this.#dir, name), "utf8"));
-      // A crash may have cut the list short. The copy is then kept until the cache is cleared.
+      // A crash may have truncated the list. The copy is then kept until the cache is cleared.
       this.#paths.set(name, new Set(Array.isArray(paths) ? paths : []));
     }
   }
@@ -47,7 +47,7 @@ export class KeptCopies implements OnlyCopies {
   }
 
   async keep(path: string, artifact: Artifact, bytes: Uint8Array | undefined, signal: AbortSignal): Promise<string | undefined> {
-    // Before the first wait, so that nothing evicts the file while it is verified.
+    // Before the first `await`, so that nothing evicts the file while it is verified.
     this.#paths.set(artifact.name, new Set(this.#paths.get(artifact.name)).add(path));
     if (bytes) await this.#add(artifact, bytes, signal);
     const file = await this.#deps.artifacts().verifiedPath(artifact, signal);

@@ -3,21 +3,21 @@ import type { Generation, Pack } from "../storage/index.ts";
 
 type Content = Pick<Generation, "n" | "packs" | "commitGraph">;
 
-interface Line {
+interface Lineage {
   readonly key: string;
   /** The newest generation seen. */
   readonly newest: Content;
 }
 
-/** How many packs are remembered in all repositories together. */
+/** Maximum packs tracked across all repositories. */
 const maxPacks = 300_000;
 
 /**
- * Knows which generations of a repository share an object directory. A line of generations goes on as long as each one only adds packs, at the end
- * of its list. Where packs went away, a new line begins.
+ * Tracks which generations of a repository share an object directory. A lineage continues as long as each generation only appends packs.
+ * When packs are removed, a new lineage begins.
  */
-export class PackLines {
-  readonly #lines = new LRUCache<string, Line>({
+export class PackLineages {
+  readonly #lineages = new LRUCache<string, Lineage>({
     max: 10_000,
     maxSize: maxPacks,
     sizeCalculation: ({ newest }) => 1 + newest.packs.length,
@@ -26,23 +26,25 @@ export class PackLines {
   readonly #keys = new LRUCache<string, string>({ max: 10_000 });
   #count = 0;
 
-  /** The key of the generation's line. Equal keys of one repository mean that the packs of one generation are the first ones of the other. */
+  /**
+   * The key of the generation's lineage. Equal keys of one repository mean that the packs of one generation are a prefix of the other's.
+   */
   keyOf({ repoId, digest, n, packs, commitGraph }: Content & Pick<Generation, "repoId" | "digest">): string {
     const known = this.#keys.get(digest);
     if (known !== undefined) return known;
-    const line = this.#lines.get(repoId);
+    const lineage = this.#lineages.get(repoId);
     const generation = { n, packs, commitGraph };
-    const isNewest = !line || line.newest.n < n;
-    const sharesLine = line && (isNewest ? goesOn(line.newest, generation) : goesOn(generation, line.newest));
+    const isNewest = !lineage || lineage.newest.n < n;
+    const sharesLineage = lineage && (isNewest ? isPrefixOf(lineage.newest, generation) : isPrefixOf(generation, lineage.newest));
     // A new key was never used before, so no generation gets a directory with packs that it has lost.
-    const key = sharesLine ? line.key : String(this.#count++);
+    const key = sharesLineage ? lineage.key : String(this.#count++);
     this.#keys.set(digest, key);
-    if (isNewest) this.#lines.set(repoId, { key, newest: generation });
+    if (isNewest) this.#lineages.set(repoId, { key, newest: generation });
     return key;
   }
 }
 
-function goesOn(older: Content, newer: Content): boolean {
+function isPrefixOf(older: Content, newer: Content): boolean {
   if (older.commitGraph?.name !== newer.commitGraph?.name) return false;
   return older.packs.every((pack, i) => isSame(pack, newer.packs[i]));
 }

@@ -1,10 +1,10 @@
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
-import { makeDir, type Random, Running, randomHex, SingleFlight } from "../base/index.ts";
+import { makeDir, type Random, randomHex, SingleFlight, TaskTracker } from "../base/index.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import type { Trash } from "./trash.ts";
 
-/** A derived directory, shared by the leases that pin it. Only `PinnedDirs` changes these fields. */
+/** A derived directory, shared by all who pin it. Only `PinnedDirs` changes these fields. */
 export interface PinnedDir {
   readonly repoId: string;
   readonly key: string;
@@ -37,12 +37,12 @@ export interface PinnedDirsDeps {
   readonly onRemoved?: (dir: PinnedDir) => void;
 }
 
-/** Puts the items after the first `from` into the directory `into`. Doing it twice must do no harm. */
+/** Puts the items after the first `from` into the directory `into`. Must be idempotent. */
 export type Fill = (into: string, from: number, signal: AbortSignal) => Promise<void>;
 
 /**
- * Directories that can be built again at any time, one for each key. Each build gets a new path. A built directory loses nothing, but may get more.
- * Pinned directories stay. Of the others, each repository keeps the one of its newest generation.
+ * Directories that can be rebuilt at any time, one for each key. Each build gets a new path. A built directory is append-only. Pinned
+ * directories stay. Of the others, each repository keeps the one of its newest generation.
  */
 export class PinnedDirs {
   readonly #options: PinnedDirsOptions;
@@ -52,7 +52,7 @@ export class PinnedDirs {
   readonly #idle = new Set<PinnedDir>();
   readonly #repositories = new Map<string, RepositoryDirs>();
   readonly #fills = new SingleFlight<void>();
-  readonly #running = new Running();
+  readonly #running = new TaskTracker();
   #nextSerial = 0;
 
   constructor(options: PinnedDirsOptions, deps: PinnedDirsDeps) {
@@ -70,7 +70,7 @@ export class PinnedDirs {
     }
     dir.pins++;
     this.#idle.delete(dir);
-    this.#note(dir, n);
+    this.#trackGeneration(dir, n);
     return dir;
   }
 
@@ -142,7 +142,7 @@ export class PinnedDirs {
     }
   }
 
-  #note(dir: PinnedDir, n: number): void {
+  #trackGeneration(dir: PinnedDir, n: number): void {
     let repository = this.#repositories.get(dir.repoId);
     if (!repository) {
       repository = { newestN: n, newestKey: dir.key, dirs: new Set() };

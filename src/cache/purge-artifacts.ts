@@ -29,14 +29,14 @@ export async function purgeArtifacts(dir: string, purge: CachePurge, deps: Purge
   // The cache is listed before the store: a file is uploaded before it is cached, so a new one never looks deleted.
   const cached = (await findArtifacts(dir, () => {})).filter(({ name }) => purge.repoIds.has(parseArtifactName(name)?.repoId ?? ""));
   const stored = await purge.storedNames(signal);
-  let left: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(name));
-  for (const untilMs = clock.monotonic() + maxWaitMs; left.length > 0 && clock.monotonic() < untilMs; ) {
-    artifacts.drop(left);
+  let remaining: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(name));
+  for (const untilMs = clock.monotonic() + maxWaitMs; remaining.length > 0 && clock.monotonic() < untilMs; ) {
+    artifacts.drop(remaining);
     objectDirs.retireAllOf(purge.repoIds);
-    const stats = await Promise.all(left.map(({ path }) => statIfExists(path)));
-    left = left.filter((_, at) => stats[at] !== undefined);
-    if (left.length > 0) await clock.sleep(pollMs, signal);
+    const stats = await Promise.all(remaining.map(({ path }) => statIfExists(path)));
+    remaining = remaining.filter((_, at) => stats[at] !== undefined);
+    if (remaining.length > 0) await clock.sleep(pollMs, signal);
   }
   await trash.settled();
-  return left.length;
+  return remaining.length;
 }

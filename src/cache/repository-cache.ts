@@ -2,8 +2,8 @@ import type { RepositoryView } from "../git/index.ts";
 import type { LocalPack, RefTable } from "../refs/index.ts";
 import type { Artifact, Generation, Pack } from "../storage/index.ts";
 
-/** One generation of a repository, pinned for one call: none of its files is evicted until the lease is disposed. */
-export interface RepositoryLease extends RepositoryView, AsyncDisposable {
+/** One generation of a repository, pinned for one call: none of its files is evicted until the pin is disposed. */
+export interface RepositoryPin extends RepositoryView, AsyncDisposable {
   readonly generation: Generation;
   readonly refs: RefTable;
 }
@@ -11,8 +11,8 @@ export interface RepositoryLease extends RepositoryView, AsyncDisposable {
 /** Cached artifacts of which the store has no intact copy. They are not evicted until they are released, even after a restart. */
 export interface OnlyCopies {
   /**
-   * Keeps an artifact of the repository at `path`, and returns its file, whose digest was just compared. `bytes` is its content, if the caller
-   * has that. Undefined if there is no intact copy.
+   * Protects an artifact of the repository at `path` from eviction, and returns its file, whose digest was just verified. `bytes` is its
+   * content, if the caller has that. Undefined if there is no intact copy.
    */
   keep(path: string, artifact: Artifact, bytes: Uint8Array | undefined, signal: AbortSignal): Promise<string | undefined>;
   /** The names of the artifacts that are kept for a repository. */
@@ -27,30 +27,30 @@ export interface CachePurge {
   readonly storedNames: (signal: AbortSignal) => Promise<ReadonlySet<string>>;
 }
 
-/** Hands out leases on repositories and downloads their packs from the object store when needed. */
+/** Pins repositories and downloads their packs from the object store on demand. */
 export interface RepositoryCache extends AsyncDisposable {
   /** Bytes of artifacts on local disk. */
   readonly sizeBytes: number;
   readonly onlyCopies: OnlyCopies;
-  /** Leases the newest generation at the time of the call. Errors: `repository_not_found`, and those of the storage. */
-  acquire(path: string, signal: AbortSignal): Promise<RepositoryLease>;
-  /** Leases a given generation. A publisher needs that to check a push against another base. */
-  acquireGeneration(generation: Generation, signal: AbortSignal): Promise<RepositoryLease>;
+  /** Pins the newest generation at the time of the call. Errors: `repository_not_found`, and those of the storage. */
+  acquire(path: string, signal: AbortSignal): Promise<RepositoryPin>;
+  /** Pins a given generation. A publisher needs that to check a push against another base. */
+  acquireGeneration(generation: Generation, signal: AbortSignal): Promise<RepositoryPin>;
   /**
    * Downloads what the newest generation needs and the cache lacks, so that the next read finds it there. Returns the number of bytes.
    * Errors: those of `acquire`, `limit_exceeded` if the disk is full.
    */
   fill(path: string, signal: AbortSignal): Promise<number>;
   /**
-   * Creates an empty private directory on the cache's disk, with room for `neededBytes` (default 0) there. Disposing removes it. Errors:
+   * Creates an empty private directory on the cache's disk, with `neededBytes` (default 0) of free space. Disposing removes it. Errors:
    * `limit_exceeded` if the disk is full.
    */
   quarantine(neededBytes?: number): Promise<{ readonly dir: string } & AsyncDisposable>;
   /**
-   * Keeps packs that were uploaded for `generation`, so that the next read downloads nothing. The files must exist during the call and must not
-   * change afterwards. Never rejects.
+   * Caches packs that were uploaded for `generation`, so that the next read downloads nothing. The files must exist during the call and
+   * must not change afterwards. Never rejects.
    *
-   * @returns the number of packs that were kept.
+   * @returns the number of packs that were cached.
    */
   adopt(generation: Generation, packs: readonly LocalPack[], commitGraphFile?: string): Promise<number>;
   /** Evicts packs that the newest generation no longer names, as soon as no running call and no other repository uses them. */
@@ -58,15 +58,15 @@ export interface RepositoryCache extends AsyncDisposable {
   /** Removes artifacts and all links to them from the disk. Waits up to a minute for those in use, and returns how many are left. */
   purge(purge: CachePurge, signal: AbortSignal): Promise<number>;
   /**
-   * Call this after git failed on the lease's snapshot. Checks the snapshot's directories, compares every file of the manifest with its
-   * digest, and removes what is damaged. The next `snapshot()`, also of this lease, replaces it. Clients can make git fail, so a file that
-   * was compared a short time ago is not compared again.
+   * Call this after git failed on the pin's snapshot. Checks the snapshot's directories, verifies the digest of every file of the manifest,
+   * and removes what is damaged. The next `snapshot()`, also of this pin, replaces it. Clients can make git fail, so a recently verified
+   * file is skipped.
    *
-   * Where the manifest's files are larger than `maxComparedBytes` together, only those whose size or time changed are compared.
+   * If the manifest's files total more than `maxComparedBytes`, only those whose size or mtime changed are verified.
    *
-   * @returns how many files and directories were damaged; 0 means that trying again is pointless.
+   * @returns how many files and directories were damaged; 0 means that a retry is pointless.
    */
-  reportDamage(lease: RepositoryLease, signal: AbortSignal, options?: { readonly maxComparedBytes: number }): Promise<number>;
+  reportDamage(pin: RepositoryPin, signal: AbortSignal, options?: { readonly maxComparedBytes: number }): Promise<number>;
 }
 
 /** The cache with what only its owner needs. */
@@ -75,5 +75,5 @@ export interface LocalRepositoryCache extends RepositoryCache {
    * Checks whether the cache's disk can take repositories. Resolves with what is wrong and what to do about it; "" if nothing is.
    * Never rejects.
    */
-  trouble(): Promise<string>;
+  checkHealth(): Promise<string>;
 }

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { readdir, rm, rmdir, unlink } from "node:fs/promises";
 import { join } from "node:path";
-import { errnoOf, makeDir, Running } from "../base/index.ts";
+import { errnoOf, makeDir, TaskTracker } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { Logger } from "../observability/index.ts";
 export class Trash {
   readonly #dir: string;
   readonly #logger: Logger;
-  readonly #running = new Running();
+  readonly #running = new TaskTracker();
   #next = 0;
 
   constructor(options: { dir: string }, deps: { logger: Logger }) {
@@ -35,7 +35,7 @@ export class Trash {
         if (!tryRename(path, target)) return;
       }
     } catch (error) {
-      // A full disk may have no room for one more directory entry.
+      // A full disk may have no space for one more directory entry.
       this.#removeInPlace(path, error);
       return;
     }
@@ -72,7 +72,7 @@ function tryRename(from: string, to: string): boolean {
   }
 }
 
-/** Does what `rm` with `recursive` does, with half the calls to the file system. */
+/** Like `rm` with `recursive`, with half the file system calls. */
 async function removeTree(path: string): Promise<void> {
   try {
     await unlink(path);

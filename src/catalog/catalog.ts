@@ -44,7 +44,7 @@ export interface CatalogCaller {
 
 /** Repository metadata in PostgreSQL. Writes run in the background, after a commit, and are retried until they succeed. */
 export interface Catalog extends AsyncDisposable {
-  /** Whether the database answers. If it does not, `message` says why. */
+  /** Whether the database responds. If it does not, `message` says why. */
   readonly health: { readonly ok: boolean; readonly message: string };
   /** The id that is stored in the database: 16 hexadecimal digits. Undefined until the database has responded once. */
   readonly databaseId: string | undefined;
@@ -59,11 +59,11 @@ export interface Catalog extends AsyncDisposable {
    * `database_unavailable`.
    */
   list(query: CatalogQuery, signal: AbortSignal, caller?: CatalogCaller): Promise<readonly CatalogEntry[]>;
-  /** The paths of up to 1,000 repositories that were to be removed by `nowMs`. Errors: `database_unavailable`. */
+  /** The paths of up to 1,000 repositories that had expired by `nowMs`. Errors: `database_unavailable`. */
   expired(nowMs: number, signal: AbortSignal): Promise<readonly string[]>;
-  /** At most `limit` repositories that were used since `sinceMs`, the last used first. Errors: `database_unavailable`. */
+  /** At most `limit` repositories that were used since `sinceMs`, most recently used first. Errors: `database_unavailable`. */
   recentlyUsed(sinceMs: number, limit: number, signal: AbortSignal): Promise<readonly RecentRepository[]>;
-  /** Notes that repositories are in use now. Does nothing for those of which that is known for an hour or less. Errors: `database_unavailable`. */
+  /** Records that repositories are in use now. Skips those with a recorded use in the last hour. Errors: `database_unavailable`. */
   noteUses(paths: readonly string[], signal: AbortSignal): Promise<void>;
   /** Opens a caller's position tokens, which may be arbitrary text. Undefined if this node issues no tokens. */
   openToken(given: readonly string[]): CatalogToken | undefined;
@@ -74,9 +74,7 @@ export interface Catalog extends AsyncDisposable {
   settle(path: string, token: CatalogToken, signal: AbortSignal): Promise<void>;
   /** Where the repository is served, as far as this node knows without a query. */
   placementOf(path: string): Placement;
-  /**
-   * Replaces what `node` has said about repositories that many calls read at once. It counts for `validMs`. Errors: those of the database.
-   */
+  /** Replaces the hot repositories that `node` has reported. Valid for `validMs`. Errors: those of the database. */
   noteHeat(node: string, hot: readonly HotRepository[], validMs: number, signal: AbortSignal): Promise<void>;
   /** Resolves when all queued changes are written. Rejects when `signal` aborts. */
   flush(signal: AbortSignal): Promise<void>;

@@ -12,7 +12,7 @@ const migrations: readonly Migration[] = [repositories, reconciliation, expiry, 
 // Advisory lock. Every version of the software must use the same number.
 const migrationLock = 0x6769_7462;
 
-/** Brings the schema up to date and returns the applied versions. Concurrent nodes take turns. */
+/** Brings the schema up to date and returns the applied versions. Concurrent nodes are serialized by a lock. */
 export async function migrate(database: LoadBalancer, signal: AbortSignal): Promise<readonly number[]> {
   return await database.transaction({ signal }, async (tx) => {
     await tx.query("SELECT pg_advisory_xact_lock($1)", [migrationLock]);

@@ -1,7 +1,7 @@
 import { type Placement, parseZoneText } from "../base/index.ts";
 import type { LoadBalancer, QueryOptions } from "../db/index.ts";
 
-/** A repository that many calls read at once, and the number of owners that a node wants for it. */
+/** A repository with many concurrent reads, and the number of owners that a node wants for it. */
 export interface HotRepository {
   readonly path: string;
   readonly replicas: number;
@@ -22,7 +22,7 @@ const placementsText = `
   ) AS known
   GROUP BY path LIMIT $1`;
 
-// Each node writes rows of its own, so that nodes need not agree. Those of a node that died end by themselves.
+// Each node writes its own rows, so that nodes need not agree. Those of a dead node expire.
 const heatText = `
   WITH over AS (
     SELECT path, node FROM gitaly.heat
@@ -43,7 +43,7 @@ export async function selectPlacements(database: LoadBalancer, limit: number, op
   );
 }
 
-/** Replaces what `node` has said about hot repositories. It counts for `validMs`. */
+/** Replaces the hot repositories that `node` has reported. Valid for `validMs`. */
 export async function writeHeat(
   database: LoadBalancer,
   { node, hot, validMs }: { readonly node: string; readonly hot: readonly HotRepository[]; readonly validMs: number },

@@ -3,9 +3,9 @@ import type { Logger } from "../observability/index.ts";
 import { deferred } from "./deferred.ts";
 
 export interface PlacementsOptions {
-  /** Time between two looks at the database. Default 5000 ms. */
+  /** Polling interval. Default 5000 ms. */
   readonly intervalMs: number;
-  /** The most repositories whose placement is known. Default 200,000. */
+  /** Maximum number of cached placements. Default 200,000. */
   readonly maxKnown: number;
 }
 
@@ -19,12 +19,12 @@ export interface PlacementsDeps {
   readonly logger: Logger;
 }
 
-/** Reading may take this part of the time at most. */
-const greatestShare = 1 / 10;
+/** The maximum share of time spent reading. */
+const maxDutyCycle = 1 / 10;
 
 /**
- * What this node knows of the repositories that are not served as the cluster's default says. Calls read it; a loop renews it. While the database does
- * not answer, the last answer counts.
+ * Caches the placements that differ from the cluster's default. Calls read the cache; a loop refreshes it. While the database does not
+ * respond, the last result applies.
  */
 export class Placements {
   readonly #options: PlacementsOptions;
@@ -41,12 +41,15 @@ export class Placements {
     return this.#known.get(path) ?? defaultPlacement;
   }
 
-  /** Has the loop look now. Does nothing while there are more placements than a node keeps, so that pushes to the others do not read all of them. */
-  renew(): void {
+  /**
+   * Triggers a refresh now. Does nothing while there are more placements than a node caches, so that pushes to the uncached repositories do
+   * not each reread all of them.
+   */
+  refresh(): void {
     if (this.#known.size < this.#options.maxKnown) this.#wake.resolve();
   }
 
-  /** Renews what is known until `signal` aborts. Never rejects. */
+  /** Refreshes the cache until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this.#deps;
     const { intervalMs, maxKnown } = this.#options;
@@ -64,7 +67,7 @@ export class Placements {
         }
         this.#known = known;
         failures = 0;
-        restMs = Math.max(intervalMs, (clock.monotonic() - startedMs) / greatestShare);
+        restMs = Math.max(intervalMs, (clock.monotonic() - startedMs) / maxDutyCycle);
       } catch (error) {
         if (!signal.aborted && failures++ === 0) logger.warn("cannot read repository placements from the database", { error });
       }

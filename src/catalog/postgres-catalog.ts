@@ -4,7 +4,7 @@ import {
   type Clock,
   CodedError,
   errnoOf,
-  type Late,
+  type LateInit,
   type Placement,
   type Random,
   sharedAbortController,
@@ -38,8 +38,8 @@ export interface CatalogOptions {
   /** Default 10000 ms. */
   readonly maxRetryDelayMs: number;
   /**
-   * Interval of health checks while there is nothing to write. A database that takes longer than this to answer is
-   * unhealthy. Default 5000 ms.
+   * Interval of health checks while there is nothing to write. A database that takes longer than this to respond is unhealthy. Default 5000
+   * ms.
    */
   readonly healthIntervalMs: number;
   /** Time limit of `find` and `list`. Default 2500 ms. */
@@ -48,7 +48,7 @@ export interface CatalogOptions {
   readonly startTimeoutMs: number;
   /** Disposing waits this long for queued changes. Default 2000 ms. */
   readonly closeTimeoutMs: number;
-  /** Time between two looks at where repositories are served. Default 5000 ms. */
+  /** Polling interval for repository placements. Default 5000 ms. */
   readonly placementIntervalMs: number;
 }
 
@@ -67,14 +67,14 @@ export const defaultCatalogOptions: CatalogOptions = {
 
 /** The caller closes the load balancer. Changes wait until it is set. */
 export interface CatalogDeps {
-  readonly database: Late<LoadBalancer>;
+  readonly database: LateInit<LoadBalancer>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
 }
 
-/** The most repositories whose placement a node keeps in memory. */
+/** Maximum placements that a node caches in memory. */
 const maxPlacements = 200_000;
 /** A use is noted again after this time, so that reads of a repository cost the database next to nothing. */
 const useGranularityMs = 3_600_000;
@@ -127,11 +127,11 @@ class PostgresCatalog implements Catalog {
   }
 
   record(entry: CatalogEntry): void {
-    this.#note({ ...entry, removed: false });
+    this.#enqueue({ ...entry, removed: false });
   }
 
   recordRemoved(path: string, repoId: string, generation: number): void {
-    this.#note(removal({ path, repoId, generation, createdAtMs: 0, updatedAtMs: this.#deps.clock.now() }));
+    this.#enqueue(removal({ path, repoId, generation, createdAtMs: 0, updatedAtMs: this.#deps.clock.now() }));
   }
 
   async find(path: string, signal: AbortSignal, caller: CatalogCaller = {}): Promise<CatalogEntry | undefined> {
@@ -143,7 +143,7 @@ class PostgresCatalog implements Catalog {
     if (!Number.isInteger(query.limit) || query.limit < 1 || query.limit > 1000) {
       throw new CodedError("invalid_argument", "limit must be between 1 and 1000", { limit: query.limit });
     }
-    // PostgreSQL refuses such a text, which would look like a database that does not answer.
+    // PostgreSQL refuses such a text, which would look like an unavailable database.
     if (`${query.prefix}${query.after}`.includes("\0")) throw new CodedError("invalid_argument", "paths have no NUL bytes");
     const work = (signal: AbortSignal) => selectPage(this.#deps.database.value, query, optionsOf(caller, signal));
     return await this.#read(listKey, caller, work, signal);
@@ -181,7 +181,7 @@ class PostgresCatalog implements Catalog {
   async noteHeat(node: string, hot: readonly HotRepository[], validMs: number, signal: AbortSignal): Promise<void> {
     const database = this.#deps.database.value;
     await database.session({ stick: [listKey] }, () => writeHeat(database, { node, hot, validMs }, { signal }));
-    this.#placements.renew();
+    this.#placements.refresh();
   }
 
   async flush(signal: AbortSignal): Promise<void> {
@@ -209,7 +209,7 @@ class PostgresCatalog implements Catalog {
     await this.#loops;
   }
 
-  #note(change: CatalogChange): void {
+  #enqueue(change: CatalogChange): void {
     if (!this.#queue.add(change)) {
       this.#changes.add(1, { result: "dropped" });
       this.#deps.logger.error("catalog change dropped: the queue is full", { pending: this.#queue.size });
@@ -229,7 +229,7 @@ class PostgresCatalog implements Catalog {
   async #read<T>(key: StickKey, { token }: CatalogCaller, work: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
     const read = (signal: AbortSignal) => this.#deps.database.value.session({ stick: [key], ...(token && { token }) }, () => work(signal));
     try {
-      return await this.#inTime(this.#options.readTimeoutMs, read, signal);
+      return await this.#withTimeout(this.#options.readTimeoutMs, read, signal);
     } catch (error) {
       if (signal.aborted || CodedError.is(error)) throw error;
       if (schemaIsMissing(error)) this.#schemaReady = false;
@@ -269,7 +269,7 @@ class PostgresCatalog implements Catalog {
     await this.#gather(signal);
     const batch = this.#queue.peek(this.#options.batchSize);
     // Reading the id doubles as the health check.
-    if (batch.length === 0) await this.#inTime(this.#options.healthIntervalMs, (limited) => this.#readId(limited), signal);
+    if (batch.length === 0) await this.#withTimeout(this.#options.healthIntervalMs, (limited) => this.#readId(limited), signal);
     else await this.#write(batch, signal);
     if (this.#queue.size === 0) {
       this.#flushed?.resolve();
@@ -294,7 +294,7 @@ class PostgresCatalog implements Catalog {
       this.#deps.logger.error("catalog change refused by the database", { path: batch[0]?.path, error });
     }
     this.#queue.done(batch);
-    if (!batch.every((change) => this.#isPlaced(change))) this.#placements.renew();
+    if (!batch.every((change) => this.#isPlaced(change))) this.#placements.refresh();
     this.#writtenAtMs = this.#deps.clock.monotonic();
     this.#urgent = deferred();
     this.#progress();
@@ -305,8 +305,8 @@ class PostgresCatalog implements Catalog {
     const { batchSize, writeIntervalMs } = this.#options;
     const restMs = this.#writtenAtMs + writeIntervalMs - this.#deps.clock.monotonic();
     if (restMs <= 0 || this.#flushed || this.#queue.size === 0 || this.#queue.size >= batchSize) return;
-    using patience = startDeadline(this.#deps.clock, restMs, signal);
-    await abortable(this.#urgent.promise, patience.signal).catch(() => {});
+    using deadline = startDeadline(this.#deps.clock, restMs, signal);
+    await abortable(this.#urgent.promise, deadline.signal).catch(() => {});
   }
 
   async #readId(signal: AbortSignal): Promise<void> {
@@ -325,7 +325,7 @@ class PostgresCatalog implements Catalog {
   }
 
   /** Errors: `database_unavailable` after `ms`. */
-  async #inTime<T>(ms: number, work: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
+  async #withTimeout<T>(ms: number, work: (signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
     using deadline = startDeadline(this.#deps.clock, ms, signal);
     try {
       return await abortable(work(deadline.signal), deadline.signal);
@@ -344,8 +344,8 @@ class PostgresCatalog implements Catalog {
 
   /** Waits until a change is queued or the next health check is due. */
   async #idle(signal: AbortSignal): Promise<void> {
-    using patience = startDeadline(this.#deps.clock, this.#options.healthIntervalMs, signal);
-    await abortable(this.#wake.promise, patience.signal).catch(() => {});
+    using deadline = startDeadline(this.#deps.clock, this.#options.healthIntervalMs, signal);
+    await abortable(this.#wake.promise, deadline.signal).catch(() => {});
     this.#wake = deferred();
   }
 }
@@ -364,7 +364,7 @@ function schemaIsMissing(error: unknown): boolean {
   return ["3F000", "42P01", "42703"].includes(errnoOf(error) ?? "");
 }
 
-/** Opens the catalog. Resolves even if the database is down: the schema and queued changes are written as soon as it answers. */
+/** Opens the catalog. Resolves even if the database is down: the schema and queued changes are written as soon as it responds. */
 export async function createCatalog(options: Partial<CatalogOptions>, deps: CatalogDeps): Promise<Catalog> {
   const complete = { ...defaultCatalogOptions, ...options };
   const catalog = new PostgresCatalog(complete, deps);

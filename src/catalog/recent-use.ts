@@ -1,7 +1,7 @@
 import { type Placement, parseZoneText } from "../base/index.ts";
 import type { LoadBalancer, QueryOptions } from "../db/index.ts";
 
-/** A repository that was in use not long ago. */
+/** A recently used repository. */
 export interface RecentRepository {
   readonly path: string;
   readonly sizeBytes: number;
@@ -18,7 +18,7 @@ interface Row {
   readonly used_ms: string;
 }
 
-// Only a node that joins asks this. An index would cost something with every push.
+// Only a joining node runs this query. An index would slow down every push.
 const recentText = `
   SELECT path, size_bytes, replicas, placement, greatest(updated_at_ms, used_at_ms) AS used_ms
   FROM gitaly.repositories
@@ -35,7 +35,7 @@ const noteText = `
   ) AS outdated
   WHERE known.path = outdated.path`;
 
-/** Repositories that were used since `sinceMs`, the last used first. */
+/** Repositories that were used since `sinceMs`, most recently used first. */
 export async function selectRecentlyUsed(
   database: LoadBalancer,
   sinceMs: number,

@@ -153,7 +153,7 @@ export async function selectPage(
   return rows.map(entryOf);
 }
 
-/** Paths of live repositories that were to be removed by `nowMs`, those that are the most overdue first. */
+/** Paths of live repositories that had expired by `nowMs`, most overdue first. */
 export async function selectExpired(database: LoadBalancer, nowMs: number, options: QueryOptions): Promise<string[]> {
   const { rows } = await database.query<{ path: string }>(expiredText, [nowMs], options);
   return rows.map(({ path }) => path);

@@ -2,7 +2,7 @@ import type { Command } from "commander";
 import { configFileVariable } from "../base/index.ts";
 import type { CliClientConfig, CliDeps, CliIo } from "./context.ts";
 
-/** The options of every command that asks a node. */
+/** The options of every command that calls a node. */
 export function addAddrOptions(command: Command): Command {
   return command
     .option("--addr <url>", "node address: http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", "http://127.0.0.1:8075")

@@ -3,9 +3,9 @@ import { configFileVariable } from "../base/index.ts";
 import type { CliConfigInput, CliContext, Flags } from "./context.ts";
 import { UsageError } from "./errors.ts";
 
-/** Takes the values of an option that can be given several times. */
-export function collect(value: string, before: readonly string[] | undefined): readonly string[] {
-  return [...(before ?? []), value];
+/** Collects the values of a repeatable option. */
+export function collect(value: string, previous: readonly string[] | undefined): readonly string[] {
+  return [...(previous ?? []), value];
 }
 
 /** Adds the flags that set the configuration. The first argument of the action is the configuration file. */

@@ -4,17 +4,17 @@ import type { RunHook } from "./db/run-hook.ts";
 
 /** The process around the commands: streams, environment, files, signals. */
 export interface CliIo {
-  /** Writes text for people, or JSON. */
+  /** Writes human-readable text, or JSON. */
   readonly stdout: (text: string) => void;
   /** Writes errors. */
   readonly stderr: (text: string) => void;
-  /** What another program writes to this one. */
+  /** Standard input, as bytes. */
   readonly stdin: AsyncIterable<Uint8Array>;
-  /** Writes what another program reads. Resolves when it takes more. Rejects if it has gone. */
+  /** Writes raw bytes, with backpressure. Rejects if the reader has closed the stream. */
   readonly writeBytes: (to: "stdout" | "stderr", bytes: Uint8Array) => Promise<void>;
-  /** Whether a person can answer questions. */
+  /** Whether the user can be prompted. */
   readonly isTerminal: boolean;
-  /** Asks on the terminal and reads one line. */
+  /** Prompts on the terminal and reads one line. */
   readonly ask: (question: string) => Promise<string>;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly cwd: string;
@@ -73,22 +73,22 @@ export interface CliServer {
     /** HOST:PORT of the listeners over TLS. */
     readonly grpcs?: string;
     readonly https?: string;
-    /** HOST:PORT; "" on a node that is not part of a cluster. */
+    /** HOST:PORT; "" on a standalone node. */
     readonly gossip: string;
-    /** The directories of a node that is not part of a cluster; else empty. */
+    /** The storage directories of a standalone node; else empty. */
     readonly storages: readonly { readonly name: string; readonly path: string }[];
     /** What is wrong with the node's membership, each with its remedy. */
     readonly membershipProblems?: readonly string[];
-    /** The nodes in further processes. */
+    /** The nodes in additional processes. */
     readonly processes: readonly Pick<CliServer["info"], "grpc" | "grpcs" | "http" | "https" | "gossip">[];
   };
   /** Resolves once the node can serve. */
   whenReady(signal: AbortSignal): Promise<void>;
   /** Says in a few words why the node is not ready yet. */
   waitingFor(): string;
-  /** Finishes the running calls, leaves the cluster and closes everything. */
+  /** Finishes in-flight calls, leaves the cluster and closes everything. */
   drain(): Promise<void>;
-  /** Closes everything at once. */
+  /** Closes everything immediately. */
   destroy(): Promise<void>;
   /** Resolves when the node has closed. Rejects with the error that ended the node, if one did. */
   readonly closed: Promise<void>;
@@ -175,5 +175,5 @@ export interface CliContext {
 /** A parsed command line, ready to run; resolves with the exit code. */
 export type Action = (context: CliContext) => Promise<number>;
 
-/** Takes the action of the command that was named. */
+/** Receives the action of the selected command. */
 export type Submit = (action: Action) => void;

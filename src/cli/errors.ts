@@ -13,7 +13,7 @@ export class UsageError extends Error {
 }
 
 /** The printed lines and the exit code for an error. */
-export interface Explained {
+export interface ErrorOutput {
   /** Lines for stderr. */
   readonly lines: readonly string[];
   readonly exitCode: 1 | 2;
@@ -25,20 +25,20 @@ interface Problem {
   readonly message: string;
 }
 
-/** Explains an error to people, without a stack trace. `addr` is the node that the command asked, if it did. */
-export function explainError(error: unknown, addr: string | undefined): Explained {
+/** Formats an error for the user, without a stack trace. `addr` is the node that the command called, if any. */
+export function explainError(error: unknown, addr: string | undefined): ErrorOutput {
   if (error instanceof UsageError) return { lines: withHint(`gitaly: ${error.message}`, error.hint), exitCode: 2 };
   if (CodedError.is(error)) return explainCoded(error, addr);
   return { lines: [`gitaly: ${plain(error instanceof Error ? error.message : String(error))}`], exitCode: 1 };
 }
 
-function explainCoded(error: CodedError, addr: string | undefined): Explained {
+function explainCoded(error: CodedError, addr: string | undefined): ErrorOutput {
   const problems = error.fields["problems"];
   if (Array.isArray(problems)) return { lines: (problems as Problem[]).map(problemLine), exitCode: 2 };
-  const line = `gitaly: ${plain(error.message)}${fieldsText(error.fields)}`;
+  const line = `gitaly: ${plain(error.message)}${formatFields(error.fields)}`;
   switch (error.code) {
     case "not_built_yet":
-      // A node that lacks this call answers with a gRPC status.
+      // A node that lacks this RPC responds with a gRPC status.
       if ("grpcCode" in error.fields) return { lines: [line], exitCode: 1 };
       return { lines: withHint(line, "docs/reference/configuration.md lists what is not built yet"), exitCode: 2 };
     case "bad_config":
@@ -54,7 +54,7 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
       return { lines: withHint(line, "check that the token is this cluster's, and that this machine's clock is correct"), exitCode: 1 };
     case "node_unavailable":
     case "redirect_exhausted":
-      if ("tls" in error.fields) return { lines: withHint(line, authorityHint), exitCode: 1 };
+      if ("tls" in error.fields) return { lines: withHint(line, caHint), exitCode: 1 };
       // An error that names a node came from a node, so one is running.
       return { lines: withHint(line, "node" in error.fields ? undefined : unavailableHint(addr)), exitCode: 1 };
     default:
@@ -62,7 +62,7 @@ function explainCoded(error: CodedError, addr: string | undefined): Explained {
   }
 }
 
-const authorityHint = "if the node's certificate is signed by a private CA, give --ca-file FILE, or GITALY_TLS_CA_PATH";
+const caHint = "if the node's certificate is signed by a private CA, give --ca-file FILE, or GITALY_TLS_CA_PATH";
 
 function inUseHint(joinWith: unknown): string {
   if (joinWith === "") return "that node is not part of a cluster; stop it first, or give this one --data-dir DIR";
@@ -83,12 +83,12 @@ function withHint(line: string, hint: string | undefined): string[] {
   return hint === undefined ? [line] : [line, `hint: ${hint}`];
 }
 
-/** Fields for programs, and fields that are shown elsewhere. */
+/** Machine-readable fields, and fields that are shown elsewhere. */
 const hiddenFields = ["grpcCode", "method", "joinWith"];
 
 /** Formats the short fields of an error in brackets. */
-function fieldsText(fields: Fields): string {
-  const shown = Object.entries(fields)
+function formatFields(fields: Fields): string {
+  const formatted = Object.entries(fields)
     .filter(
       ([name, value]) =>
         !hiddenFields.includes(name) &&
@@ -97,5 +97,5 @@ function fieldsText(fields: Fields): string {
         String(value).length <= 300,
     )
     .map(([name, value]) => `${name}: ${plain(String(value))}`);
-  return shown.length === 0 ? "" : ` (${shown.join(", ")})`;
+  return formatted.length === 0 ? "" : ` (${formatted.join(", ")})`;
 }

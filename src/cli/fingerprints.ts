@@ -3,25 +3,25 @@ import type { Member__Output } from "../proto/gen/gitaly_gossip/v1/Member.ts";
 import type { CliContext } from "./context.ts";
 import type { ConnectTo } from "./with-client.ts";
 
-const askTimeoutMs = 1000;
-const maxAtOnce = 64;
+const requestTimeoutMs = 1000;
+const maxConcurrency = 64;
 
-/** Asks all members in parallel for the fingerprint of their ring, for at most 1 s. Null stands for a member that does not answer. */
-export async function askFingerprints(
+/** Fetches all members' ring fingerprints in parallel, with a timeout of 1 s each. Null for a member that does not respond. */
+export async function fetchFingerprints(
   members: readonly Member__Output[],
   connect: ConnectTo,
   context: CliContext,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, string | null>> {
-  const places = new Semaphore(maxAtOnce);
-  const answers = members.map(async (member): Promise<[string, string | null]> => {
-    using _place = await places.acquire(signal);
-    return [member.name, await askFingerprint(member, connect, context, signal)];
+  const permits = new Semaphore(maxConcurrency);
+  const results = members.map(async (member): Promise<[string, string | null]> => {
+    using _permit = await permits.acquire(signal);
+    return [member.name, await fetchFingerprint(member, connect, context, signal)];
   });
-  return new Map(await Promise.all(answers));
+  return new Map(await Promise.all(results));
 }
 
-async function askFingerprint(
+async function fetchFingerprint(
   member: Member__Output,
   connect: ConnectTo,
   { deps }: CliContext,
@@ -29,7 +29,7 @@ async function askFingerprint(
 ): Promise<string | null> {
   // Foreign gossip members have no gRPC address.
   if (member.grpcAddress === "" || member.status === "left") return null;
-  using deadline = startDeadline(deps.clock, askTimeoutMs, signal);
+  using deadline = startDeadline(deps.clock, requestTimeoutMs, signal);
   try {
     await using client = connect(grpcUrl(member.grpcAddress, member.grpcTls));
     const { ringFingerprint } = await client.cluster.status({}, { signal: deadline.signal });

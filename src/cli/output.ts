@@ -1,8 +1,8 @@
-const hidden = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
+const controlCharacters = /[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 
-/** Makes foreign text safe for a terminal: replaces control and direction characters by U+FFFD. */
+/** Makes untrusted text safe for a terminal: replaces control and bidi characters with U+FFFD. */
 export function plain(text: string): string {
-  return text.replace(hidden, "\ufffd");
+  return text.replace(controlCharacters, "\ufffd");
 }
 
 /** Formats a table with a header line. Columns are as wide as their content. */
@@ -32,7 +32,7 @@ export function formatJson(value: unknown): string {
   return `${json.replace(/[\u007f-\u009f]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)}\n`;
 }
 
-/** Bytes for people: `12.3 MiB`. */
+/** A human-readable size: `12.3 MiB`. */
 export function formatBytes(bytes: number): string {
   const units = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
   let amount = bytes;
@@ -44,7 +44,7 @@ export function formatBytes(bytes: number): string {
   return `${unit === 0 ? amount : amount.toFixed(1)} ${units[unit]}`;
 }
 
-/** Seconds for people: `3d 4h`, `12m 5s`. */
+/** A human-readable duration: `3d 4h`, `12m 5s`. */
 export function formatSeconds(seconds: number): string {
   const parts: [number, string][] = [
     [Math.floor(seconds / 86_400), "d"],

@@ -1,12 +1,12 @@
 import type { CliContext } from "./context.ts";
 
-const onTerminalEveryMs = 100;
-const linesEveryMs = 5000;
+const terminalIntervalMs = 100;
+const lineIntervalMs = 5000;
 const barWidth = 30;
 
 /** The progress of a long operation. */
 export interface Stage {
-  /** The finished part, from 0 to 1. */
+  /** The completed fraction, from 0 to 1. */
   readonly share: number;
   readonly text: string;
 }
@@ -15,7 +15,7 @@ export interface Stage {
 export class Progress {
   readonly #context: CliContext;
   #shownAtMs: number;
-  #drawn = 0;
+  #drawnLength = 0;
 
   constructor(context: CliContext) {
     this.#context = context;
@@ -26,28 +26,28 @@ export class Progress {
   show(stage: () => Stage): void {
     const { io, deps } = this.#context;
     const nowMs = deps.clock.monotonic();
-    if (nowMs - this.#shownAtMs < (io.isTerminal ? onTerminalEveryMs : linesEveryMs)) return;
+    if (nowMs - this.#shownAtMs < (io.isTerminal ? terminalIntervalMs : lineIntervalMs)) return;
     this.#shownAtMs = nowMs;
     const { share, text } = stage();
     if (io.isTerminal) this.#draw(`${bar(share)} ${text}`);
     else io.stderr(`gitaly: ${text}\n`);
   }
 
-  /** Writes a line that stays. */
-  say(line: string): void {
+  /** Prints a permanent line, clearing the bar first. */
+  log(line: string): void {
     this.end();
     this.#context.io.stderr(`${line}\n`);
   }
 
   /** Removes the bar. */
   end(): void {
-    if (this.#drawn > 0) this.#draw("");
-    this.#drawn = 0;
+    if (this.#drawnLength > 0) this.#draw("");
+    this.#drawnLength = 0;
   }
 
   #draw(line: string): void {
-    this.#context.io.stderr(`\r${line.padEnd(this.#drawn)}${line === "" ? "\r" : ""}`);
-    this.#drawn = line.length;
+    this.#context.io.stderr(`\r${line.padEnd(this.#drawnLength)}${line === "" ? "\r" : ""}`);
+    this.#drawnLength = line.length;
   }
 }
 

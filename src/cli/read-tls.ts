@@ -4,8 +4,8 @@ import type { CliClientConfig, CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 
 /**
- * The certificates for requests over TLS: the CA bundle in `caFile`, and what the environment or else the configuration file names for a
- * node. They are read when the first TLS connection needs them. Errors of the result: {@link UsageError}.
+ * The TLS certificates: the CA bundle in `caFile`, and the node's files from the environment or else the configuration file. They are read
+ * lazily, for the first TLS connection. Errors of the result: {@link UsageError}.
  */
 export function tlsReader(
   caFile: string | undefined,

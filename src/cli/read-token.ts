@@ -4,8 +4,8 @@ import type { CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 
 /**
- * The cluster's token: in the file, or else in the environment, under the name that it has for a node. Undefined if there is none.
- * Errors: {@link UsageError} if the file cannot be read or is empty.
+ * The cluster's token, from the file or else from `GITALY_AUTH_TOKEN`, as for a node. Undefined if there is none. Errors:
+ * {@link UsageError} if the file cannot be read or is empty.
  */
 export function readToken(file: string | undefined, { env, readFile }: Pick<CliIo, "env" | "readFile">): string | undefined {
   if (file === undefined) return env["GITALY_AUTH_TOKEN"] || undefined;

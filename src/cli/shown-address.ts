@@ -1,12 +1,12 @@
 import { grpcUrl } from "../base/index.ts";
 
-interface Listening {
+interface GrpcListener {
   /** HOST:PORT of the gRPC listener; "" if there is none. */
   readonly grpcAddress: string;
   readonly grpcTls: boolean;
 }
 
-/** The address of a member as commands show it: with its scheme only where that is not the usual one. */
-export function shownAddress({ grpcAddress, grpcTls }: Listening): string {
+/** A member's address for output: with its scheme only if it uses TLS. */
+export function formatAddress({ grpcAddress, grpcTls }: GrpcListener): string {
   return grpcTls && grpcAddress !== "" ? grpcUrl(grpcAddress, grpcTls) : grpcAddress;
 }

@@ -24,7 +24,7 @@ export const longCommandTimeoutMs: number = 6 * 3_600_000;
 /** Opens a client for another node of the same cluster. */
 export type ConnectTo = (address: string) => CliClient;
 
-/** Runs `fn` with a client for the node that the options name, for at most 60 s in all, or another time. */
+/** Runs `fn` with a client for the node that the options name, with a total timeout of `timeoutMs` (default: 60 s). */
 export async function withClient<T>(
   options: AddrOptions,
   context: CliContext,

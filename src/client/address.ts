@@ -12,7 +12,7 @@ export interface Address {
 }
 
 const defaultPort = 8075;
-const shape = /^(?:(https?|grpcs?):\/\/)?([A-Za-z0-9_.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(?::(\d{1,5}))?\/?$/;
+const addressPattern = /^(?:(https?|grpcs?):\/\/)?([A-Za-z0-9_.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(?::(\d{1,5}))?\/?$/;
 
 /** Parses `unix:PATH`, or a network address like `parseNetworkAddress`. Errors: `invalid_argument`. */
 export function parseAddress(text: string): Address {
@@ -22,8 +22,8 @@ export function parseAddress(text: string): Address {
   return { target: url, tls: false, host: "", url };
 }
 
-/** The address of a node as another node names it. Undefined if it is invalid, or a local socket, which a node never names to clients. */
-export function namedAddress(text: string): Address | undefined {
+/** Parses an address advertised by a node. Undefined if it is invalid or a Unix socket, which nodes never advertise to clients. */
+export function parseAdvertisedAddress(text: string): Address | undefined {
   try {
     return parseNetworkAddress(text);
   } catch {
@@ -38,7 +38,7 @@ export function socketPathOf(text: string): string | undefined {
 
 /** Parses http://, https://, grpc://, grpcs:// or bare HOST[:PORT]. Errors: `invalid_argument`. */
 function parseNetworkAddress(text: string): Address {
-  const [, scheme = "grpc", host, portText] = shape.exec(text) ?? [];
+  const [, scheme = "grpc", host, portText] = addressPattern.exec(text) ?? [];
   const port = portText === undefined ? defaultPort : Number(portText);
   if (host === undefined || port < 1 || port > 65535) {
     throw new CodedError("invalid_argument", "not an address of the form grpc://HOST:PORT or unix:PATH", { address: text.slice(0, 200) });

@@ -5,27 +5,25 @@ import type { ClientMethod } from "./client-method.ts";
 const callOver = new CodedError("cancelled", "the call is over");
 
 /**
- * How grpc-js describes calls that no node has begun: the connection was closing. It hides the code of HTTP/2 that says so.
- * On Node 26 a pending write fails first, with that code in its message.
+ * The status details that grpc-js gives a call that no node started because the connection was closing. It hides the HTTP/2 error code
+ * (REFUSED_STREAM). On Node 26 a pending write fails first, with that code in its message.
  */
-const notBegun = /^(?:Stream refused by server$|Failed to start HTTP\/2 stream with error|Write error: .* NGHTTP2_REFUSED_STREAM$)/;
+const refusedStreamPattern =
+  /^(?:Stream refused by server$|Failed to start HTTP\/2 stream with error|Write error: .* NGHTTP2_REFUSED_STREAM$)/;
 
-/**
- * One attempt of a call at one node. It treats every method as a stream in both directions, because all methods look
- * alike on the wire.
- */
+/** One attempt of a call on one node. It treats every method as a bidirectional stream, because all methods look alike on the wire. */
 export class Attempt implements Disposable {
   /** The response's header, once it has arrived. */
   header: Metadata | undefined;
   /** The response's trailer, once the call has ended. */
   trailer: Metadata | undefined;
-  /** True if the call has ended before the node began with it, because the connection was closing. */
-  wasNotBegun = false;
+  /** True if the call ended before the node started it, because the connection was closing. */
+  wasNotStarted = false;
   readonly #call: ClientDuplexStream<object, object>;
   readonly #ended: Promise<ServiceError | undefined>;
-  #isOver = false;
-  #onOver = () => {};
-  readonly #answered: Promise<void>;
+  #isDone = false;
+  #onDone = () => {};
+  readonly #responded: Promise<void>;
 
   constructor(client: Client, method: ClientMethod, metadata: Metadata, deadline: Date) {
     const { path, requestSerialize, responseDeserialize } = method.definition;
@@ -36,14 +34,14 @@ export class Attempt implements Disposable {
         failure = error as ServiceError;
       });
       this.#call.once("status", ({ metadata, details }: StatusObject) => {
-        this.#isOver = true;
-        this.wasNotBegun = notBegun.test(details) && !metadata.get("gitaly-node").length;
+        this.#isDone = true;
+        this.wasNotStarted = refusedStreamPattern.test(details) && !metadata.get("gitaly-node").length;
         this.trailer = metadata;
-        this.#onOver();
+        this.#onDone();
         resolve(failure);
       });
     });
-    this.#answered = new Promise((resolve) => {
+    this.#responded = new Promise((resolve) => {
       this.#call.once("metadata", (header: Metadata) => {
         this.header = header;
         resolve();
@@ -65,21 +63,21 @@ export class Attempt implements Disposable {
    * reason.
    */
   async accepted(clock: Clock, timeoutMs: number, signal: AbortSignal): Promise<ServiceError | undefined> {
-    let onLate = () => {};
-    const late = new Promise<never>((_, reject) => {
-      onLate = () => reject(new CodedError("deadline_exceeded", "deadline passed", { afterMs: timeoutMs }));
+    let onTimeout = () => {};
+    const timeout = new Promise<never>((_, reject) => {
+      onTimeout = () => reject(new CodedError("deadline_exceeded", "deadline passed", { afterMs: timeoutMs }));
     });
-    using _timer = clock.timer(timeoutMs, onLate);
-    await abortable(Promise.race([this.#answered, late]), signal);
+    using _timer = clock.timer(timeoutMs, onTimeout);
+    await abortable(Promise.race([this.#responded, timeout]), signal);
     return this.header ? undefined : await this.#ended;
   }
 
   /** Sends the rest of a request stream, then ends it. Stops without an error if the call ends first. */
   async sendRest(messages: AsyncIterator<object>, signal: AbortSignal): Promise<void> {
-    const over = sharedAbortController();
-    this.#onOver = () => over.abort(callOver);
-    if (this.#isOver) this.#onOver();
-    using linked = linkSignals(signal, over.signal);
+    const finished = sharedAbortController();
+    this.#onDone = () => finished.abort(callOver);
+    if (this.#isDone) this.#onDone();
+    using linked = linkSignals(signal, finished.signal);
     try {
       for (;;) {
         const { value, done } = await abortable(messages.next(), linked.signal);
@@ -88,7 +86,7 @@ export class Attempt implements Disposable {
       }
       this.#call.end();
     } catch (error) {
-      if (!this.#isOver) throw error;
+      if (!this.#isDone) throw error;
     }
   }
 
@@ -101,6 +99,6 @@ export class Attempt implements Disposable {
 
   /** Cancels the call if it still runs. */
   [Symbol.dispose](): void {
-    if (!this.#isOver) this.#call.cancel();
+    if (!this.#isDone) this.#call.cancel();
   }
 }

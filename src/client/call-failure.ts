@@ -7,7 +7,7 @@ import type { RetryInfo__Output } from "../proto/gen/google/rpc/RetryInfo.ts";
 import type { Status__Output } from "../proto/gen/google/rpc/Status.ts";
 import { messageCodec } from "../proto/index.ts";
 
-/** A status other than OK, with its decoded details. */
+/** A non-OK status with its decoded details. */
 export interface CallFailure {
   readonly grpcCode: status;
   readonly message: string;
@@ -76,15 +76,15 @@ export function textIn(metadata: Metadata | undefined, key: string): string {
 function detailsIn(metadata: Metadata | undefined): CallFailure["details"] {
   const encoded = metadata?.get("grpc-status-details-bin")[0];
   if (!(encoded instanceof Uint8Array)) return [];
-  return (quietly(() => statusCodec.decode(encoded))?.details ?? []).flatMap(({ type_url: url, value: bytes }) => {
+  return (tryDecode(() => statusCodec.decode(encoded))?.details ?? []).flatMap(({ type_url: url, value: bytes }) => {
     const type = url.slice(url.lastIndexOf("/") + 1);
     const decode = decoders[type];
-    const value = decode ? quietly(() => decode(bytes)) : { bytes };
+    const value = decode ? tryDecode(() => decode(bytes)) : { bytes };
     return value ? [{ type, value }] : [];
   });
 }
 
-function quietly<T>(decode: () => T): T | undefined {
+function tryDecode<T>(decode: () => T): T | undefined {
   try {
     return decode();
   } catch {

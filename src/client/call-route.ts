@@ -1,6 +1,6 @@
 import { CodedError } from "../base/index.ts";
 import type { RedirectError__Output } from "../proto/gen/gitaly_gossip/v1/RedirectError.ts";
-import { type Address, namedAddress } from "./address.ts";
+import { type Address, parseAdvertisedAddress } from "./address.ts";
 
 /** The next node for a call. */
 export interface Target {
@@ -11,7 +11,7 @@ export interface Target {
   readonly reconnect: boolean;
 }
 
-/** A node that receives a call with this many hops serves it instead of redirecting again. */
+/** A node that receives a call with this hop count serves it instead of redirecting again. */
 const servedHops = 2;
 const maxOwners = 32;
 
@@ -21,29 +21,29 @@ export class CallRoute {
   readonly #start: readonly Address[];
   #queue: Target[];
   /** The URLs tried so far, in order. */
-  readonly #asked: string[] = [];
+  readonly #tried: string[] = [];
   readonly #failed = new Set<string>();
   /** Nodes that redirected the call. They are alive, and any node can serve any repository. */
   readonly #redirectors: Address[] = [];
   #redirects = 0;
   #reconnected = false;
   #lastResort = false;
-  readonly #repeated = new Set<string>();
+  readonly #retried = new Set<string>();
   #lastError: unknown;
-  readonly #shaky: (address: Address) => boolean;
+  readonly #recentlyFailed: (address: Address) => boolean;
 
-  /** The call tries `nodes` in this order, but first those that are not `shaky`: connecting to those failed a short time ago. */
-  constructor(maxHops: number, nodes: readonly Address[], shaky: (address: Address) => boolean = () => false) {
+  /** The call tries `nodes` in this order, except that those with a recent connection failure come last. */
+  constructor(maxHops: number, nodes: readonly Address[], recentlyFailed: (address: Address) => boolean = () => false) {
     this.#maxHops = maxHops;
-    this.#shaky = shaky;
+    this.#recentlyFailed = recentlyFailed;
     const distinct = [...new Map(nodes.map((node) => [node.url, node])).values()];
-    this.#start = distinct.sort((a, b) => Number(shaky(a)) - Number(shaky(b)));
+    this.#start = distinct.sort((a, b) => Number(recentlyFailed(a)) - Number(recentlyFailed(b)));
     this.#queue = targets(this.#start, 0);
   }
 
   /** The URLs tried so far, in order. */
   get hops(): readonly string[] {
-    return this.#asked;
+    return this.#tried;
   }
 
   /** The number of redirects followed so far. */
@@ -61,32 +61,32 @@ export class CallRoute {
       target = this.#queue.shift();
     }
     if (!target) throw this.#exhausted();
-    this.#asked.push(target.address.url);
+    this.#tried.push(target.address.url);
     return target;
   }
 
-  /** Lets the call try the target once more. @returns false if it has done so before. */
-  again(target: Target): boolean {
-    if (this.#repeated.has(target.address.url)) return false;
-    this.#repeated.add(target.address.url);
+  /** Queues the target for one retry. @returns false if it was already retried. */
+  retry(target: Target): boolean {
+    if (this.#retried.has(target.address.url)) return false;
+    this.#retried.add(target.address.url);
     this.#queue.unshift({ ...target, reconnect: false });
     return true;
   }
 
-  /** Notes that the client could not reach the target, or that the target did not start the call. */
+  /** Records that the target was unreachable or did not start the call. */
   failed(target: Target, error: unknown): void {
     this.#failed.add(target.address.url);
     this.#lastError = error;
   }
 
   /**
-   * Notes that the target redirected the call. `node` is the target's own name. Errors: `redirect_exhausted`.
+   * Records that the target redirected the call. `node` is the target's own name. Errors: `redirect_exhausted`.
    *
    * @returns the addresses of the owners.
    */
   redirected(target: Target, node: string, redirect: RedirectError__Output): Address[] {
     const { address, hops } = target;
-    const owners = redirect.owners.slice(0, maxOwners).flatMap((owner) => namedAddress(owner.address) ?? []);
+    const owners = redirect.owners.slice(0, maxOwners).flatMap((owner) => parseAdvertisedAddress(owner.address) ?? []);
     this.#redirects++;
     if (this.#redirects > this.#maxHops) throw this.#error("redirected too often");
     const toItself = redirect.owners.some((owner) => node !== "" && owner.node === node) || owners.some(({ url }) => url === address.url);
@@ -97,25 +97,25 @@ export class CallRoute {
       return [];
     }
     this.#redirectors.push(address);
-    // The redirector serves the call if no owner answers, which costs less than waiting for one that is gone.
+    // The redirector serves the call if no owner responds, which is cheaper than waiting for a dead one.
     this.#queue = targets(
-      owners.filter((owner) => !this.#failed.has(owner.url) && !this.#shaky(owner)),
+      owners.filter((owner) => !this.#failed.has(owner.url) && !this.#recentlyFailed(owner)),
       hops + 1,
     );
     return owners;
   }
 
   #exhausted(): CodedError {
-    // A node's own error says more than a failure to reach any other node.
+    // An error returned by a node is more informative than a failure to reach another one.
     if (CodedError.is(this.#lastError) && "node" in this.#lastError.fields) return this.#lastError;
     if (this.#redirects > 0) return this.#error("no owner of the repository responds");
     const tls = CodedError.is(this.#lastError) ? this.#lastError.fields["tls"] : undefined;
-    const fields = { addresses: this.#asked, ...(tls === undefined ? {} : { tls }) };
+    const fields = { addresses: this.#tried, ...(tls === undefined ? {} : { tls }) };
     return new CodedError("node_unavailable", "no node responds", fields, { cause: this.#lastError });
   }
 
   #error(message: string): CodedError {
-    return new CodedError("redirect_exhausted", message, { hops: this.#asked }, { cause: this.#lastError });
+    return new CodedError("redirect_exhausted", message, { hops: this.#tried }, { cause: this.#lastError });
   }
 }
 

@@ -20,19 +20,19 @@ import type { ChannelPool } from "./channel-pool.ts";
 import { type ClientMethod, repositoryIn } from "./client-method.ts";
 import type { CallOptions, ClientOptions } from "./client-options.ts";
 import { type Consistency, consistencyKey } from "./consistency.ts";
-import { type CallWish, ownersIn } from "./known-nodes.ts";
-import type { OwnerMemory } from "./owner-memory.ts";
+import { type CallRoutingOptions, ownersIn } from "./known-nodes.ts";
+import type { OwnerCache } from "./owner-memory.ts";
 import type { RingWatch } from "./ring-watch.ts";
 import { RunningCalls } from "./running-calls.ts";
 
-/** The header `grpc-timeout` has at most eight digits, so an endless deadline is sent as 10,000 years. */
-const longestDeadlineMs = 10_000 * 365 * 86_400_000;
+/** The `grpc-timeout` header has at most eight digits, so an infinite deadline is sent as 10,000 years. */
+const maxDeadlineMs = 10_000 * 365 * 86_400_000;
 
 export interface CallRunnerDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly pool: ChannelPool;
-  readonly memory: OwnerMemory;
+  readonly ownerCache: OwnerCache;
   readonly ringWatch: RingWatch;
   readonly consistency: Consistency;
   readonly addresses: readonly Address[];
@@ -40,16 +40,19 @@ export interface CallRunnerDeps {
   readonly closed: AbortSignal;
 }
 
-/** The messages of a call. A single one ends the request at once; others follow the first only when a node has accepted the call. */
+/**
+ * The request messages of a call. A single message ends the request at once; in a stream, the rest is sent only after a node has accepted
+ * the call.
+ */
 export type Requests = AsyncIterator<object> & { readonly isSingle?: boolean };
 
 /** A call that no node has accepted yet. */
-interface Pending {
+interface PendingCall {
   readonly method: ClientMethod;
   readonly options: CallOptions;
   readonly route: CallRoute;
   readonly repository: string | undefined;
-  readonly wish: CallWish;
+  readonly routingOptions: CallRoutingOptions;
   /** The number of owners that the client knows for the repository. */
   readonly knownOwners: number | undefined;
   readonly correlationId: string;
@@ -61,7 +64,7 @@ interface Pending {
   readonly signal: AbortSignal;
 }
 
-/** Runs calls: follows redirects, fails over to other nodes, and never repeats a call that may have taken effect. */
+/** Runs calls: follows redirects, fails over to other nodes, and never retries a call that may have taken effect. */
 export class CallRunner {
   readonly #options: ClientOptions;
   readonly #deps: CallRunnerDeps;
@@ -73,8 +76,8 @@ export class CallRunner {
   }
 
   /**
-   * Yields the response messages of a call. Sends nothing before the caller asks for the first one. Tries `nodes` and then the client's
-   * addresses, unless the call is about a repository.
+   * Yields the response messages of a call. Sends nothing until the caller reads the first one. Tries `nodes` and then the client's
+   * addresses, unless the call targets a repository.
    */
   async *run(
     method: ClientMethod,
@@ -86,21 +89,21 @@ export class CallRunner {
     const { requestStream, responseStream } = method.definition;
     const timeoutMs = options.deadlineMs ?? (requestStream || responseStream ? this.#options.streamDeadlineMs : this.#options.deadlineMs);
     using linked = options.signal && linkSignals(closed, options.signal);
-    const deadline = new Date(clock.now() + Math.min(timeoutMs, longestDeadlineMs));
+    const deadline = new Date(clock.now() + Math.min(timeoutMs, maxDeadlineMs));
     using timer = startDeadline(clock, timeoutMs, linked?.signal ?? closed);
     try {
       const first = await abortable(requests.next(), timer.signal);
       if (first.done) throw new CodedError("invalid_argument", "a call needs a first message", { method: method.name });
       const repository = repositoryIn(method, first.value);
-      const wish = this.#wishOf(method, options);
-      const known = repository === undefined ? undefined : this.#nodesFor(method, repository, wish);
+      const routingOptions = this.#routingOptionsOf(method, options);
+      const known = repository === undefined ? undefined : this.#nodesFor(method, repository, routingOptions);
       const start = [...(known?.nodes ?? nodes), ...this.#deps.addresses];
-      const pending: Pending = {
+      const pending: PendingCall = {
         method,
         options,
-        route: new CallRoute(this.#options.maxHops, start, (address) => pool.shaky(address)),
+        route: new CallRoute(this.#options.maxHops, start, (address) => pool.recentlyFailed(address)),
         repository,
-        wish,
+        routingOptions,
         knownOwners: known?.ownerCount,
         correlationId: options.metadata?.["x-gitlab-correlation-id"] ?? randomHex(random, 16),
         consistency: options.metadata?.[consistencyKey] === undefined ? this.#deps.consistency.text : undefined,
@@ -118,29 +121,35 @@ export class CallRunner {
     }
   }
 
-  #wishOf({ route }: ClientMethod, { metadata }: CallOptions): CallWish {
+  #routingOptionsOf({ route }: ClientMethod, { metadata }: CallOptions): CallRoutingOptions {
     const replicas = metadata?.["gitaly-replicas"] ?? "";
-    // Writes of all zones go to the same node.
+    // Writes from all zones go to the same node.
     const zone = route.kind === "read" ? (metadata?.["gitaly-zone"] ?? this.#options.zone ?? "") : "";
-    // The node refuses an invalid number.
+    // The node rejects an invalid number.
     return { zone, replicas: /^\d{1,4}$/.test(replicas) ? Number(replicas) : 0 };
   }
 
   /** Reads are spread over the owners, writes go to the first. */
-  #nodesFor(method: ClientMethod, repository: string, wish: CallWish): { readonly nodes: readonly Address[]; readonly ownerCount: number } {
-    const { memory, ringWatch, random } = this.#deps;
-    ringWatch.called();
-    const { owners, ownerCount, spares } = memory.nodesFor(repository, wish);
+  #nodesFor(
+    method: ClientMethod,
+    repository: string,
+    routingOptions: CallRoutingOptions,
+  ): { readonly nodes: readonly Address[]; readonly ownerCount: number } {
+    const { ownerCache, ringWatch, random } = this.#deps;
+    ringWatch.recordCall();
+    const { owners, ownerCount, fallbacks } = ownerCache.nodesFor(repository, routingOptions);
     const ordered =
-      method.route.kind === "read" ? readerFirst(owners, wish.zone, ({ address }) => this.#running.at(address.url), random) : owners;
-    return { nodes: [...ordered.map(({ address }) => address), ...spares], ownerCount };
+      method.route.kind === "read"
+        ? readerFirst(owners, routingOptions.zone, ({ address }) => this.#running.at(address.url), random)
+        : owners;
+    return { nodes: [...ordered.map(({ address }) => address), ...fallbacks], ownerCount };
   }
 
   /** Tries the call at the next target. @returns true if the call is done, false if another target must be tried. */
-  async *#try(pending: Pending): AsyncGenerator<object, boolean, undefined> {
+  async *#try(pending: PendingCall): AsyncGenerator<object, boolean, undefined> {
     const { method, options, route, signal } = pending;
     const target = route.next();
-    // A stream that only watches the ring is no load.
+    // A WatchRing stream does not count as load.
     using _running = pending.repository === undefined ? undefined : this.#running.begin(target.address.url);
     using attempt = await this.#open(pending, target);
     if (!attempt) return false;
@@ -150,16 +159,16 @@ export class CallRunner {
       refused = await attempt.accepted(this.#deps.clock, this.#options.answerTimeoutMs, signal);
     } catch (error) {
       signal.throwIfAborted();
-      this.#deps.pool.silent(target.address);
+      this.#deps.pool.markUnresponsive(target.address);
       // A request stream changes nothing before its second message, so another node may take the call.
       if (method.route.kind === "write" && !pending.rest) throw this.#unknownOutcome(pending, target, error);
-      this.#forget(pending, target, new CodedError("node_unavailable", "the node does not respond", { address: target.address.url }));
+      this.#markFailed(pending, target, new CodedError("node_unavailable", "the node does not respond", { address: target.address.url }));
       return false;
     }
     const info = { address: target.address.url, hops: route.redirects };
-    if (attempt.wasNotBegun) {
+    if (attempt.wasNotStarted) {
       const closing = new CodedError("node_unavailable", "the node closes its connections", { address: target.address.url });
-      if (!route.again(target)) this.#forget(pending, target, closing);
+      if (!route.retry(target)) this.#markFailed(pending, target, closing);
       return false;
     }
     if (refused) {
@@ -174,12 +183,12 @@ export class CallRunner {
   }
 
   async #open(
-    { method, options, route, deadline, correlationId, consistency, knownOwners, ...pending }: Pending,
+    { method, options, route, deadline, correlationId, consistency, knownOwners, ...pending }: PendingCall,
     target: Target,
   ): Promise<Attempt | undefined> {
     const { pool, clock } = this.#deps;
     const { token, zone } = this.#options;
-    if (target.reconnect) pool.renew(target.address);
+    if (target.reconnect) pool.dropConnection(target.address);
     const metadata = requestMetadata({ ...options.metadata, "x-gitlab-correlation-id": correlationId });
     metadata.set("gitaly-redirect", "follow");
     const traceparent = options.metadata?.["traceparent"] ?? this.#options.traceparent?.();
@@ -197,20 +206,20 @@ export class CallRunner {
       pending.signal.throwIfAborted();
       if (!CodedError.is(error, "node_unavailable")) throw error;
       route.failed(target, error);
-      if (pending.repository !== undefined) this.#deps.memory.forget(pending.repository, pending.wish);
+      if (pending.repository !== undefined) this.#deps.ownerCache.invalidate(pending.repository, pending.routingOptions);
       return undefined;
     }
   }
 
-  /** Handles a call that ended before a node reported that a handler has it. */
-  #refused(pending: Pending, target: Target, failure: CallFailure): boolean {
+  /** Handles a call that ended before a node reported that its handler had started. */
+  #refused(pending: PendingCall, target: Target, failure: CallFailure): boolean {
     const { method, route, repository } = pending;
     if (failure.redirect) {
-      this.#deps.ringWatch.redirected(target.address);
+      this.#deps.ringWatch.recordRedirect(target.address);
       const owners = route.redirected(target, failure.node, failure.redirect);
       if (repository !== undefined && owners.length > 0) {
         const { ringFingerprint } = failure.redirect;
-        this.#deps.memory.remember(repository, ownersIn(failure.redirect), ringFingerprint, pending.wish);
+        this.#deps.ownerCache.set(repository, ownersIn(failure.redirect), ringFingerprint, pending.routingOptions);
       }
       return false;
     }
@@ -219,62 +228,62 @@ export class CallRunner {
     // A refusal from the node itself shows that no handler started. A broken connection does not.
     const started = failure.node === "" && !pending.rest;
     if (method.route.kind === "write" && started) throw this.#errorOf(pending, target, failure, "outcome_unknown");
-    this.#forget(pending, target, error);
+    this.#markFailed(pending, target, error);
     return false;
   }
 
-  async *#accepted(pending: Pending, target: Target, attempt: Attempt): AsyncGenerator<object, boolean, undefined> {
+  async *#accepted(pending: PendingCall, target: Target, attempt: Attempt): AsyncGenerator<object, boolean, undefined> {
     const { method, rest, signal } = pending;
-    const giveUp = rest && sharedAbortController();
-    using linked = giveUp && linkSignals(signal, giveUp.signal);
-    // If the caller's own messages fail, the caller gets their error.
-    if (rest) void attempt.sendRest(rest, signal).catch((error: unknown) => giveUp?.abort(error));
+    const sendAbort = rest && sharedAbortController();
+    using linked = sendAbort && linkSignals(signal, sendAbort.signal);
+    // If the caller's request stream throws, the caller gets that error.
+    if (rest) void attempt.sendRest(rest, signal).catch((error: unknown) => sendAbort?.abort(error));
     let received = 0;
     try {
       for await (const message of attempt.messages(linked?.signal ?? signal)) {
         received++;
         yield message;
       }
-      this.#remember(pending, attempt);
+      this.#updateConsistency(pending, attempt);
       return true;
     } catch (error) {
       signal.throwIfAborted();
-      if (giveUp?.signal.aborted || !isServiceError(error)) throw error;
+      if (sendAbort?.signal.aborted || !isServiceError(error)) throw error;
       const failure = readFailure(error);
-      // A status that carries the node's name comes from the node. Without the name, it stands for a broken connection.
+      // A status that carries the node's name comes from the node. Without the name, it indicates a broken connection.
       const byNode = failure.node !== "";
       const failed = this.#errorOf(pending, target, { ...failure, node: textIn(attempt.header, "gitaly-node") });
       if (!isBroken(failure)) throw failed;
       if (method.route.kind === "write") throw byNode ? failed : this.#errorOf(pending, target, failure, "outcome_unknown");
-      // A single response counts only with its status, so nobody has it yet.
+      // A unary response is delivered only with its status, so the caller has not seen it yet.
       if (rest || (received > 0 && method.definition.responseStream))
         throw byNode ? failed : this.#errorOf(pending, target, failure, "node_unavailable");
-      this.#forget(pending, target, failed);
+      this.#markFailed(pending, target, failed);
       return false;
     }
   }
 
-  #remember({ consistency }: Pending, { trailer }: Attempt): void {
+  #updateConsistency({ consistency }: PendingCall, { trailer }: Attempt): void {
     if (consistency === undefined || !trailer || trailer.get(consistencyKey).length === 0) return;
-    this.#deps.consistency.answered(consistency, textIn(trailer, consistencyKey));
+    this.#deps.consistency.update(consistency, textIn(trailer, consistencyKey));
   }
 
-  #forget({ route, repository, wish }: Pending, target: Target, error: CodedError): void {
+  #markFailed({ route, repository, routingOptions }: PendingCall, target: Target, error: CodedError): void {
     route.failed(target, error);
-    if (repository !== undefined) this.#deps.memory.forget(repository, wish);
+    if (repository !== undefined) this.#deps.ownerCache.invalidate(repository, routingOptions);
   }
 
-  #errorOf({ method, route }: Pending, target: Target, failure: CallFailure, code?: Code): CodedError {
+  #errorOf({ method, route }: PendingCall, target: Target, failure: CallFailure, code?: Code): CodedError {
     return failureError(failure, { method: method.name, address: target.address.url, hops: route.hops }, code);
   }
 
-  #unknownOutcome({ method }: Pending, target: Target, cause: unknown): CodedError {
+  #unknownOutcome({ method }: PendingCall, target: Target, cause: unknown): CodedError {
     const fields = { method: method.name, address: target.address.url, grpcCode: status.UNAVAILABLE };
     return new CodedError("outcome_unknown", "the node does not respond", fields, { cause });
   }
 }
 
-/** True if the client lost the answer. The client did not cancel, so CANCELLED means that the node stopped the call. */
+/** True if the response was lost. The client did not cancel, so CANCELLED means that the node stopped the call. */
 function isBroken({ grpcCode }: CallFailure): boolean {
   return grpcCode === status.UNAVAILABLE || grpcCode === status.CANCELLED;
 }

@@ -9,11 +9,8 @@ import { TlsCredentials } from "./tls-credentials.ts";
 
 type PoolOptions = Pick<ClientOptions, "tls" | "maxConnections" | "connectTimeoutMs" | "windowBytes" | "maxReceiveBytes" | "keepaliveMs">;
 
-/**
- * After a failed attempt, the client does not connect to an address again for this long. Concurrent calls fail over at
- * once.
- */
-const restMs = 100;
+/** After a failed attempt, the client does not reconnect to an address for this long. Concurrent calls fail over immediately. */
+const reconnectBackoffMs = 100;
 /** After a failed attempt, calls try other addresses first for this long. */
 const avoidMs = 5000;
 
@@ -35,7 +32,7 @@ export class ChannelPool {
   readonly #connect: PoolDeps["connect"];
   readonly #connections: LRUCache<string, Connection>;
   readonly #tls: () => ClientTls;
-  /** The monotonic time at which a node was last found not to answer. */
+  /** The monotonic time at which each node was last found unresponsive. */
   readonly #failedAt: LRUCache<string, number>;
 
   constructor(options: PoolOptions, deps: PoolDeps) {
@@ -64,19 +61,19 @@ export class ChannelPool {
     while (state !== connectivityState.READY) {
       const seen = state;
       const changed = new Promise<Error | undefined>((resolve) => channel.watchConnectivityState(seen, deadline, resolve));
-      const late = await abortable(changed, signal);
+      const timedOut = await abortable(changed, signal);
       state = channel.getConnectivityState(true);
-      if (late || state === connectivityState.TRANSIENT_FAILURE || state === connectivityState.SHUTDOWN) {
+      if (timedOut || state === connectivityState.TRANSIENT_FAILURE || state === connectivityState.SHUTDOWN) {
         if (isKnown && address.host !== "" && isIP(address.host) === 0) {
-          // The name may have got another address since. Only a new client asks for it at once.
-          this.renew(address);
+          // The name may resolve to another address by now. Only a new client re-resolves it immediately.
+          this.dropConnection(address);
           return this.connect(address, signal);
         }
         this.#failedAt.set(address.url, this.#clock.monotonic());
-        if (late) this.renew(address);
-        throw new CodedError("node_unavailable", late ? "timed out connecting to the node" : "cannot connect to the node", {
+        if (timedOut) this.dropConnection(address);
+        throw new CodedError("node_unavailable", timedOut ? "timed out connecting to the node" : "cannot connect to the node", {
           address: address.url,
-          ...(tls?.trouble === undefined ? {} : { tls: tls.trouble }),
+          ...(tls?.handshakeError === undefined ? {} : { tls: tls.handshakeError }),
         });
       }
     }
@@ -84,8 +81,8 @@ export class ChannelPool {
     return this.#connection(address).client;
   }
 
-  /** True if the node did not answer a short time ago, so that calls should try others first. */
-  shaky(address: Address): boolean {
+  /** True if the node was unresponsive recently, so that calls should try others first. */
+  recentlyFailed(address: Address): boolean {
     const failedAt = this.#failedAt.get(address.url);
     return failedAt !== undefined && this.#clock.monotonic() - failedAt < avoidMs;
   }
@@ -95,22 +92,24 @@ export class ChannelPool {
    */
   #redial(address: Address, signal: AbortSignal): Promise<Client> {
     const failedAt = this.#failedAt.get(address.url);
-    if (failedAt !== undefined && this.#clock.monotonic() - failedAt < restMs) {
+    if (failedAt !== undefined && this.#clock.monotonic() - failedAt < reconnectBackoffMs) {
       return Promise.reject(new CodedError("node_unavailable", "cannot connect to the node", { address: address.url }));
     }
-    this.renew(address);
+    this.dropConnection(address);
     this.#failedAt.set(address.url, this.#clock.monotonic());
     return this.connect(address, signal);
   }
 
-  /** Notes that the node has taken a call and does not answer it. Calls try others first, and a new connection shows whether it is back. */
-  silent(address: Address): void {
-    this.renew(address);
+  /**
+   * Records that the node received a call but did not respond. Calls try others first, and a new connection shows whether it has recovered.
+   */
+  markUnresponsive(address: Address): void {
+    this.dropConnection(address);
     this.#failedAt.set(address.url, this.#clock.monotonic());
   }
 
-  /** Drops the connection. The next call opens a new one. */
-  renew(address: Address): void {
+  /** The next call opens a new connection. */
+  dropConnection(address: Address): void {
     this.#connections.delete(address.url);
   }
 

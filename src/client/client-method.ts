@@ -9,18 +9,18 @@ export interface ClientMethod {
   readonly route: MethodRoute;
 }
 
-/** The methods of a service by their names in code, for example `listRefs`. */
+/** The methods of a service by their camelCase names, for example `listRefs`. */
 export function methodsOf(service: string): [string, ClientMethod][] {
   const definition = serviceDefinitions[service];
   if (!definition) throw new TypeError(`no service ${service}`);
   return Object.entries(definition).map(([shortName, method]) => {
     const name = `${service}/${shortName}`;
-    const inCode = shortName.replace(/^(?:SSH|[A-Z])/, (start) => start.toLowerCase());
-    return [inCode, { name, definition: method, route: methodRoute(name) }];
+    const camelCaseName = shortName.replace(/^(?:SSH|[A-Z])/, (start) => start.toLowerCase());
+    return [camelCaseName, { name, definition: method, route: methodRoute(name) }];
   });
 }
 
-/** The key under which the client remembers the repository's owners; undefined if the request names no repository. */
+/** The key under which the client caches the repository's owners; undefined if the request names no repository. */
 export function repositoryIn(method: ClientMethod, request: object): string | undefined {
   if (!method.route.target) return undefined;
   const { storageName, relativePath } = (valueAt(request, method.route.target) ?? {}) as { storageName?: string; relativePath?: string };

@@ -9,44 +9,42 @@ export interface ClientOptions {
    * Default: none.
    */
   readonly consistency?: string;
-  /** The cluster's `[auth] token`. The client never sends it, only proofs that it knows it. Default: none. */
+  /** The cluster's `[auth] token`. The client never sends it, only signatures derived from it. Default: none. */
   readonly token?: string;
   /**
-   * Certificates for https:// and grpcs:// addresses. A function is asked at each new connection, so that certificates can change. Default:
-   * the client trusts what the system trusts.
+   * Certificates for https:// and grpcs:// addresses. A function is called for each new connection, so that certificates can be rotated.
+   * Default: the system's CAs.
    */
   readonly tls?: ClientTls | (() => ClientTls);
   /**
-   * Returns the trace that the caller's work belongs to, as the value of W3C's header `traceparent`. Asked for each call. Default: each call
-   * is a trace of its own.
+   * Returns the caller's trace context as a W3C `traceparent` header value. Invoked for each call. Default: each call starts its own trace.
    */
   readonly traceparent?: () => string | undefined;
-  /** The failure zone of this client, a string. Nodes there answer its reads, if there are any. Default: "", none. */
+  /** The failure zone of this client, a string. Nodes in that zone, if any, serve its reads. Default: "", none. */
   readonly zone?: AddedLater;
   /** The deadline of a unary call, in milliseconds. Default 30 s. */
   readonly deadlineMs: number;
   /**
-   * The deadline of a streaming call, in milliseconds. Default 6 hours, because clones may be long. Keepalive finds
-   * dead nodes earlier.
+   * The deadline of a streaming call, in milliseconds. Default 6 hours, because clones may be long. Keepalive detects dead nodes earlier.
    */
   readonly streamDeadlineMs: number;
   /** Milliseconds that a node may take to accept a connection. Default 3 s. */
   readonly connectTimeoutMs: number;
   /** Milliseconds that a node may take to accept a call. Default 10 s. */
   readonly answerTimeoutMs: number;
-  /** The most redirects that one call follows. Default 5. */
+  /** Maximum number of redirects that one call follows. Default 5. */
   readonly maxHops: number;
-  /** The most repositories whose owners the client remembers. Default 10,000. */
+  /** Maximum number of repositories whose owners the client caches. Default 10,000. */
   readonly maxRememberedRepositories: number;
-  /** The most nodes to which the client keeps connections. Default 128. */
+  /** Maximum number of nodes to which the client keeps connections. Default 128. */
   readonly maxConnections: number;
-  /** Bytes that a node may send before the client acknowledges them. Default 4 MiB. */
+  /** The flow-control window: bytes that a node may send before the client acknowledges them. Default 4 MiB. */
   readonly windowBytes: number;
-  /** The largest response message, in bytes. Default 4 MiB, as in every gRPC library. */
+  /** Maximum size of a response message, in bytes. Default 4 MiB, as in every gRPC library. */
   readonly maxReceiveBytes: number;
   /**
-   * The client probes a connection after this many silent milliseconds, also one without calls, and closes it if the answer takes as long. Default 20 s, which
-   * is as often as Gitaly allows.
+   * The client pings a connection after this many idle milliseconds, even without calls, and closes it if the ack takes as long. Default 20
+   * s, the shortest interval that Gitaly allows.
    */
   readonly keepaliveMs: number;
 }
@@ -65,7 +63,7 @@ export const defaultClientOptions: Omit<ClientOptions, "addresses"> = {
   keepaliveMs: 20_000,
 };
 
-/** The node that has a call. */
+/** The node that handles a call. */
 export interface CallInfo {
   /** The name of the node; "" if the node sends none. */
   readonly node: string;
@@ -82,6 +80,6 @@ export interface CallOptions {
   readonly deadlineMs?: number;
   /** Called once, when a node accepts the call. */
   readonly onHeader?: (info: CallInfo) => void;
-  /** Called for each node that answers: first those that redirect or refuse the call, then the one that accepts it. */
+  /** Called for each node that responds: first those that redirect or reject the call, then the one that accepts it. */
   readonly onAttempt?: (info: CallInfo) => void;
 }

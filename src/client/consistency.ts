@@ -7,15 +7,15 @@ export const consistencyKey = "gitaly-consistency";
 const maxTokens = 16;
 
 /**
- * Holds the tokens with which the client sees its own writes through any node. Their content is opaque. The answer to a
- * call replaces only the tokens that this call sent, so concurrent calls keep each other's writes.
+ * Holds the opaque tokens that give the client read-your-writes consistency on any node. A response replaces only the tokens that its own
+ * call sent, so concurrent calls keep each other's writes.
  */
 export class Consistency {
   #tokens: readonly string[];
 
-  /** `given` is the `text` of another client, or "". */
-  constructor(given: string) {
-    this.#tokens = commaList(given).slice(-maxTokens);
+  /** `initial` is the `text` of another client, or "". */
+  constructor(initial: string) {
+    this.#tokens = commaList(initial).slice(-maxTokens);
   }
 
   /** All tokens, for a request or for another client. */
@@ -23,11 +23,11 @@ export class Consistency {
     return this.#tokens.join(",");
   }
 
-  /** Replaces the tokens `sent` with a call by those of its `answer`. */
-  answered(sent: string, answer: string): void {
-    const replaced = new Set([...commaList(sent), ...commaList(answer)]);
-    const kept = [...this.#tokens.filter((token) => !replaced.has(token)), ...commaList(answer)];
-    // The cut drops the oldest tokens. The newest ones also cover older writes.
-    this.#tokens = kept.slice(-maxTokens);
+  /** Replaces the tokens `sent` with a call by those `received` in its response. */
+  update(sent: string, received: string): void {
+    const replaced = new Set([...commaList(sent), ...commaList(received)]);
+    const merged = [...this.#tokens.filter((token) => !replaced.has(token)), ...commaList(received)];
+    // Truncation drops the oldest tokens. The newest ones also cover older writes.
+    this.#tokens = merged.slice(-maxTokens);
   }
 }

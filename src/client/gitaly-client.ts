@@ -15,7 +15,7 @@ import { ChannelPool } from "./channel-pool.ts";
 import { type ClientMethod, methodsOf } from "./client-method.ts";
 import { type CallOptions, type ClientOptions, defaultClientOptions } from "./client-options.ts";
 import { Consistency } from "./consistency.ts";
-import { OwnerMemory } from "./owner-memory.ts";
+import { OwnerCache } from "./owner-memory.ts";
 import { RingWatch } from "./ring-watch.ts";
 import type { TypedService } from "./typed-service.ts";
 
@@ -53,13 +53,13 @@ export class GitalyClient implements AsyncDisposable {
     this.#pool = new ChannelPool(all, { clock, connect: deps.connect });
     this.#consistency = new Consistency(all.consistency ?? "");
     const random = deps.random ?? systemRandom;
-    const memory = new OwnerMemory(all.maxRememberedRepositories);
+    const ownerCache = new OwnerCache(all.maxRememberedRepositories);
     const closed = this.#closed.signal;
-    const ringWatch = new RingWatch({ clock, random, memory, closed, watch: (nodes, signal) => this.#watchRing(nodes, signal) });
+    const ringWatch = new RingWatch({ clock, random, ownerCache, closed, watch: (nodes, signal) => this.#watchRing(nodes, signal) });
     this.#runner = new CallRunner(all, {
       clock,
       random,
-      memory,
+      ownerCache,
       ringWatch,
       addresses,
       closed,
@@ -93,7 +93,7 @@ export class GitalyClient implements AsyncDisposable {
     const isStream = requestStream && Symbol.asyncIterator in request;
     const requests = isStream ? (request as AsyncIterable<object>)[Symbol.asyncIterator]() : single(request);
     const responses = this.#runner.run(method, requests, options);
-    return responseStream ? responses : only(responses, method);
+    return responseStream ? responses : singleResponse(responses, method);
   }
 
   #watchRing(nodes: readonly Address[], signal: AbortSignal): AsyncIterable<object> {
@@ -119,7 +119,7 @@ function single(request: object): Requests {
 }
 
 /** Reads the stream to its end, because the status comes after the message. */
-async function only(responses: AsyncIterable<object>, method: ClientMethod): Promise<object> {
+async function singleResponse(responses: AsyncIterable<object>, method: ClientMethod): Promise<object> {
   let response: object | undefined;
   for await (const message of responses) response = message;
   if (!response) throw new CodedError("protocol_error", "the node sent no response", { method: method.name });

@@ -1,22 +1,22 @@
 import { defaultPlacement, grpcUrl } from "../base/index.ts";
 import type { WatchRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/WatchRingResponse.ts";
 import { placedOwners, Ring, type Site } from "../ring/index.ts";
-import { type Address, namedAddress } from "./address.ts";
-import { type CallWish, type KnownNodes, noNodes, noWish } from "./known-nodes.ts";
+import { type Address, parseAdvertisedAddress } from "./address.ts";
+import { type CallRoutingOptions, defaultRoutingOptions, type KnownNodes, noNodes } from "./known-nodes.ts";
 
 /** How many nodes besides the owners a call may try. */
-const maxSpares = 3;
-/** Nodes refuse longer paths, so nobody owns them. */
+const maxFallbacks = 3;
+/** Nodes reject longer paths, so they have no owners. */
 const maxKeyLength = 2000;
 
 /** The ring as a node has described it. The client computes owners from it like the nodes do. */
 export class KnownRing {
   readonly fingerprint: string;
-  /** Undefined if the nodes compute owners in another way than this client. */
+  /** Undefined if the nodes compute owners differently from this client. */
   readonly #ring: Ring | undefined;
-  /** The addresses of the sites that answer, by their names. */
+  /** The addresses of the ready sites, by name. */
   readonly #addresses: ReadonlyMap<string, Address>;
-  /** The URLs of the sites that may be gone. */
+  /** The URLs of the sites that may be down. */
   readonly #suspects = new Set<string>();
 
   constructor({ ringFingerprint, replicas, hashSeed, sites }: WatchRingResponse__Output) {
@@ -25,41 +25,41 @@ export class KnownRing {
     this.#ring = ring.fingerprint === ringFingerprint ? ring : undefined;
     const addresses = new Map<string, Address>();
     for (const { name, status, grpcAddress, grpcTls } of sites) {
-      const address = namedAddress(grpcUrl(grpcAddress, grpcTls));
+      const address = parseAdvertisedAddress(grpcUrl(grpcAddress, grpcTls));
       if (address && status === "ready") addresses.set(name, address);
       else if (address) this.#suspects.add(address.url);
     }
     this.#addresses = addresses;
   }
 
-  /** The nodes that answer, in no order. */
+  /** The ready nodes, unordered. */
   get nodes(): Address[] {
     return [...this.#addresses.values()];
   }
 
-  /** Whether the node at this address may be gone. */
+  /** Whether the node at this address may be down. */
   isSuspect({ url }: Address): boolean {
     return this.#suspects.has(url);
   }
 
   /**
-   * The owners of a repository, and the nodes that would own it without them. Leaves out suspects. A repository may have a
-   * placement of its own, which redirects tell.
+   * The owners of a repository, and the nodes that would own it without them. Omits suspects. A repository may have a custom placement,
+   * which the client learns from redirects.
    */
-  nodesFor(repository: string, wish: CallWish = noWish): KnownNodes {
+  nodesFor(repository: string, options: CallRoutingOptions = defaultRoutingOptions): KnownNodes {
     if (!this.#ring || repository.length > maxKeyLength) return noNodes;
-    const replicas = wish.replicas || this.#ring.replicas;
-    const sites = placedOwners(this.#ring, repository, { ...defaultPlacement, replicas: replicas + maxSpares, zone: wish.zone });
-    const answering = (some: readonly Site[]) =>
-      some.flatMap(({ name, zone = "" }) => {
+    const replicas = options.replicas || this.#ring.replicas;
+    const sites = placedOwners(this.#ring, repository, { ...defaultPlacement, replicas: replicas + maxFallbacks, zone: options.zone });
+    const readyOf = (candidates: readonly Site[]) =>
+      candidates.flatMap(({ name, zone = "" }) => {
         const address = this.#addresses.get(name);
         return address ? [{ address, zone }] : [];
       });
     const owners = sites.slice(0, replicas);
     return {
-      owners: answering(owners),
+      owners: readyOf(owners),
       ownerCount: owners.length,
-      spares: answering(sites.slice(replicas)).map(({ address }) => address),
+      fallbacks: readyOf(sites.slice(replicas)).map(({ address }) => address),
     };
   }
 }

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import { type CallWish, type KnownNodes, noNodes, noWish } from "./known-nodes.ts";
+import { type CallRoutingOptions, defaultRoutingOptions, type KnownNodes, noNodes } from "./known-nodes.ts";
 import type { KnownRing } from "./known-ring.ts";
 
 interface Entry {
@@ -8,12 +8,12 @@ interface Entry {
 }
 
 /**
- * Knows whom to ask about a repository: the nodes that a redirect has named, else those that the ring gives. A redirect counts for the ring
- * that it comes from, and until one of its owners fails.
+ * Knows which nodes to call for a repository: those listed in a redirect, else those computed from the ring. A cached redirect is valid
+ * only for the ring it came from, and until one of its owners fails.
  */
-export class OwnerMemory {
+export class OwnerCache {
   readonly #entries: LRUCache<string, Entry>;
-  /** The fingerprint that a node has named last. */
+  /** The ring fingerprint most recently reported by a node. */
   #fingerprint = "";
   #ring: KnownRing | undefined;
 
@@ -21,43 +21,43 @@ export class OwnerMemory {
     this.#entries = new LRUCache({ max: maxEntries });
   }
 
-  /** The ring that a node has described last; undefined if none has. */
+  /** The ring most recently reported by a node; undefined if there is none. */
   get ring(): KnownRing | undefined {
     return this.#ring;
   }
 
-  /** Replaces the ring. Forgets what redirects have said of others. */
-  learn(ring: KnownRing): void {
+  /** Replaces the ring, which invalidates redirects cached for other rings. */
+  setRing(ring: KnownRing): void {
     this.#ring = ring;
     this.#fingerprint = ring.fingerprint;
   }
 
-  /** The nodes to ask about a repository, without those that the ring suspects. */
-  nodesFor(repository: string, wish = noWish): KnownNodes {
-    const entry = this.#entries.get(keyOf(repository, wish));
-    const nodes = this.#ring?.nodesFor(repository, wish) ?? noNodes;
-    // While a change spreads, the node that redirects and the node that describes the ring may name different rings.
+  /** The nodes to call for a repository, without suspects. */
+  nodesFor(repository: string, options = defaultRoutingOptions): KnownNodes {
+    const entry = this.#entries.get(keyOf(repository, options));
+    const nodes = this.#ring?.nodesFor(repository, options) ?? noNodes;
+    // While a change propagates, the redirecting node and the watched node may report different rings.
     if (entry?.fingerprint === this.#fingerprint || (entry && entry.fingerprint === this.#ring?.fingerprint))
       return {
         ...entry.nodes,
         owners: entry.nodes.owners.filter(({ address }) => !this.#ring?.isSuspect(address)),
-        spares: [...nodes.owners.map(({ address }) => address), ...nodes.spares],
+        fallbacks: [...nodes.owners.map(({ address }) => address), ...nodes.fallbacks],
       };
-    this.#entries.delete(keyOf(repository, wish));
+    this.#entries.delete(keyOf(repository, options));
     return nodes;
   }
 
-  remember(repository: string, nodes: KnownNodes, fingerprint: string, wish = noWish): void {
+  set(repository: string, nodes: KnownNodes, fingerprint: string, options = defaultRoutingOptions): void {
     // The owners may differ in the new ring. `nodesFor` drops each outdated entry when it reads it.
     this.#fingerprint = fingerprint;
-    this.#entries.set(keyOf(repository, wish), { nodes, fingerprint });
+    this.#entries.set(keyOf(repository, options), { nodes, fingerprint });
   }
 
-  forget(repository: string, wish = noWish): void {
-    this.#entries.delete(keyOf(repository, wish));
+  invalidate(repository: string, options = defaultRoutingOptions): void {
+    this.#entries.delete(keyOf(repository, options));
   }
 }
 
-function keyOf(repository: string, { zone, replicas }: CallWish): string {
+function keyOf(repository: string, { zone, replicas }: CallRoutingOptions): string {
   return zone === "" && replicas === 0 ? repository : `${repository}\0${zone}\0${replicas}`;
 }

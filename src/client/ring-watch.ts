@@ -2,29 +2,29 @@ import { Backoff, type Clock, CodedError, linkSignals, type Random, sharedAbortC
 import type { WatchRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/WatchRingResponse.ts";
 import type { Address } from "./address.ts";
 import { KnownRing } from "./known-ring.ts";
-import type { OwnerMemory } from "./owner-memory.ts";
+import type { OwnerCache } from "./owner-memory.ts";
 
 export interface RingWatchDeps {
   readonly clock: Clock;
   readonly random: Random;
-  readonly memory: OwnerMemory;
-  /** Calls `WatchRing` at the first of `nodes` that takes the call. */
+  readonly ownerCache: OwnerCache;
+  /** Calls `WatchRing` on the first of `nodes` that accepts the call. */
   readonly watch: (nodes: readonly Address[], signal: AbortSignal) => AsyncIterable<object>;
   /** Aborts when the client closes. */
   readonly closed: AbortSignal;
 }
 
-/** From this call on, the client watches although no node has redirected it. */
-const patientCalls = 10;
+/** After this many calls the client starts watching even without a redirect. */
+const callsBeforeWatch = 10;
 /** Without calls for this long, the client stops watching: an open stream would keep its process alive. */
 const idleMs = 10_000;
-/** The longest wait before the client watches again. It doubles with each failure. */
-const firstWaitMs = 1000;
-const maxWaitMs = 60_000;
+/** Upper bound of the backoff before the client watches again. It doubles with each failure. */
+const initialBackoffMs = 1000;
+const maxBackoffMs = 60_000;
 
 /**
- * Lets a node tell the client the ring and each change, so that the client knows the owners of repositories that it has not asked for. Watches
- * from the first redirect on, or after some calls: the client also needs the ring to find other nodes when those that it was told of are gone.
+ * Subscribes to the ring and its changes, so that the client knows the owners of repositories that it has not requested yet. Starts at the
+ * first redirect, or after some calls: the client also needs the ring to find other nodes when the ones it knows are down.
  */
 export class RingWatch {
   readonly #deps: RingWatchDeps;
@@ -37,17 +37,17 @@ export class RingWatch {
     this.#deps = deps;
   }
 
-  /** Notes a call about a repository. */
-  called(): void {
+  /** Records a call that targets a repository. */
+  recordCall(): void {
     this.#calledAtMs = this.#deps.clock.monotonic();
     this.#calls++;
-    if ((this.#redirector || this.#calls >= patientCalls) && !this.#isRunning) void this.#run();
+    if ((this.#redirector || this.#calls >= callsBeforeWatch) && !this.#isRunning) void this.#run();
   }
 
-  /** Notes that `node` has redirected a call. */
-  redirected(node: Address): void {
+  /** Records that `node` redirected a call. */
+  recordRedirect(node: Address): void {
     this.#redirector = node;
-    this.called();
+    this.recordCall();
   }
 
   async #run(): Promise<void> {
@@ -56,28 +56,28 @@ export class RingWatch {
     const idle = sharedAbortController();
     using linked = linkSignals(closed, idle.signal);
     using _timer = this.#stopWhenIdle(idle);
-    const backoff = new Backoff({ firstMs: firstWaitMs, maxMs: maxWaitMs, jitter: "full" }, { clock, random });
+    const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs, jitter: "full" }, { clock, random });
     while (!linked.signal.aborted) {
       if (await this.#watch(linked.signal)) backoff.reset();
-      // The clients of a node that stops do not all come to the next one at once.
+      // Jitter, so that the clients of a stopping node do not all reconnect to the next one at once.
       await backoff.wait(linked.signal).catch(() => {});
     }
     this.#isRunning = false;
   }
 
-  /** Learns the ring until the stream ends. @returns whether there was one. */
+  /** Applies ring updates until the stream ends. @returns whether any arrived. */
   async #watch(signal: AbortSignal): Promise<boolean> {
-    const { memory, random, watch } = this.#deps;
+    const { ownerCache, random, watch } = this.#deps;
     const redirector = this.#redirector ? [this.#redirector] : [];
-    const nodes = memory.ring ? [...shuffle(random, memory.ring.nodes), ...redirector] : redirector;
+    const nodes = ownerCache.ring ? [...shuffle(random, ownerCache.ring.nodes), ...redirector] : redirector;
     let learned = false;
     try {
       for await (const message of watch(nodes, signal)) {
-        memory.learn(new KnownRing(message as WatchRingResponse__Output));
+        ownerCache.setRing(new KnownRing(message as WatchRingResponse__Output));
         learned = true;
       }
     } catch {
-      // Nothing is lost: redirects name the owners.
+      // Harmless: redirects still list the owners.
     }
     return learned;
   }

@@ -1,4 +1,4 @@
-/** Counts the calls that run at each node, so that reads go where fewer are. */
+/** Counts in-flight calls per node, so that reads go to the less loaded ones. */
 export class RunningCalls {
   readonly #counts = new Map<string, number>();
 

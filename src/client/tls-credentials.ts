@@ -9,15 +9,15 @@ type Connector = ReturnType<ChannelCredentials["_createSecureConnector"]>;
 const handshakeTimeoutMs = 10_000;
 
 /**
- * TLS for the channels of grpc-js. Its own credentials keep the certificates that they were made with, and cannot connect to an IP address on
- * Node 26 ([ADR 14](../../docs/adr/0014-grpc-over-nodes-http2.md)).
+ * TLS for grpc-js channels. Its own credentials cannot reload certificates, and cannot connect to an IP address on Node 26 ([ADR
+ * 14](../../docs/adr/0014-grpc-over-nodes-http2.md)).
  */
 export class TlsCredentials extends ChannelCredentials {
   readonly #host: string;
   readonly #tls: () => ClientTls;
-  #trouble: string | undefined;
+  #handshakeError: string | undefined;
 
-  /** `host` is the one in the node's address. `tls` is asked at each new connection. */
+  /** `host` is the host of the node's address. `tls` is called for each new connection. */
   constructor(host: string, tls: () => ClientTls) {
     super();
     this.#host = host;
@@ -25,8 +25,8 @@ export class TlsCredentials extends ChannelCredentials {
   }
 
   /** Why the last handshake failed; undefined if it did not. */
-  get trouble(): string | undefined {
-    return this.#trouble;
+  get handshakeError(): string | undefined {
+    return this.#handshakeError;
   }
 
   override _isSecure(): boolean {
@@ -50,19 +50,19 @@ export class TlsCredentials extends ChannelCredentials {
     try {
       const tls = this.#tls();
       const host = tls.servername ?? this.#host;
-      // The extension for names takes no addresses. The certificate is compared with `host` in any case.
+      // SNI does not allow IP addresses. The certificate is verified against `host` in any case.
       const name = isIP(host) === 0 ? { servername: host } : {};
       const secure = connect({ socket, host, ...name, secureContext: secureContextOf(tls), ALPNProtocols: ["h2"] });
       secure.on("error", () => {});
-      // The channel would wait for a silent peer for ever, also after it is closed.
+      // Otherwise the channel would wait forever for an unresponsive peer, even after it is closed.
       const onTimeout = () => void secure.destroy(new Error("the TLS handshake timed out"));
       secure.setTimeout(handshakeTimeoutMs, onTimeout);
       await once(secure, "secureConnect");
       secure.setTimeout(0, onTimeout);
-      this.#trouble = undefined;
+      this.#handshakeError = undefined;
       return secure;
     } catch (error) {
-      this.#trouble = error instanceof Error ? error.message : String(error);
+      this.#handshakeError = error instanceof Error ? error.message : String(error);
       throw error;
     }
   }

@@ -21,8 +21,8 @@ type CallOf<Method, Handle> =
  * `Definition` and `Handlers` are the generated types of the service.
  */
 export type TypedService<Definition, Handlers> = {
-  readonly [K in keyof Known<Definition> & keyof Handlers & string as NameInCode<K>]: CallOf<Definition[K], Handlers[K]>;
+  readonly [K in keyof Known<Definition> & keyof Handlers & string as CamelCaseName<K>]: CallOf<Definition[K], Handlers[K]>;
 };
 
-/** The name of a method in code. An acronym at its start is in lower case as a whole. */
-type NameInCode<Name extends string> = Name extends `SSH${infer Rest}` ? `ssh${Rest}` : Uncapitalize<Name>;
+/** The camelCase name of a method. A leading acronym is lowercased as a whole. */
+type CamelCaseName<Name extends string> = Name extends `SSH${infer Rest}` ? `ssh${Rest}` : Uncapitalize<Name>;

@@ -8,7 +8,7 @@ export interface HostPort {
   readonly port: number;
 }
 
-const hostPortShape = /^(\[[0-9A-Fa-f:.]+\]|[^\s:/?#@[\]]*):(\d{1,5})$/;
+const hostPortPattern = /^(\[[0-9A-Fa-f:.]+\]|[^\s:/?#@[\]]*):(\d{1,5})$/;
 const peerUrl = /^([a-z]+):\/\/(\[[0-9A-Fa-f:.]+\]|[^\s:/?#@[\]]+)(?::(\d{1,5}))?\/?$/;
 const hostName = /^(?=.{1,253}$)[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_.])?$/;
 
@@ -16,7 +16,7 @@ const loopback = new BlockList();
 loopback.addSubnet("127.0.0.0", 8, "ipv4");
 loopback.addAddress("::1", "ipv6");
 
-/** Whether `host` names this machine alone: `localhost`, 127.0.0.0/8 or ::1. */
+/** Whether `host` is a loopback host: `localhost`, 127.0.0.0/8 or ::1. */
 export function isLoopback(host: string): boolean {
   const family = isIP(host);
   if (family === 0) return host.toLowerCase() === "localhost";
@@ -40,7 +40,7 @@ export function formatHostPort({ host, port }: HostPort): string {
 
 /** Parses `HOST:PORT`; an empty host means every IPv4 interface. Returns a string with the problem if the text is invalid. */
 export function parseListenAddress(text: string): HostPort | string {
-  const [, bracketed, digits] = hostPortShape.exec(text) ?? [];
+  const [, bracketed, digits] = hostPortPattern.exec(text) ?? [];
   const host = bracketed === undefined ? undefined : unbracket(bracketed === "" ? "0.0.0.0" : bracketed);
   const port = Number(digits);
   if (host === undefined || !isHost(host)) return "must be HOST:PORT";

@@ -3,7 +3,7 @@ import { text } from "./values.ts";
 
 /** The keys of server-side backups. */
 export const backupKeys = {
-  // Any text passes, as while the key was ignored. A URL that the node cannot use fails only the backups.
+  // Any string is accepted, as it was when the key was ignored. An unusable URL fails only the backups.
   "backup.go_cloud_url": key(
     "url",
     text(),

@@ -19,12 +19,12 @@ export function loadClientConfig(input: Omit<ConfigInput, "flags">): ClientConfi
   // The node may get its --insecure on the command line.
   const config = loadConfig({ ...input, flags: { insecure: true } });
   const { caPath, clientCaPath } = config.tls;
-  // The user may have no right to read the node's key, and needs it only for mutual TLS.
+  // The user may lack permission to read the node's key, and needs it only for mutual TLS.
   const { certificatePath, keyPath } = clientCaPath === undefined ? { certificatePath: undefined, keyPath: undefined } : config.tls;
   return { addr: localGrpcUrl(config), token: config.auth.token, caPath, certificatePath, keyPath };
 }
 
-/** The URL at which a node with this configuration takes gRPC requests from its own host. */
+/** The URL at which a node with this configuration accepts gRPC requests from its own host. */
 export function localGrpcUrl({ grpc, grpcOverTls, socketPath, advertiseHost }: Config): string {
   const local = ({ host }: ListenAddress) => (isWildcard(host) ? "127.0.0.1" : host);
   if (grpc) return `http://${hostPort(local(grpc), grpc.port)}`;

@@ -11,7 +11,7 @@ export interface ListenAddress {
   readonly host: string;
   /** 0 picks a free port. */
   readonly port: number;
-  /** Whether a flag, the environment or the file sets the address. If so, a taken port is an error. */
+  /** Whether a flag, the environment or the file sets the address. If so, a port in use is an error. */
   readonly explicit: boolean;
 }
 
@@ -65,7 +65,7 @@ export interface Config {
   readonly https: ListenAddress | undefined;
   readonly gossip: ListenAddress;
   readonly prometheus: ListenAddress | undefined;
-  /** The host in the addresses that the node announces. Undefined means the host of the listener. */
+  /** The host in the addresses that the node advertises. Undefined means the host of the listener. */
   readonly advertiseHost: string | undefined;
   /** The URL to which other nodes redirect stock git. Undefined means the address of the HTTP listener. */
   readonly advertiseHttp: string | undefined;
@@ -75,17 +75,17 @@ export interface Config {
     readonly http?: number | undefined;
     readonly gossip?: number | undefined;
   };
-  /** The directories that the node serves without a cluster, the default one first. Empty if the node is part of a cluster. */
+  /** The directories that the node serves in standalone mode, the default one first. Empty if the node is part of a cluster. */
   readonly storages: readonly StorageDirectory[];
   readonly joinAddrs: readonly JoinAddress[];
   readonly readyFile: string | undefined;
-  /** How many processes serve on this machine, with the first one. */
+  /** Number of server processes on this machine, including the first one. */
   readonly processes: number;
   readonly insecure: boolean;
   readonly auth: {
-    /** The secret that gRPC callers must know. Undefined means that everyone may call. */
+    /** The shared secret for gRPC authentication. Undefined disables authentication. */
     readonly token: string | undefined;
-    /** Callers without the right token are only counted. */
+    /** Requests that fail authentication are counted but allowed. */
     readonly transitioning: boolean;
   };
   readonly tls: TlsOptions;
@@ -93,7 +93,7 @@ export interface Config {
     /** Undefined means the value of the cluster; 1 for its first node. */
     readonly replicas: number | undefined;
     readonly weight: number;
-    /** Whether the weight follows the load. */
+    /** Whether the weight adapts to the load. */
     readonly adaptWeight: boolean;
     readonly zone: string;
     /** Undefined means the value of the cluster; 0 for its first node. */
@@ -109,17 +109,17 @@ export interface Config {
     readonly suspicionMaxMultiplier: number | undefined;
     readonly probeIntervalMs: number | undefined;
     readonly probeTimeoutMs: number | undefined;
-    /** What a node fetches before it takes repositories over. */
+    /** Limits on what a node prefetches before it takes over repositories. */
     readonly warmUp: {
-      /** 0 means that it takes its place in the ring at once. */
+      /** 0 means that it enters the ring immediately. */
       readonly timeoutMs: number;
       /** Undefined means half of the cache. */
       readonly maxBytes: number | undefined;
-      /** On average; 0 means any speed. */
+      /** Average rate; 0 means no limit. */
       readonly bytesPerSecond: number;
       readonly maxParallel: number;
     };
-    /** When many calls read a repository at once, it gets more owners. */
+    /** A hot repository, one with many concurrent reads, gets more owners. */
     readonly heat: {
       /** 0 means never. */
       readonly hotReads: number;
@@ -130,16 +130,16 @@ export interface Config {
     /** `file:///DIR` or `s3://BUCKET/PREFIX?…`. Undefined means the embedded store in the data directory. */
     readonly url: string | undefined;
     readonly onOutage: "fail" | "stale";
-    /** Where clients reach the bucket, or a node if the store is a directory. Undefined means that they get packs from the node. */
+    /** The public URL of the bucket, or of a node if the store is a directory. Undefined means that clients get packs from the node. */
     readonly publicUrl: string | undefined;
   };
-  /** Times of garbage collection and expiry, in milliseconds; see the reference of the configuration. */
+  /** Garbage collection intervals and expiry times, in milliseconds; see the configuration reference. */
   readonly storage: {
     readonly retentionMs: number;
     readonly epochIntervalMs: number;
     readonly pendingTimeoutMs: number;
     readonly gcIntervalMs: number;
-    /** Repositories that the node compacts at once. Undefined means a quarter of the processors. */
+    /** Maximum concurrent compactions on this node. Undefined means a quarter of the CPU cores. */
     readonly compactions: number | undefined;
     /** The newest record format that the node writes. Undefined means the newest that every member reads. */
     readonly maxRecordFormat?: number | undefined;
@@ -148,7 +148,7 @@ export interface Config {
     /** The primary. Undefined means the embedded database. */
     readonly url: string | undefined;
     readonly replicas: readonly string[];
-    /** How the node finds further servers. Undefined if all servers are listed above. */
+    /** Service discovery for additional servers. Undefined if all servers are listed above. */
     readonly discovery: DiscoveryOptions | undefined;
     /** The settings of the load balancer, without the servers. */
     readonly balancer: BalancerOptions;
@@ -162,27 +162,27 @@ export interface Config {
     readonly fleetWide: boolean;
     readonly roleEndpoints: RoleEndpointOptions;
   };
-  /** 0 means that the catalog is never compared with the store. */
+  /** 0 means that the catalog is never reconciled with the store. */
   readonly catalog: { readonly reconcileIntervalMs: number };
   readonly cache: {
     /** Undefined means `<data dir>/cache`. */
     readonly dir: string | undefined;
     readonly maxBytes: number;
     readonly minFreeBytes: number;
-    /** Disk space for answers to fetches, beside the cache. 0 keeps none. */
+    /** Disk space for cached fetch responses, in addition to the repository cache. 0 disables it. */
     readonly maxAnswerBytes: number;
   };
   readonly lfs: {
-    /** Whether clients may reach the bucket themselves. */
+    /** Whether clients transfer LFS objects directly to and from the bucket. */
     readonly signedUrls: boolean;
-    /** Undefined means any size. */
+    /** Undefined means no limit. */
     readonly maxFileBytes: number | undefined;
   };
   readonly git: SignerOptions & {
     readonly binPath: string;
-    /** The largest pack of a push. */
+    /** Maximum size of a pushed pack. */
     readonly maxPackBytes: number;
-    /** The largest object of a push, unpacked. Undefined means any size. */
+    /** Maximum uncompressed size of a pushed object. Undefined means no limit. */
     readonly maxNewObjectBytes: number | undefined;
     readonly fsck: Pick<GitSettings, "pushedObjects" | "storedObjects">;
     /** Concurrent git processes for requests. Default: 64. */
@@ -198,14 +198,14 @@ export interface Config {
     /** Whether a cluster runs the hooks that `SetCustomHooks` stored. Default false. */
     readonly runStored?: boolean | undefined;
     readonly timeoutMs: number;
-    /** The webhooks, by the moment at which they are called. */
+    /** The webhook URLs by hook phase. */
     readonly urls: Readonly<Record<"pre-receive" | "update" | "post-receive", string | undefined>>;
     readonly webhookSecret: string | undefined;
   };
-  /** Undefined if GitLab is not asked about pushes. */
+  /** Undefined if GitLab does not authorize pushes. */
   readonly gitlab: GitlabConfig | undefined;
   readonly httpAccess: {
-    /** Undefined: everybody may do everything. */
+    /** Undefined disables authentication and authorization. */
     readonly auth: HttpAuth | undefined;
     /** The first one signs tokens, and each of them can verify one. */
     readonly tokenKeys: readonly string[];
@@ -213,13 +213,13 @@ export interface Config {
     readonly names: readonly string[];
   };
   readonly limits: CallLimitsOptions;
-  /** Who did what. */
+  /** The audit log. */
   readonly audit: { readonly file: string | undefined; readonly log: boolean };
   readonly routing: { readonly unawareClients: "serve" | "refuse" | "relay"; readonly http: "redirect" | "relay" };
   readonly logging: { readonly level: "debug" | "info" | "warn" | "error"; readonly dir: string | undefined };
-  /** Undefined if nobody wants traces. */
+  /** Undefined if tracing is disabled. */
   readonly tracing: TracingOptions | undefined;
-  /** Where server-side backups are kept. Default: nowhere. */
+  /** Where server-side backups are stored. Default: disabled. */
   readonly backup?: { readonly goCloudUrl: string } | undefined;
   readonly drainLingerMs: number;
   readonly gracefulRestartTimeoutMs: number;

@@ -4,7 +4,7 @@ import type { KeyName, Values } from "./keys.ts";
 
 type ValueOf = <K extends KeyName>(key: K) => Values[K];
 
-/** The part of the configuration that is about the database. The values have been checked together. */
+/** Builds the database configuration from values that have been cross-validated. */
 export function databaseConfig(value: ValueOf): Config["database"] {
   return {
     url: value("database.url"),

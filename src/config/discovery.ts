@@ -3,7 +3,7 @@ import { type KeyName, keys, type Values } from "./keys.ts";
 
 type ValueOf = <K extends KeyName>(key: K) => Values[K];
 
-/** How the node finds further database servers; undefined without discovery. The values have been checked together. */
+/** The service discovery options for database servers; undefined without discovery. The values have been cross-validated. */
 export function discoveryOptions(value: ValueOf): DiscoveryOptions | undefined {
   const interval = value("database.discovery.interval");
   const list = {
@@ -60,7 +60,7 @@ function rds(value: ValueOf) {
   };
 }
 
-/** Lists the keys of discovery that are missing or have no effect. `isGiven` reports whether a key has another value than its default. */
+/** Lists the discovery keys that are missing or have no effect. `isGiven` reports whether a key has a non-default value. */
 export function* discoveryProblems(value: ValueOf, isGiven: (key: KeyName) => boolean): Generator<{ key: KeyName; message: string }> {
   const source = sourceOf(value);
   const given = (Object.keys(keys) as KeyName[]).filter((key) => key.startsWith("database.discovery.") && isGiven(key));

@@ -1,21 +1,21 @@
 import { z } from "zod";
 import type { Severity } from "../git/index.ts";
 
-/** What the entries of `[[git.config]]` mean that a node follows. */
+/** The `[[git.config]]` entries that a node honours, parsed. */
 export interface GitSettings {
-  /** The largest pack of a push. 0: no limit of its own. */
+  /** Maximum size of a pushed pack. 0: no additional limit. */
   readonly maxPackBytes: number;
-  /** How bad the findings of fsck are in objects that are pushed, by name. */
+  /** Severity of each fsck finding in pushed objects, by message id. */
   readonly pushedObjects: Readonly<Record<string, Severity>>;
-  /** The same when a repository is checked. */
+  /** The same for an fsck of a stored repository. */
   readonly storedObjects: Readonly<Record<string, Severity>>;
 }
 
 const severity = /^(receive\.)?fsck\.([a-z]+)$/i;
 const units: Readonly<Record<string, number>> = { "": 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
-/** Whether a node follows this setting of git. */
-export function isFollowed(key: unknown): boolean {
+/** Whether a node honours this git configuration key. */
+export function isSupportedGitKey(key: unknown): boolean {
   return typeof key === "string" && (/^receive\.maxinputsize$/i.test(key) || (severity.test(key) && !/\.skiplist$/i.test(key)));
 }
 
@@ -29,7 +29,7 @@ const entry = z.strictObject({ key: z.string(), value: z.string("must be a strin
   });
 });
 
-/** The entries of `[[git.config]]` that a node follows. */
+/** Schema of the `[[git.config]]` entries that a node honours. */
 export const gitSettings = z.array(entry, "must be [[git.config]] tables in the file").transform((entries): GitSettings => {
   const found = { maxPackBytes: 0, pushedObjects: {} as Record<string, Severity>, storedObjects: {} as Record<string, Severity> };
   for (const { key, value } of entries) {
@@ -40,7 +40,7 @@ export const gitSettings = z.array(entry, "must be [[git.config]] tables in the 
   return found;
 });
 
-/** A number as git writes it. */
+/** Parses a size in git's syntax, with an optional k, m or g suffix. */
 function sizeOf(text: string): number | undefined {
   const [, digits, unit = ""] = /^(\d{1,12})([kmg]?)$/i.exec(text) ?? [];
   return digits === undefined ? undefined : Number(digits) * (units[unit.toLowerCase()] ?? 1);

@@ -1,7 +1,7 @@
 import { key } from "./key-spec.ts";
 import { integer } from "./values.ts";
 
-/** The keys about repositories that many calls read at once. */
+/** The keys for hot repositories, those with many concurrent reads. */
 export const heatKeys = {
   "cluster.hot_reads": key(
     "integer",

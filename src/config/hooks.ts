@@ -43,7 +43,7 @@ export function hooksConfig(value: ValueOf, resolvePath: (path: string) => strin
   };
 }
 
-/** Finds settings of GitLab without which pushes would go unchecked, or never be allowed. */
+/** Finds missing GitLab settings without which pushes would go unchecked, or never be allowed. */
 export function gitlabProblems({ settings }: Merged, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
   const isSet = (key: KeyName) => settings.has(key) && settings.get(key)?.source !== "default";
   if (isSet("gitlab.url")) {

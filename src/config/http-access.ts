@@ -6,18 +6,18 @@ import type { Problem } from "./problems.ts";
 
 type ValueOf = <K extends KeyName>(key: K) => Values[K] | undefined;
 
-/** Which guard decides over HTTP. A token for gRPC guards HTTP too, once all callers have to know it. */
-export function httpGuardOf(value: ValueOf): Exclude<Values["http.auth"], undefined> {
+/** The effective HTTP authentication method. The gRPC token also protects HTTP once it is enforced. */
+export function httpAuthMethodOf(value: ValueOf): Exclude<Values["http.auth"], undefined> {
   return value("http.auth") ?? (value("auth.token") !== undefined && value("auth.transitioning") !== true ? "token" : "none");
 }
 
-/** The settings of access over HTTP. `passwordFile` is the absolute path. */
+/** The HTTP access settings. `passwordFile` is the absolute path. */
 export function httpAccessConfig(value: <K extends KeyName>(key: K) => Values[K], passwordFile: string | undefined): Config["httpAccess"] {
   return { auth: httpAuth(value, passwordFile), tokenKeys: value("http.token_keys"), names: value("http.names") };
 }
 
 function httpAuth(value: <K extends KeyName>(key: K) => Values[K], passwordFile = ""): HttpAuth | undefined {
-  const method = httpGuardOf(value);
+  const method = httpAuthMethodOf(value);
   if (method === "none") return undefined;
   if (method === "token") return { method, secret: value("auth.token") ?? "" };
   if (method === "basic") return { method, passwordFile };
@@ -30,18 +30,18 @@ function httpAuth(value: <K extends KeyName>(key: K) => Values[K], passwordFile 
   };
 }
 
-/** What each guard needs, and what only it uses. */
-const needs = { token: "auth.token", basic: "http.password_file", webhook: "http.webhook_url" } as const;
-const users = { "http.password_file": "basic", "http.webhook_url": "webhook", "http.webhook_secret": "webhook" } as const;
+/** The key that each method requires, and the keys that only one method uses. */
+const requiredKeyByMethod = { token: "auth.token", basic: "http.password_file", webhook: "http.webhook_url" } as const;
+const methodByKey = { "http.password_file": "basic", "http.webhook_url": "webhook", "http.webhook_secret": "webhook" } as const;
 
-/** Finds settings that would guard nothing. `problemAt` creates a problem at the place of a key. */
+/** Finds authentication settings that are incomplete or have no effect. `problemAt` creates a problem at the location of a key. */
 export function httpAccessProblems({ settings }: Merged, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
   const value: ValueOf = <K extends KeyName>(key: K) => settings.get(key)?.value as Values[K] | undefined;
-  const method = httpGuardOf(value);
-  const needed = method === "none" ? undefined : needs[method];
-  const problems = Object.entries(users)
-    .filter(([key, user]) => settings.has(key as KeyName) && user !== method)
-    .map(([key, user]) => problemAt(key as KeyName, `needs http.auth = "${user}"`));
+  const method = httpAuthMethodOf(value);
+  const needed = method === "none" ? undefined : requiredKeyByMethod[method];
+  const problems = Object.entries(methodByKey)
+    .filter(([key, keyMethod]) => settings.has(key as KeyName) && keyMethod !== method)
+    .map(([key, keyMethod]) => problemAt(key as KeyName, `needs http.auth = "${keyMethod}"`));
   if (needed !== undefined && !settings.has(needed)) problems.push(problemAt("http.auth", `needs ${needed}`));
   if (method === "none" && (value("http.token_keys") ?? []).length > 0)
     problems.push(problemAt("http.token_keys", "needs http.auth, without which anyone may read and write"));

@@ -6,4 +6,4 @@ export { type LoadedConfig, loadConfig } from "./load-config.ts";
 export type { ConfigInput, FlagValue } from "./merge.ts";
 export { completeConfig } from "./program/complete-config.ts";
 export type { ServerConfig } from "./program/server-config.ts";
-export { type ShownConfig, type ShownSetting, showConfig } from "./show-config.ts";
+export { type FormattedConfig, type FormattedSetting, showConfig } from "./show-config.ts";

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 
-/** A value as it stands in the file. Text from the environment or a flag is converted to it. */
+/** A value as written in the file. Text from the environment or a flag is converted to it. */
 export type RawValue = string | number | bigint | boolean | readonly string[] | readonly Readonly<Record<string, string>>[];
 
 /** The type of a key. It decides how text is converted, and the reference names it. */
@@ -22,7 +22,7 @@ export type KeyKind =
 export interface KeySpec<T = unknown, D extends RawValue | undefined = RawValue | undefined> {
   readonly kind: KeyKind;
   readonly schema: z.ZodType<T>;
-  /** The default as it would stand in the file; undefined if there is none. */
+  /** The default as it would be written in the file; undefined if there is none. */
   readonly default: D;
   /** What the node does if the key has neither a value nor a default. */
   readonly unset?: string;
@@ -34,7 +34,7 @@ export interface KeySpec<T = unknown, D extends RawValue | undefined = RawValue 
 
 type Extra = Pick<KeySpec, "unset" | "flag">;
 
-/** Makes an entry of the table of keys. */
+/** Creates an entry of the key table. */
 export function key<T, const D extends RawValue>(
   kind: KeyKind,
   schema: z.ZodType<T>,

@@ -387,12 +387,12 @@ export const keys = {
 /** The name of a key in the file, tables joined by dots. */
 export type KeyName = keyof typeof keys;
 
-/** The name that the environment has for a key of the file. */
+/** The environment variable for a key. */
 export function envName(keyName: string): string {
   return `GITALY_${keyName.toUpperCase().replaceAll(/[^A-Z0-9]/g, "_")}`;
 }
 
 type ValueOf<S> = S extends KeySpec<infer T, infer D> ? (D extends undefined ? T | undefined : T) : never;
 
-/** The value of every key, checked. */
+/** The validated value of every key. */
 export type Values = { readonly [K in KeyName]: ValueOf<(typeof keys)[K]> };

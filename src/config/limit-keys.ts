@@ -16,7 +16,7 @@ const concurrency = z
     max_queue_size: count.default(0),
     max_queue_wait: wait.default(0),
     adaptive: noAdaptation.optional(),
-    // Gitaly ignores these as well unless the limit adapts.
+    // Gitaly also ignores these unless the limit is adaptive.
     initial_limit: count.optional(),
     min_limit: count.optional(),
     max_limit: count.optional(),
@@ -46,7 +46,7 @@ export const auditKeys = {
   "audit.log": key("boolean", flag, "Also writes audit lines to the node's log, at level `info`.", false),
 } as const;
 
-/** The keys that limit how much clients may ask for at once. They are Gitaly's. */
+/** The keys for concurrency and rate limits, as in Gitaly. */
 export const limitKeys = {
   concurrency: key(
     "tables",

@@ -1,7 +1,7 @@
 import type { Config } from "./config.ts";
 import type { KeyName, Values } from "./keys.ts";
 
-/** The settings of git. Of two limits for a push, the smaller one counts. */
+/** The git settings. Of the two push size limits, the smaller one applies. */
 export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["git"] {
   const { maxPackBytes, ...fsck } = value("git.config");
   return {
@@ -38,7 +38,7 @@ function cgroupsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config
   };
 }
 
-/** The limits of calls. Tables that set no limit are left out. */
+/** The concurrency and rate limits. Tables that set no limit are omitted. */
 export function limitsConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["limits"] {
   return {
     concurrency: value("concurrency").filter(({ limit }) => limit > 0),

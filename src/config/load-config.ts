@@ -4,14 +4,14 @@ import { formatHostPort, type HostPort, isLoopback } from "./addresses.ts";
 import type { Config, ListenAddress } from "./config.ts";
 import { databaseConfig } from "./database.ts";
 import { discoveryProblems } from "./discovery.ts";
-import { guards } from "./guards.ts";
+import { listenerAuth } from "./guards.ts";
 import { gitlabProblems, hooksConfig } from "./hooks.ts";
 import { httpAccessConfig, httpAccessProblems } from "./http-access.ts";
 import { type KeyName, keys, type Values } from "./keys.ts";
 import { gitConfig, limitsConfig } from "./limits.ts";
 import { type ConfigInput, type Merged, mergeSources, sources } from "./merge.ts";
 import { configError, type Problem } from "./problems.ts";
-import { hasNoPlainPort, isStandalone, storageDirectories, storageProblems } from "./storages.ts";
+import { hasNoPlaintextPort, isStandalone, storageDirectories, storageProblems } from "./storages.ts";
 import { tlsConfig, tlsProblems } from "./tls.ts";
 
 type PathKey =
@@ -38,7 +38,7 @@ export interface LoadedConfig extends Config {
 export function loadConfig(input: ConfigInput): LoadedConfig {
   const merged = mergeSources(input);
   const config = merged.problems.length === 0 ? build(merged, input.cwd) : undefined;
-  const problems = [...merged.problems, ...checkTogether(merged, input.cwd)];
+  const problems = [...merged.problems, ...crossValidate(merged, input.cwd)];
   if (!config || problems.length > 0) throw configError(problems);
   return deepFreeze(config);
 }
@@ -52,7 +52,7 @@ export function build(merged: Merged, cwd: string): LoadedConfig {
   return {
     nodeName: value("node_name"),
     dataDir: path("data_dir"),
-    grpc: hasNoPlainPort(merged) ? undefined : listenerAddress(merged, "listen_addr"),
+    grpc: hasNoPlaintextPort(merged) ? undefined : listenerAddress(merged, "listen_addr"),
     grpcOverTls: listenerAddress(merged, "tls_listen_addr"),
     socketPath: path("socket_path"),
     http: listenerAddress(merged, "http_addr") as ListenAddress,
@@ -153,7 +153,7 @@ function listenerAddress(merged: Merged, key: KeyName): ListenAddress | undefine
   return address && { ...address, explicit: isExplicit(merged, key) };
 }
 
-/** If both `gossip_addr` and `gossip_port` are set, the port comes from the stronger source. */
+/** If both `gossip_addr` and `gossip_port` are set, the port comes from the source with higher precedence. */
 function gossipAddress(merged: Merged): ListenAddress {
   const address = merged.settings.get("cluster.gossip_addr");
   const port = merged.settings.get("cluster.gossip_port");
@@ -166,7 +166,7 @@ function gossipAddress(merged: Merged): ListenAddress {
 }
 
 /** Finds problems that involve more than one key. */
-export function checkTogether(merged: Merged, cwd: string): Problem[] {
+export function crossValidate(merged: Merged, cwd: string): Problem[] {
   const at = (key: KeyName, message: string) => problemAt(merged, key, message);
   const always = [...checkListeners(merged), ...tlsProblems(merged, at), ...httpAccessProblems(merged, at), ...gitlabProblems(merged, at)];
   if (isStandalone(merged)) return [...always, ...storageProblems(merged, cwd, at)];
@@ -194,10 +194,10 @@ function problemAt(merged: Merged, key: KeyName, message: string, code: Problem[
 
 export function checkListeners(merged: Merged): Problem[] {
   const listeners: [string, KeyName, HostPort][] = [];
-  const add = (what: string, key: KeyName, address: unknown) => {
-    if (address !== undefined) listeners.push([what, key, address as HostPort]);
+  const add = (listener: string, key: KeyName, address: unknown) => {
+    if (address !== undefined) listeners.push([listener, key, address as HostPort]);
   };
-  add("gRPC", "listen_addr", hasNoPlainPort(merged) ? undefined : merged.settings.get("listen_addr")?.value);
+  add("gRPC", "listen_addr", hasNoPlaintextPort(merged) ? undefined : merged.settings.get("listen_addr")?.value);
   add("gRPC over TLS", "tls_listen_addr", merged.settings.get("tls_listen_addr")?.value);
   add("HTTP", "http_addr", merged.settings.get("http_addr")?.value);
   add("HTTPS", "https_addr", merged.settings.get("https_addr")?.value);
@@ -210,16 +210,16 @@ export function checkListeners(merged: Merged): Problem[] {
   const problems: Problem[] = [];
   const insecure = merged.settings.get("insecure")?.value === true;
   const taken = new Map<string, string>();
-  for (const [what, key, address] of listeners) {
-    const shown = formatHostPort(address);
-    const guard = guards[what];
-    if (!insecure && !isLoopback(address.host) && guard && !guard.isUp(merged)) {
-      const message = `the ${what} listener on ${shown} is open beyond loopback without authentication; ${guard.advice(merged)}, listen on loopback, or give --insecure inside a network you trust`;
+  for (const [listener, key, address] of listeners) {
+    const formatted = formatHostPort(address);
+    const auth = listenerAuth[listener];
+    if (!insecure && !isLoopback(address.host) && auth && !auth.isEnforced(merged)) {
+      const message = `the ${listener} listener on ${formatted} is open beyond loopback without authentication; ${auth.advice(merged)}, listen on loopback, or give --insecure inside a network you trust`;
       problems.push(problemAt(merged, key, message));
     }
-    const other = address.port === 0 ? undefined : taken.get(shown);
-    if (other !== undefined) problems.push(problemAt(merged, key, `${what} and ${other} cannot both listen on ${shown}`));
-    taken.set(shown, what);
+    const other = address.port === 0 ? undefined : taken.get(formatted);
+    if (other !== undefined) problems.push(problemAt(merged, key, `${listener} and ${other} cannot both listen on ${formatted}`));
+    taken.set(formatted, listener);
   }
   return problems;
 }

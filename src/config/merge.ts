@@ -31,17 +31,17 @@ interface Setting {
   readonly source: (typeof sources)[number];
   /** `gitaly.toml:12`, `GITALY_CLUSTER_REPLICAS`, `--insecure` or `default`. */
   readonly from: string;
-  /** As it would stand in the file. */
+  /** As it would be written in the file. */
   readonly raw: unknown;
-  /** Checked and converted. */
+  /** Validated and converted. */
   readonly value: unknown;
-  /** Finds the place of a value inside `raw` in the file. */
+  /** Finds the location in the file of a value inside `raw`. */
   readonly placeOf?: Candidate["placeOf"];
 }
 
 /** The merged sources, with the problems of all of them. */
 export interface Merged {
-  /** The strongest setting of each key that has one. */
+  /** The highest-precedence setting of each key that has one. */
   readonly settings: ReadonlyMap<KeyName, Setting>;
   readonly ignored: readonly string[];
   readonly problems: Problem[];
@@ -54,11 +54,11 @@ interface Candidate {
   readonly where: string;
   readonly name: string;
   readonly raw: unknown;
-  /** Finds the place of a value inside `raw`. */
+  /** Finds the location of a value inside `raw`. */
   readonly placeOf?: (path: readonly PropertyKey[]) => { readonly where: string; readonly name: string };
 }
 
-/** Merges file, environment and flags. Checks each value, also those that a later source overrides. Never throws. */
+/** Merges file, environment and flags. Validates every value, even those that a later source overrides. Never throws. */
 export function mergeSources(input: ConfigInput): Merged {
   const problems: Problem[] = [];
   const ignored: string[] = [];
@@ -74,14 +74,14 @@ export function mergeSources(input: ConfigInput): Merged {
     const spec = keys[candidate.key] as KeySpec;
     const result = spec.schema.safeParse(candidate.raw);
     const unbuilt = notBuiltValue(candidate.key, candidate.raw);
-    const note = (code: Problem["code"], message: string, at = candidate) =>
+    const addProblem = (code: Problem["code"], message: string, at = candidate) =>
       problems.push({ code, where: at.where, name: at.name, message });
-    if (unbuilt) note("not_built_yet", unbuilt.sentence);
+    if (unbuilt) addProblem("not_built_yet", unbuilt.message);
     else if (result.success) settings.set(candidate.key, { ...candidate, value: result.data });
     else
       for (const { message, path } of result.error.issues) {
         const inside = spec.kind === "tables" ? candidate.placeOf?.(path) : undefined;
-        note("bad_config", issueText(spec.kind, message, path[0], candidate.raw), inside && { ...candidate, ...inside });
+        addProblem("bad_config", issueText(spec.kind, message, path[0], candidate.raw), inside && { ...candidate, ...inside });
       }
   }
   return { settings, ignored, problems };
@@ -122,13 +122,13 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
   return given.map(([name, { value, line }]) => {
     const from = `${path}:${line}`;
     const placeOf = (inside: readonly PropertyKey[]) => {
-      const place = inside.reduce<string>(
+      const keyPath = inside.reduce<string>(
         (outer, step) => (typeof step === "number" ? tomlIndex(outer, step) : `${outer}.${String(step)}`),
         name,
       );
       return {
-        where: `${path}:${content.lines.get(place) ?? content.lines.get(tomlIndex(name, Number(inside[0] ?? 0))) ?? line}`,
-        name: place,
+        where: `${path}:${content.lines.get(keyPath) ?? content.lines.get(tomlIndex(name, Number(inside[0] ?? 0))) ?? line}`,
+        name: keyPath,
       };
     };
     return { key: name as KeyName, source: "file", from, where: from, name, raw: value, placeOf };
@@ -173,7 +173,7 @@ function fromEnv({ env }: ConfigInput, problems: Problem[], ignored: string[]): 
     const unbuilt = key === undefined ? notBuiltEnv(name) : undefined;
     if (key !== undefined) {
       found.push({ key, source: "environment", from: name, where: "environment", name, raw: fromText(keys[key].kind, text) });
-    } else if (unbuilt) problems.push({ code: "not_built_yet", where: "environment", name, message: unbuilt.sentence });
+    } else if (unbuilt) problems.push({ code: "not_built_yet", where: "environment", name, message: unbuilt.message });
     else ignored.push(name);
   }
   return found;
@@ -229,7 +229,7 @@ function fromFlags(input: ConfigInput, problems: Problem[]): Candidate[] {
   return found;
 }
 
-/** Converts `text` to the type of the key. Returns invalid text unchanged; the later check refuses it. */
+/** Converts `text` to the type of the key. Returns invalid text unchanged; validation rejects it later. */
 function fromText(kind: KeyKind, text: string): RawValue {
   if (kind === "list" || kind === "secrets") {
     return text

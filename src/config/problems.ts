@@ -3,7 +3,7 @@ import { CodedError } from "../base/index.ts";
 /** One problem of the configuration. */
 export interface Problem {
   readonly code: "bad_config" | "not_built_yet";
-  /** `FILE:LINE`, `environment` or `command line`; empty if the problem has no single place. */
+  /** `FILE:LINE`, `environment` or `command line`; empty if the problem has no single location. */
   readonly where: string;
   /** The key, environment name or flag as the user wrote it. */
   readonly name: string;

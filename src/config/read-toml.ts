@@ -1,8 +1,8 @@
 import { parse, TomlError } from "smol-toml";
-import { isFollowed } from "./git-settings.ts";
+import { isSupportedGitKey } from "./git-settings.ts";
 import { ignoredKey } from "./ignored-keys.ts";
 import { keys } from "./keys.ts";
-import { gitGuardSentence, hasNotBuiltValues, isGuardOfGit, notBuiltKey, notBuiltValue } from "./not-built.ts";
+import { gitRestrictionMessage, hasNotBuiltValues, isRestrictiveGitKey, notBuiltKey, notBuiltValue } from "./not-built.ts";
 import type { Problem } from "./problems.ts";
 import { suggest } from "./suggest.ts";
 import { tomlIndex, tomlLines, tomlName } from "./toml-lines.ts";
@@ -59,52 +59,52 @@ class Reader {
     return { values: this.#values, lines: this.#lines, ignored: [...this.#ignored], problems: this.#problems };
   }
 
-  /** `name` is the name of the key. `place` also has the indexes of the arrays around it. */
-  #entry(name: string, place: string, value: unknown, depth: number): void {
+  /** `name` is the name of the key. `keyPath` also has the indexes of the enclosing arrays. */
+  #entry(name: string, keyPath: string, value: unknown, depth: number): void {
     // `[[storage]]` is a key, and `[storage]` is a table of keys.
     const isKnown = Object.hasOwn(keys, name) && !(isTable(value) && isPartOfKey(name));
     const unbuilt = notBuiltKey(name) ?? (isKnown ? undefined : notBuiltValue(name, value));
     const isFullTable = isTable(value) && Object.keys(value).length > 0;
     // Of such a table, each key is listed as a problem; an array of tables is listed once.
-    if (isFullTable && (unbuilt || hasNotBuiltValues(name))) this.#table(name, place, value, depth);
+    if (isFullTable && (unbuilt || hasNotBuiltValues(name))) this.#table(name, keyPath, value, depth);
     else if (unbuilt) {
-      if (!isOff(value)) this.#problem("not_built_yet", place, unbuilt.sentence);
+      if (!isOff(value)) this.#problem("not_built_yet", keyPath, unbuilt.message);
     } else if (!isKnown && !isPartOfKey(name) && ignoredKey(name)) this.#ignored.add(name);
-    else if (name === "git.config" && isTables(value)) this.#gitSettings(place, value);
-    else if (isKnown && !(isTable(value) && isPartOfKey(name))) this.#values.set(name, { value, line: this.#lineOf(place) });
-    else if (depth > maxDepth) this.#problem("bad_config", place, "nested too deeply");
-    else if (isTable(value)) this.#table(name, place, value, depth);
+    else if (name === "git.config" && isTables(value)) this.#gitSettings(keyPath, value);
+    else if (isKnown && !(isTable(value) && isPartOfKey(name))) this.#values.set(name, { value, line: this.#lineOf(keyPath) });
+    else if (depth > maxDepth) this.#problem("bad_config", keyPath, "nested too deeply");
+    else if (isTable(value)) this.#table(name, keyPath, value, depth);
     else if (isTables(value) && value.length > 0) {
-      for (const [index, table] of value.entries()) this.#table(name, tomlIndex(place, index), table, depth);
-    } else this.#problem("bad_config", place, isPartOfKey(name) ? "must be a table" : `unknown key${suggest(name, Object.keys(keys))}`);
+      for (const [index, table] of value.entries()) this.#table(name, tomlIndex(keyPath, index), table, depth);
+    } else this.#problem("bad_config", keyPath, isPartOfKey(name) ? "must be a table" : `unknown key${suggest(name, Object.keys(keys))}`);
   }
 
-  /** Ignores settings that only change the speed of git, and refuses those that restrict clients in a way that is not built. */
-  #gitSettings(place: string, entries: readonly Record<string, unknown>[]): void {
-    const followed = entries.filter(({ key }) => isFollowed(key));
+  /** Ignores git settings that only affect performance, and rejects unimplemented ones that restrict clients. */
+  #gitSettings(keyPath: string, entries: readonly Record<string, unknown>[]): void {
+    const supported = entries.filter(({ key }) => isSupportedGitKey(key));
     for (const [index, { key }] of entries.entries()) {
-      if (isFollowed(key)) continue;
-      if (isGuardOfGit(key)) this.#problem("not_built_yet", tomlIndex(place, index), `${key}: ${gitGuardSentence}`);
-      else this.#ignored.add(place);
+      if (isSupportedGitKey(key)) continue;
+      if (isRestrictiveGitKey(key)) this.#problem("not_built_yet", tomlIndex(keyPath, index), `${key}: ${gitRestrictionMessage}`);
+      else this.#ignored.add(keyPath);
     }
-    if (followed.length > 0) this.#values.set("git.config", { value: followed, line: this.#lineOf(place) });
+    if (supported.length > 0) this.#values.set("git.config", { value: supported, line: this.#lineOf(keyPath) });
   }
 
-  #table(name: string, place: string, table: Record<string, unknown>, depth: number): void {
+  #table(name: string, keyPath: string, table: Record<string, unknown>, depth: number): void {
     const entries = Object.entries(table);
-    if (entries.length === 0 && !isPartOfKey(name)) this.#problem("bad_config", place, "unknown table");
+    if (entries.length === 0 && !isPartOfKey(name)) this.#problem("bad_config", keyPath, "unknown table");
     for (const [segment, value] of entries) {
       const own = tomlName([segment]);
-      this.#entry(`${name}.${own}`, `${place}.${own}`, value, depth + 1);
+      this.#entry(`${name}.${own}`, `${keyPath}.${own}`, value, depth + 1);
     }
   }
 
-  #lineOf(place: string): number {
-    return this.#lines.get(place) ?? 1;
+  #lineOf(keyPath: string): number {
+    return this.#lines.get(keyPath) ?? 1;
   }
 
-  #problem(code: Problem["code"], place: string, message: string): void {
-    this.#problems.push({ code, where: `${this.#path}:${this.#lineOf(place)}`, name: place, message });
+  #problem(code: Problem["code"], keyPath: string, message: string): void {
+    this.#problems.push({ code, where: `${this.#path}:${this.#lineOf(keyPath)}`, name: keyPath, message });
   }
 }
 

@@ -3,36 +3,36 @@ import type { KeySpec } from "./key-spec.ts";
 import { type KeyName, keys } from "./keys.ts";
 import { loadConfig } from "./load-config.ts";
 import { type ConfigInput, mergeSources } from "./merge.ts";
-import { hasNoMeaning } from "./storages.ts";
+import { isInapplicable } from "./storages.ts";
 import { maskUrl } from "./urls.ts";
 
-/** One key of the merged configuration, for people. */
-export interface ShownSetting {
+/** One key of the merged configuration, for display. */
+export interface FormattedSetting {
   readonly key: string;
-  /** The value as it would stand in the file, with masked passwords; undefined if it is not set. */
+  /** The value as it would be written in the file, with masked passwords; undefined if it is not set. */
   readonly value: unknown;
   /** `gitaly.toml:12`, `env GITALY_CLUSTER_REPLICAS`, `flag --insecure` or `default`. */
   readonly from: string;
 }
 
 /** The merged configuration as a list, and as TOML that can be loaded again, except for masked passwords. */
-export interface ShownConfig {
-  readonly settings: readonly ShownSetting[];
+export interface FormattedConfig {
+  readonly settings: readonly FormattedSetting[];
   readonly toml: string;
 }
 
 /** Lists each key that applies to this node, with its value and the value's source. Errors: those of `loadConfig`. */
-export function showConfig(input: ConfigInput): ShownConfig {
+export function showConfig(input: ConfigInput): FormattedConfig {
   loadConfig(input);
   const merged = mergeSources(input);
-  const shown = (Object.keys(keys) as KeyName[]).filter((key) => !hasNoMeaning(merged, key));
-  const settings = shown.map((key) => {
+  const applicable = (Object.keys(keys) as KeyName[]).filter((key) => !isInapplicable(merged, key));
+  const settings = applicable.map((key) => {
     const setting = merged.settings.get(key);
     if (!setting) return { key, value: undefined, from: "default" };
     const prefix = { default: "", file: "", environment: "env ", flag: "flag " }[setting.source];
     return {
       key,
-      value: ["secret", "secrets"].includes((keys[key] as KeySpec).kind) ? hidden(setting.raw) : masked(setting.raw),
+      value: ["secret", "secrets"].includes((keys[key] as KeySpec).kind) ? redacted(setting.raw) : masked(setting.raw),
       from: `${prefix}${setting.from}`,
     };
   });
@@ -44,11 +44,11 @@ function masked(raw: unknown): unknown {
   return Array.isArray(raw) ? raw.map(masked) : raw;
 }
 
-function hidden(raw: unknown): unknown {
+function redacted(raw: unknown): unknown {
   return Array.isArray(raw) ? raw.map(() => "***") : "***";
 }
 
-function toToml(settings: readonly ShownSetting[]): string {
+function toToml(settings: readonly FormattedSetting[]): string {
   const lines = ["# Merged from defaults, file, environment and flags; each overrides the ones before it."];
   let table = "";
   // Arrays of tables come last, because TOML would count the keys after them as part of their last entry.
@@ -70,6 +70,6 @@ function toToml(settings: readonly ShownSetting[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-function isTables({ key }: ShownSetting): boolean {
+function isTables({ key }: FormattedSetting): boolean {
   return (keys[key as KeyName] as KeySpec).kind === "tables";
 }

@@ -4,7 +4,7 @@ import type { KeyName, Values } from "./keys.ts";
 import type { Merged } from "./merge.ts";
 import type { Problem } from "./problems.ts";
 
-/** Keys that do not apply to a node with storages, by the start of their names. The first matching entry gives the message. */
+/** Prefixes of the keys that do not apply to a standalone node. The first matching entry gives the message. */
 const clusterKeys: readonly (readonly [prefix: string, sentence: string])[] = [
   ["cluster.join_addrs", "a node with [[storage]] directories joins no cluster"],
   ["cluster.", "a node with [[storage]] directories is not part of a cluster"],
@@ -29,22 +29,22 @@ export function isStandalone({ settings }: Pick<Merged, "settings">): boolean {
   return settings.get("cluster.enabled")?.value === false || ((settings.get("storage")?.value ?? []) as Values["storage"]).length > 0;
 }
 
-/** Whether gRPC has no plain TCP port. As with Gitaly, a file with another listener for gRPC and without a TCP address opens none. */
-export function hasNoPlainPort(merged: Pick<Merged, "settings">): boolean {
+/** Whether gRPC has no plaintext TCP port. As in Gitaly, a file that sets another gRPC listener and no TCP address opens none. */
+export function hasNoPlaintextPort(merged: Pick<Merged, "settings">): boolean {
   const { settings } = merged;
   const hasOther = settings.has("socket_path") || settings.has("tls_listen_addr");
   return isStandalone(merged) && hasOther && settings.get("listen_addr")?.source === "default";
 }
 
 /** Whether the key does not apply to this node. Such keys are not shown. */
-export function hasNoMeaning(merged: Pick<Merged, "settings">, key: KeyName): boolean {
-  if (key === "listen_addr") return hasNoPlainPort(merged);
+export function isInapplicable(merged: Pick<Merged, "settings">, key: KeyName): boolean {
+  if (key === "listen_addr") return hasNoPlaintextPort(merged);
   if (!isStandalone(merged)) return key === "storage";
   if (key === "cluster.enabled") return merged.settings.get(key)?.source === "default";
   return clusterKeys.some(([prefix]) => key.startsWith(prefix));
 }
 
-/** Finds problems of the storages, and keys that contradict them. `problemAt` creates a problem at the place of a key. */
+/** Finds problems of the storages, and keys that contradict them. `problemAt` creates a problem at the location of a key. */
 export function storageProblems(merged: Merged, cwd: string, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
   if (!isStandalone(merged)) return [];
   const storages = storageDirectories(merged, cwd);
@@ -63,8 +63,8 @@ export function storageProblems(merged: Merged, cwd: string, problemAt: (key: Ke
   for (const [index, storage] of storages.entries()) {
     for (const other of storages.slice(0, index)) {
       const message = conflict(storage, other);
-      const place = merged.settings.get("storage")?.placeOf?.([index]);
-      if (message !== undefined) problems.push({ ...problemAt("storage", message), ...place });
+      const location = merged.settings.get("storage")?.placeOf?.([index]);
+      if (message !== undefined) problems.push({ ...problemAt("storage", message), ...location });
     }
   }
   return problems;

@@ -17,7 +17,7 @@ export function tlsConfig(value: <K extends KeyName>(key: K) => Values[K], path:
   };
 }
 
-/** Finds listeners without a certificate, and half of a pair. `problemAt` creates a problem at the place of a key. */
+/** Finds TLS listeners without a certificate, and incomplete key pairs. `problemAt` creates a problem at the location of a key. */
 export function tlsProblems({ settings, problems: found }: Merged, problemAt: (key: KeyName, message: string) => Problem): Problem[] {
   // A key with a bad value is missing here.
   if (found.some(({ name }) => /^(GITALY_)?(tls|https)/i.test(name))) return [];

@@ -21,9 +21,9 @@ export function tomlLines(toml: string): ReadonlyMap<string, number> {
 /** Scans text that a parser has accepted, so it only needs to find where keys and values start and end. */
 class Scanner {
   readonly #text: string;
-  #at = 0;
+  #offset = 0;
   #line = 1;
-  #counted = 0;
+  #countedOffset = 0;
   readonly #lines = new Map<string, number>();
   readonly #arrayLengths = new Map<string, number>();
 
@@ -33,39 +33,39 @@ class Scanner {
 
   run(): ReadonlyMap<string, number> {
     let table = "";
-    for (this.#skipBlank(); this.#at < this.#text.length; this.#skipBlank()) {
-      if (this.#text[this.#at] === "[") table = this.#header();
+    for (this.#skipBlank(); this.#offset < this.#text.length; this.#skipBlank()) {
+      if (this.#text[this.#offset] === "[") table = this.#header();
       else this.#pair(table);
     }
     return this.#lines;
   }
 
   #header(): string {
-    const start = this.#at;
+    const start = this.#offset;
     const isArray = this.#text[start + 1] === "[";
-    this.#at += isArray ? 2 : 1;
+    this.#offset += isArray ? 2 : 1;
     const segments = this.#keyPath();
-    this.#at += isArray ? 2 : 1;
+    this.#offset += isArray ? 2 : 1;
     let name = "";
     segments.forEach((segment, index) => {
       name = join(name, segment);
       if (isArray && index === segments.length - 1) this.#arrayLengths.set(name, (this.#arrayLengths.get(name) ?? 0) + 1);
       const length = this.#arrayLengths.get(name);
-      this.#note(name, start);
+      this.#recordLine(name, start);
       if (length !== undefined) name = tomlIndex(name, length - 1);
     });
-    this.#note(name, start);
+    this.#recordLine(name, start);
     return name;
   }
 
   #pair(table: string): void {
-    const start = this.#at;
+    const start = this.#offset;
     const segments = this.#keyPath();
-    this.#at++;
+    this.#offset++;
     let name = table;
     for (const segment of segments) {
       name = join(name, segment);
-      this.#note(name, start);
+      this.#recordLine(name, start);
     }
     this.#value(name);
   }
@@ -74,75 +74,75 @@ class Scanner {
     const segments: string[] = [];
     for (;;) {
       this.#skipSpace();
-      const quote = this.#text[this.#at];
+      const quote = this.#text[this.#offset];
       if (quote === '"' || quote === "'") {
         const raw = this.#string();
         segments.push(quote === '"' ? unescaped(raw) : raw);
       } else {
-        const start = this.#at;
-        while (/[A-Za-z0-9_-]/.test(this.#text[this.#at] ?? "")) this.#at++;
-        segments.push(this.#text.slice(start, this.#at));
+        const start = this.#offset;
+        while (/[A-Za-z0-9_-]/.test(this.#text[this.#offset] ?? "")) this.#offset++;
+        segments.push(this.#text.slice(start, this.#offset));
       }
       this.#skipSpace();
-      if (this.#text[this.#at] !== ".") return segments;
-      this.#at++;
+      if (this.#text[this.#offset] !== ".") return segments;
+      this.#offset++;
     }
   }
 
   #value(name: string): void {
     this.#skipSpace();
-    const first = this.#text[this.#at];
+    const first = this.#text[this.#offset];
     if (first === '"' || first === "'") this.#string();
     else if (first === "{") this.#entries("}", () => this.#pair(name));
     else if (first === "[") this.#entries("]", (index) => this.#element(tomlIndex(name, index)));
-    else while (this.#at < this.#text.length && !/[,\]}\n#]/.test(this.#text[this.#at] ?? "")) this.#at++;
+    else while (this.#offset < this.#text.length && !/[,\]}\n#]/.test(this.#text[this.#offset] ?? "")) this.#offset++;
   }
 
   #element(name: string): void {
-    this.#note(name, this.#at);
+    this.#recordLine(name, this.#offset);
     this.#value(name);
   }
 
   #entries(close: string, read: (index: number) => void): void {
-    this.#at++;
+    this.#offset++;
     for (let index = 0; ; index++) {
       this.#skipBlank();
-      if (this.#at >= this.#text.length || this.#text[this.#at] === close) break;
+      if (this.#offset >= this.#text.length || this.#text[this.#offset] === close) break;
       read(index);
       this.#skipBlank();
-      if (this.#text[this.#at] === ",") this.#at++;
+      if (this.#text[this.#offset] === ",") this.#offset++;
     }
-    this.#at++;
+    this.#offset++;
   }
 
   /** Skips a string of any of the four kinds. Returns the text between its quotes. */
   #string(): string {
-    const quote = this.#text[this.#at] ?? "";
-    const long = this.#text.startsWith(quote.repeat(3), this.#at);
+    const quote = this.#text[this.#offset] ?? "";
+    const long = this.#text.startsWith(quote.repeat(3), this.#offset);
     const close = long ? quote.repeat(3) : quote;
-    const start = this.#at + close.length;
+    const start = this.#offset + close.length;
     let end = start;
     while (end < this.#text.length && !this.#text.startsWith(close, end)) end += quote === '"' && this.#text[end] === "\\" ? 2 : 1;
     // Up to two quotes before the closing three belong to the string.
     if (long) while (this.#text[end + 3] === quote) end++;
-    this.#at = end + close.length;
+    this.#offset = end + close.length;
     return this.#text.slice(start, end);
   }
 
   #skipSpace(): void {
-    while (this.#text[this.#at] === " " || this.#text[this.#at] === "\t") this.#at++;
+    while (this.#text[this.#offset] === " " || this.#text[this.#offset] === "\t") this.#offset++;
   }
 
   #skipBlank(): void {
     for (;;) {
-      while (/[ \t\r\n\ufeff]/.test(this.#text[this.#at] ?? "")) this.#at++;
-      if (this.#text[this.#at] !== "#") return;
-      while (this.#at < this.#text.length && this.#text[this.#at] !== "\n") this.#at++;
+      while (/[ \t\r\n\ufeff]/.test(this.#text[this.#offset] ?? "")) this.#offset++;
+      if (this.#text[this.#offset] !== "#") return;
+      while (this.#offset < this.#text.length && this.#text[this.#offset] !== "\n") this.#offset++;
     }
   }
 
-  #note(name: string, at: number): void {
-    for (; this.#counted < at; this.#counted++) if (this.#text[this.#counted] === "\n") this.#line++;
+  #recordLine(name: string, offset: number): void {
+    for (; this.#countedOffset < offset; this.#countedOffset++) if (this.#text[this.#countedOffset] === "\n") this.#line++;
     if (!this.#lines.has(name)) this.#lines.set(name, this.#line);
   }
 }

@@ -1,7 +1,7 @@
 import { key } from "./key-spec.ts";
 import { httpUrl, numberFrom } from "./values.ts";
 
-/** The keys about traces of calls. */
+/** The keys of `[tracing]`. */
 export const tracingKeys = {
   "tracing.endpoint": key("url", httpUrl, "OTLP/HTTP endpoint for traces, such as `http://localhost:4318`.", undefined, {
     unset: "no traces",

@@ -47,7 +47,7 @@ export function oneOf<const T extends string>(...names: T[]) {
 /** The levels that Gitaly has and this server does not. */
 const otherLevels: Readonly<Record<string, string>> = { trace: "debug", warning: "warn", fatal: "error", panic: "error" };
 
-/** The level of the log, in upper or lower case. */
+/** The log level, case-insensitive. */
 export const logLevel = z.preprocess(
   (value) => {
     const name = typeof value === "string" ? value.toLowerCase() : value;
@@ -59,7 +59,7 @@ export const logLevel = z.preprocess(
 /** true or false. */
 export const flag = z.boolean("must be true or false");
 
-/** A whole number from `min` to `max`. */
+/** An integer from `min` to `max`. */
 export function integer(min: number, max: number) {
   return z
     .number(`must be a whole number from ${min} to ${max}`)
@@ -104,7 +104,7 @@ export const lifetime = z.string('must be a time with its unit, like "12h" or "7
   return z.NEVER;
 });
 
-/** Bytes: a whole number, or text with a unit such as `10GiB`. */
+/** Bytes: an integer, or text with a unit such as `10GiB`. */
 export const size = z.union([z.number(), z.string()], 'must be a number of bytes, or text like "10GiB"').transform((value, context) => {
   const [, amount, unit] = /^(\d{1,15}) ?([A-Za-z]*)$/.exec(String(value)) ?? [];
   const factor = Object.hasOwn(sizeUnits, unit ?? "") ? sizeUnits[unit ?? ""] : undefined;
@@ -160,7 +160,7 @@ export function oneOrMore<T>(item: z.ZodType<T>) {
   return z.preprocess((value) => (typeof value === "string" ? [value] : value), list(item).min(1, "must not be empty"));
 }
 
-/** A secret that programs of others may have chosen. The mask stands for one in the output of `config show`. */
+/** A secret that third-party software may have generated. Rejects `***`, the mask in the output of `config show`. */
 export const sharedSecret = text(1024).refine((value) => value !== "***", "is masked; give the secret itself");
 
 /** A secret that signs tokens. */
@@ -168,7 +168,7 @@ export const signingSecret = z
   .string("must be a string")
   .refine((value) => Buffer.byteLength(value) >= 16 && value.length <= 1024, "must have 16 bytes or more, at most 1024 characters");
 
-/** `http://HOST[:PORT][/PATH]` without a slash at the end. */
+/** `http://HOST[:PORT][/PATH]` without a trailing slash. */
 export const httpUrl = text().transform((value, context) => {
   const url = URL.canParse(value) ? new URL(value) : undefined;
   if (url && /^https?:$/.test(url.protocol) && !hasUserInfo(value) && url.search === "" && url.hash === "")

@@ -1,7 +1,7 @@
 import { hourMs, key } from "./key-spec.ts";
 import { duration, integer, size } from "./values.ts";
 
-/** The keys about nodes that fetch repositories before they take them over from others. */
+/** The keys for warm-up, in which a node prefetches repositories before it takes them over. */
 export const warmUpKeys = {
   "cluster.warm_up_timeout": key(
     "duration",

@@ -2,11 +2,11 @@ import type { ByteString } from "../base/index.ts";
 
 const empty = Buffer.alloc(0);
 
-/** Reads a stream of bytes at its own pace. `chunk` and `at` are open to readers that scan many bytes at once. */
+/** A pull-based reader of a byte stream. `chunk` and `at` are public for callers that scan many bytes at once. */
 export class ByteStream {
-  /** The bytes that have arrived. */
+  /** The buffered bytes. */
   chunk: Buffer = empty;
-  /** The place in `chunk` of the first byte that nobody has read. */
+  /** The offset of the first unread byte in `chunk`. */
   at = 0;
   readonly #source: AsyncIterator<Uint8Array>;
 
@@ -35,8 +35,11 @@ export class ByteStream {
     return !done;
   }
 
-  /** As `until`, but undefined too if the delimiter has not arrived yet. Most calls need not wait, and those that do cost much more. */
-  arrivedUntil(delimiter: number): ByteString | undefined {
+  /**
+   * The synchronous fast path of `until`: also undefined if the delimiter is not buffered yet. Most calls need not wait, and awaiting costs
+   * much more.
+   */
+  bufferedUntil(delimiter: number): ByteString | undefined {
     const start = this.at;
     const end = this.chunk.indexOf(delimiter, start);
     if (end === -1) return undefined;
@@ -44,7 +47,7 @@ export class ByteStream {
     return this.chunk.toString("latin1", start, end);
   }
 
-  /** Reads up to the next `delimiter` and leaves it out. Undefined at the end of the stream. */
+  /** Reads up to the next `delimiter`, which is consumed but not returned. Undefined at the end of the stream. */
   async until(delimiter: number): Promise<ByteString | undefined> {
     let text = "";
     for (;;) {
@@ -59,7 +62,6 @@ export class ByteStream {
     }
   }
 
-  /** Ends the source. */
   async close(): Promise<void> {
     await this.#source.return?.();
   }

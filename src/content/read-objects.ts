@@ -1,7 +1,7 @@
 import type { ByteString } from "../base/index.ts";
-import type { GitObject, ObjectWish } from "../git/index.ts";
+import type { GitObject, ReadObjectOptions } from "../git/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
-import { ahead } from "./ahead.ts";
+import { mapAhead } from "./ahead.ts";
 
 /** An object with the revision that named it. */
 export interface FoundObject {
@@ -10,12 +10,15 @@ export interface FoundObject {
   readonly object: GitObject | undefined;
 }
 
-/** Reads many objects, in the order of `revisions`. The content of some of them is in memory at a time. Errors: those of `RepositoryVersion.readObject`. */
+/**
+ * Reads many objects, in the order of `revisions`, with a bounded number in memory at a time. Errors: those of
+ * `RepositoryVersion.readObject`.
+ */
 export function readObjects(
   version: Pick<RepositoryVersion, "readObject">,
   revisions: Iterable<ByteString> | AsyncIterable<ByteString>,
-  wish: ObjectWish,
+  options: ReadObjectOptions,
   signal: AbortSignal,
 ): AsyncGenerator<FoundObject> {
-  return ahead(revisions, async (revision) => ({ revision, object: await version.readObject(revision, wish, signal) }));
+  return mapAhead(revisions, async (revision) => ({ revision, object: await version.readObject(revision, options, signal) }));
 }

@@ -1,4 +1,4 @@
-import { backgroundClock, hostPortOf, ProcessHold, splitHostPort, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { backgroundClock, hostPortOf, ProcessKeepAlive, splitHostPort, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { noMetrics, silentLogger } from "../observability/index.ts";
 import { checkOptions } from "./check-options.ts";
 import type { DiscoveryLoop } from "./discovery/discovery-loop.ts";
@@ -49,8 +49,8 @@ export async function createLoadBalancer(given: GivenLoadBalancerOptions, some: 
   const { port = 5432 } = splitHostPort(hostPortOf(servers[0]?.address.name ?? "")) ?? {};
   // Checks and lookups go on for as long as the program does, but do not keep it alive.
   const background = { ...deps, clock: backgroundClock(deps.clock) };
-  using hold = new ProcessHold();
-  hold.take();
+  using hold = new ProcessKeepAlive();
+  hold.ref();
   const prepared = options.discovery && prepareDiscovery(options.discovery, port, background);
   let discovery: DiscoveryLoop | undefined;
   const { switches: settings, processRole } = options;

@@ -1,8 +1,8 @@
-import { CodedError, ProcessHold } from "../base/index.ts";
+import { CodedError, ProcessKeepAlive } from "../base/index.ts";
 
 /** The calls of a load balancer that have not ended. They keep the process alive; idle connections and checks do not. */
 export class RunningCalls {
-  readonly #hold = new ProcessHold();
+  readonly #hold = new ProcessKeepAlive();
   #count = 0;
   #refusing = false;
   #onNone: (() => void) | undefined;
@@ -15,7 +15,7 @@ export class RunningCalls {
 
   finish(): void {
     if (--this.#count > 0) return;
-    this.#hold.drop();
+    this.#hold.unref();
     this.#onNone?.();
   }
 
@@ -47,7 +47,7 @@ export class RunningCalls {
         this.#onNone = resolve;
       });
     }
-    this.#hold.take();
+    this.#hold.ref();
     try {
       await work();
     } finally {
@@ -56,7 +56,7 @@ export class RunningCalls {
   }
 
   #add(): void {
-    if (this.#count++ === 0) this.#hold.take();
+    if (this.#count++ === 0) this.#hold.ref();
   }
 }
 

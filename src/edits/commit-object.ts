@@ -3,18 +3,18 @@ import type { NewObject, Signer } from "../git/index.ts";
 import type { ObjectFormat } from "../refs/index.ts";
 import { type Signature, signatureLine } from "./signature.ts";
 
-/** What a commit says. */
+/** The fields of a commit. */
 export interface CommitParts {
   /** The id of its tree. */
   readonly tree: string;
   readonly parents: readonly string[];
   readonly author: Signature;
   readonly committer: Signature;
-  /** Stays byte for byte. */
+  /** Preserved byte for byte. */
   readonly message: Uint8Array;
 }
 
-/** Makes the commit that `git commit-tree` makes of the same parts. Errors: `invalid_argument` if the message has a NUL byte. */
+/** Builds the same commit object as `git commit-tree`. Errors: `invalid_argument` if the message has a NUL byte. */
 export function commitObject({ tree, parents, author, committer, message }: CommitParts): NewObject {
   if (message.includes(0)) throw new CodedError("invalid_argument", "a commit message cannot have a NUL byte");
   const lines = [
@@ -32,12 +32,15 @@ export interface SignableParts extends CommitParts {
   readonly signer?: Signer | undefined;
 }
 
-/** Makes a commit and lets its signer sign it, as `git commit-tree -S` does. Errors: those of `commitObject` and `Signer.sign`. */
+/** Builds a commit and signs it if it has a signer, as `git commit-tree -S` does. Errors: those of `commitObject` and `Signer.sign`. */
 export async function signedCommit({ signer, ...parts }: SignableParts, format: ObjectFormat, signal: AbortSignal): Promise<NewObject> {
-  const plain = commitObject({ ...parts, committer: { ...parts.committer, ...signer?.committer } });
-  const signature = await signer?.sign(plain.content, signal);
-  if (signature === undefined) return plain;
+  const unsigned = commitObject({ ...parts, committer: { ...parts.committer, ...signer?.committer } });
+  const signature = await signer?.sign(unsigned.content, signal);
+  if (signature === undefined) return unsigned;
   const header = `${format === "sha1" ? "gpgsig" : "gpgsig-sha256"} ${signature.trimEnd().replaceAll("\n", "\n ")}\n`;
-  const end = plain.content.length - parts.message.length - 1;
-  return { type: "commit", content: Buffer.concat([plain.content.subarray(0, end), Buffer.from(header), plain.content.subarray(end)]) };
+  const end = unsigned.content.length - parts.message.length - 1;
+  return {
+    type: "commit",
+    content: Buffer.concat([unsigned.content.subarray(0, end), Buffer.from(header), unsigned.content.subarray(end)]),
+  };
 }

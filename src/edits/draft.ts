@@ -1,13 +1,13 @@
 import { CodedError } from "../base/index.ts";
 import { type ObjectHeaders, objectHeaders } from "../content/index.ts";
-import { type GitObject, makePack, type NewObject, type ObjectDraft, type ObjectWish, type ReadingCommand } from "../git/index.ts";
+import { type GitObject, makePack, type NewObject, type ObjectDraft, type ReadCommand, type ReadObjectOptions } from "../git/index.ts";
 import type { ObjectFormat } from "../refs/index.ts";
 import type { PushRefOptions, RepositoryVersion } from "../repository/index.ts";
 import { knownTips } from "./known-tips.ts";
 import { missingHistory } from "./missing-history.ts";
 import { newObjects } from "./new-objects.ts";
 
-/** A commit that was read. */
+/** A parsed commit. */
 export interface DraftedCommit {
   readonly oid: string;
   readonly headers: ObjectHeaders;
@@ -19,7 +19,7 @@ interface DraftedPack extends Pick<PushRefOptions, "known"> {
 
 const maxReadBytes = 64 * 1024 * 1024;
 
-/** A version of a repository together with new objects, which no ref reaches yet. Disposing removes them. The version stays open. */
+/** A repository version plus new objects that no ref reaches yet. Disposing removes the objects and leaves the version open. */
 export class Draft implements AsyncDisposable {
   readonly base: RepositoryVersion;
   readonly #objects: ObjectDraft;
@@ -32,7 +32,7 @@ export class Draft implements AsyncDisposable {
     this.#objects = objects;
   }
 
-  /** Whether a commit came from another repository. */
+  /** Whether objects were fetched from another repository. */
   get hasFetched(): boolean {
     return this.#hasFetched;
   }
@@ -45,18 +45,18 @@ export class Draft implements AsyncDisposable {
     return new Draft(base, await base.createDraft());
   }
 
-  /** A directory for further files, which goes with the objects. Git keeps its index there. */
+  /** A scratch directory that is removed with the objects. Git keeps its index there. */
   get dir(): string {
     return this.#objects.objectDir;
   }
 
-  /** As `RepositoryVersion.output`. The command sees the new objects too, and may make more. */
-  output(command: ReadingCommand, signal: AbortSignal): AsyncIterable<Uint8Array> {
+  /** Like `RepositoryVersion.output`. The command also sees the new objects, and may write more. */
+  output(command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array> {
     return this.base.output({ ...command, draft: this.#objects }, signal);
   }
 
   /** Returns the whole output of a command. Errors: `limit_exceeded`, those of `output`. */
-  async read(command: ReadingCommand, signal: AbortSignal): Promise<Buffer> {
+  async read(command: ReadCommand, signal: AbortSignal): Promise<Buffer> {
     const chunks: Uint8Array[] = [];
     let bytes = 0;
     for await (const chunk of this.output(command, signal)) {
@@ -84,11 +84,11 @@ export class Draft implements AsyncDisposable {
   }
 
   /** Reads an object by its id, whether it is new or not. Errors: those of `read`. */
-  async readObject(oid: string, { as }: Pick<ObjectWish, "as">, signal: AbortSignal): Promise<GitObject | undefined> {
+  async readObject(oid: string, { as }: Pick<ReadObjectOptions, "as">, signal: AbortSignal): Promise<GitObject | undefined> {
     const input = `${oid}${as && as !== "any" ? `^{${as}}` : ""}\n`;
-    const answer = await this.read({ command: "cat-file", flags: ["--batch"], input }, signal);
-    const [line = "", found, type] = /^([0-9a-f]+) (commit|tree|blob|tag) \d+\n/.exec(answer.toString("latin1", 0, 100)) ?? [];
-    const content = answer.subarray(line.length, -1);
+    const output = await this.read({ command: "cat-file", flags: ["--batch"], input }, signal);
+    const [line = "", found, type] = /^([0-9a-f]+) (commit|tree|blob|tag) \d+\n/.exec(output.toString("latin1", 0, 100)) ?? [];
+    const content = output.subarray(line.length, -1);
     return found === undefined ? undefined : { oid: found, type: type as GitObject["type"], sizeBytes: content.length, content };
   }
 
@@ -98,25 +98,25 @@ export class Draft implements AsyncDisposable {
     await this.addPack(missingHistory(source, this.base, [oid], new Set(), signal), signal);
   }
 
-  /** Adds the objects of a pack, whose deltas may build on those of the repository or the draft. Errors: `git_failed`. */
+  /** Adds the objects of a pack, which may be thin against the repository or the draft. Errors: `git_failed`. */
   async addPack(pack: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
     await this.read({ command: "index-pack", flags: ["--stdin", "--fix-thin"], input: pack }, signal);
     this.#hasFetched = true;
   }
 
-  /** A pack with what the repository lacks of the history of a commit. `parents` are commits below it that the repository or the draft has. */
+  /** A pack with the part of a commit's history that the repository lacks. `parents` are ancestors that the repository or the draft has. */
   async *pack(oid: string, parents: readonly string[], signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await this.toPush(oid, parents, signal)).others;
   }
 
-  /** What `pushRef` needs to take over a commit of the draft. See `pack`. */
+  /** The pack and options with which `pushRef` pushes a commit of the draft. See `pack`. */
   async toPush(oid: string, parents: readonly string[], signal: AbortSignal): Promise<DraftedPack> {
-    const few = this.#hasFetched ? undefined : await newObjects(oid, this.#objects);
-    if (few) return { others: makePack(few, this.objectFormat), known: "links" };
+    const objects = this.#hasFetched ? undefined : await newObjects(oid, this.#objects);
+    if (objects) return { others: makePack(objects, this.objectFormat), known: "links" };
     const tips = this.#hasFetched ? knownTips(this.base) : parents;
     const input = [oid, ...Array.from(tips, (one) => `^${one}`), ""].join("\n");
     const flags = ["--revs", "--stdout", "--delta-base-offset", "--window=0", "--quiet"];
-    // Git's pack may have old objects too. Before 2.44, git tolerates their harmless faults only in the full check.
+    // Git's pack may also contain existing objects. Before 2.44, git tolerates their harmless fsck findings only in the full check.
     return { others: this.output({ command: "pack-objects", flags, input }, signal) };
   }
 

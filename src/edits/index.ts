@@ -1,7 +1,7 @@
 export { type CommitParts, commitObject } from "./commit-object.ts";
 export { type ConflictedFile, listConflicts, type MarkedFile, readMarkedFile } from "./conflicts/list-conflicts.ts";
 export { resolveConflicts } from "./conflicts/resolve-conflicts.ts";
-export { type Resolution, Unresolved } from "./conflicts/resolve-text.ts";
+export { type Resolution, UnresolvedConflict } from "./conflicts/resolve-text.ts";
 export { Draft, type DraftedCommit } from "./draft.ts";
 export { type CommitSource, commitFiles, type FilesCommit } from "./files/commit-files.ts";
 export type { FileChange } from "./files/file-change.ts";

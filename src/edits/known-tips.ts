@@ -1,9 +1,9 @@
 import type { RepositoryVersion } from "../repository/index.ts";
 
-/** Git spends time on each, and a few suffice to leave out most of what the repository has. */
+/** Each tip costs git time, and a few suffice to exclude most of what the repository has. */
 const maxTips = 1000;
 
-/** Commits that a repository has with all of their history, so that a pack for it can leave them out. */
+/** Commits that a repository has with their full history, so that a pack for it can exclude them. */
 export function knownTips({ refs }: Pick<RepositoryVersion, "refs">): ReadonlySet<string> {
   const tips = new Set<string>();
   for (const { oid } of refs.withPrefix("refs/")) if (tips.add(oid).size === maxTips) break;

@@ -1,29 +1,29 @@
 import { type NewObject, type ObjectDraft, parseTree } from "../git/index.ts";
 
-/** More objects, or more bytes, are packed by git, which needs no memory of this process for them. */
+/** Above either limit, git packs the objects, which takes no memory in this process. */
 const maxObjects = 4096;
 const maxBytes = 8 * 1024 * 1024;
 
-/** The objects of a draft that `from` reaches without others between them. Undefined if the draft has many. */
+/** The draft's objects that are reachable from `from` through draft objects only. Undefined if the draft exceeds the limits. */
 export async function newObjects(from: string, draft: ObjectDraft): Promise<readonly NewObject[] | undefined> {
-  const left = await draft.readAll({ maxObjects, maxBytes });
-  if (!left) return undefined;
+  const remaining = await draft.readAll({ maxObjects, maxBytes });
+  if (!remaining) return undefined;
   const found: NewObject[] = [];
-  const take = (oid: string) => {
-    const object = left.get(oid);
+  const visit = (oid: string) => {
+    const object = remaining.get(oid);
     if (object) found.push(object);
-    left.delete(oid);
+    remaining.delete(oid);
   };
-  take(from);
-  // The list grows meanwhile. Once it has all objects, the lowest trees need not be read.
+  visit(from);
+  // `found` grows during the loop. Once it has all objects, the deepest trees need not be parsed.
   for (const object of found) {
-    if (left.size === 0) break;
-    for (const link of linksOf(object, from.length)) take(link);
+    if (remaining.size === 0) break;
+    for (const link of linksOf(object, from.length)) visit(link);
   }
   return found;
 }
 
-/** The objects that an object names. */
+/** The ids that an object references. */
 function linksOf({ type, content }: NewObject, oidLength: number): readonly string[] {
   if (type === "tree") return Array.from(parseTree(content, oidLength), ({ oid }) => oid);
   if (type !== "commit") return [];

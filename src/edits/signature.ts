@@ -1,19 +1,19 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 
-/** Who wrote or made a commit, and when. */
+/** The author or committer of a commit, with the date. */
 export interface Signature {
   readonly name: ByteString;
   readonly email: ByteString;
-  /** Seconds since 1970 and the difference from UTC, for example `1700000000 +0800`. */
+  /** Unix time in seconds and the UTC offset, for example `1700000000 +0800`. */
   readonly date: ByteString;
 }
 
-/** The signature as a commit has it. Git leaves out the same characters, at the ends and anywhere. */
+/** Formats a signature for a commit header. Strips the same characters as git, at the ends and inside. */
 export function signatureLine({ name, email, date }: Signature): ByteString {
   return `${withoutCrud(name)} <${withoutCrud(email)}> ${date}`;
 }
 
-/** Errors: `invalid_argument` if the name or the email is empty, or would be in a commit. */
+/** Errors: `invalid_argument` if the email is empty, or the name is empty after stripping. */
 export function checkSignature({ name, email }: Signature): void {
   if (withoutCrud(name) !== "" && email !== "") return;
   throw new CodedError("invalid_argument", "commit: failed to parse signature - Signature cannot have an empty name or email");

@@ -1,11 +1,11 @@
 import type { IncomingMessage } from "node:http";
-import { type Operation, readCredentials, relayHeader, type Visitor } from "../access/index.ts";
-import { type Caller, CodedError, plainHost, type RepositoryName } from "../base/index.ts";
+import { type Operation, type Principal, readCredentials, relayHeader } from "../access/index.ts";
+import { type Caller, CodedError, type RepositoryName, unmapIpv4Host } from "../base/index.ts";
 import { type AdmittedRequest, type IncomingRequest, localRead, type RoutePolicy } from "../policy/index.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import { unresolvedHeader } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import type { RepositoryPlace } from "./repository-url.ts";
+import type { RepositoryLocator } from "./repository-url.ts";
 
 /** What a handler tells about a request, besides its route's policy. */
 export interface HttpTarget extends Partial<Pick<IncomingRequest, "acquirePermit">> {
@@ -30,7 +30,7 @@ export class Admission {
   }
 
   /** The name in a URL, unresolved. */
-  nameOf({ storageName = this.#options.storageNames[0] ?? "", path }: RepositoryPlace): RepositoryName {
+  nameOf({ storageName = this.#options.storageNames[0] ?? "", path }: RepositoryLocator): RepositoryName {
     return { storageName, relativePath: path };
   }
 
@@ -49,16 +49,16 @@ export class Admission {
       names: isRelayed ? target.names.slice(0, 1) : target.names,
       authorize: async (operation) => {
         exchange.visitor = await this.#authorize(request, operation, signal);
-        // The node that relays the request sends its body only now.
+        // A relaying node sends the body only after 100 Continue.
         if (isRelayed) response.writeContinue();
         return exchange.visitor;
       },
       forward: async (repository, principal, isResolved) => {
         exchange.isUnresolved = !isResolved;
-        exchange.visitor = principal as Visitor;
+        exchange.visitor = principal as Principal;
         return (await target.forward?.(repository)) ?? false;
       },
-      acquirePermit: target.acquirePermit ?? (() => this.#exchanges.takePlace(exchange)),
+      acquirePermit: target.acquirePermit ?? (() => this.#exchanges.acquirePermit(exchange)),
       markStale: (seconds) => void (response.headersSent || response.setHeader("Gitaly-Stale", seconds)),
     };
     await this.#deps.pipeline.run(policy, incoming, serve).catch((error: unknown) => {
@@ -84,11 +84,11 @@ export class Admission {
 
   #sender({ headers: { authorization }, socket }: IncomingMessage, action: string, signal: AbortSignal) {
     const user = readCredentials(authorization)?.user ?? "";
-    const caller: Caller = { user, protocol: "http", address: plainHost(socket.remoteAddress ?? ""), action };
+    const caller: Caller = { user, protocol: "http", address: unmapIpv4Host(socket.remoteAddress ?? ""), action };
     return { caller, hasCredentials: authorization !== undefined, signal, maxStalenessMs: undefined };
   }
 
-  async #authorize(request: IncomingMessage, operation: Operation, signal: AbortSignal): Promise<Visitor> {
+  async #authorize(request: IncomingMessage, operation: Operation, signal: AbortSignal): Promise<Principal> {
     const { access } = this.#deps;
     const { repository } = operation;
     if (!repository) return await access.admitToNode(request, signal, operation.access);

@@ -34,8 +34,8 @@ export class Connections {
     for (const [socket, running] of this.#running) if (running.size === 0) socket.destroySoon();
   }
 
-  /** Whether a response on the connection has begun and not ended. */
-  isAnswering(socket: Socket): boolean {
+  /** Whether a response on the connection has started and not finished. */
+  isResponding(socket: Socket): boolean {
     return [...(this.#running.get(socket) ?? [])].some((response) => response.headersSent);
   }
 }

@@ -13,8 +13,8 @@ import type { Gateway } from "./gateway.ts";
 import { defaultGatewayOptions, type GatewayDeps, type GatewayOptions } from "./gateway-options.ts";
 import { GitHandler } from "./git-handler.ts";
 import { httpError } from "./http-error.ts";
-import { LargeFileHandler, largeFileMediaType } from "./large-file-handler.ts";
-import { parseLargeFileUrl } from "./large-file-url.ts";
+import { LfsHandler, lfsMediaType } from "./large-file-handler.ts";
+import { parseLfsUrl } from "./large-file-url.ts";
 import { ObjectHandler, objectRoute } from "./object-handler.ts";
 import { Relay } from "./relay.ts";
 import { parseRepositoryUrl, splitTarget } from "./repository-url.ts";
@@ -35,15 +35,15 @@ export async function createGateway(
 /** The route to which all requests of git are rewritten. `originalUrl` keeps the URL that the client sent. */
 const gitRoute = "/-/git";
 /** The same for git-lfs. */
-const largeFileRoute = "/-/lfs";
+const lfsRoute = "/-/lfs";
 /** The same for pages and the JSON API. */
 const webRoute = "/-/web";
-/** The handlers of these routes let each request in themselves: they know whether it reads or writes. */
-const guardedRoutes: readonly (string | undefined)[] = [gitRoute, largeFileRoute, webRoute];
-/** Routes for everybody who can reach the node: they tell nothing that is worth guarding, or the URL shows that its sender may use it. */
-const openRoutes: readonly (string | undefined)[] = ["/-/health", "/-/ready", objectRoute];
+/** These handlers authorize each request themselves, because they know whether it reads or writes. */
+const selfAuthorizingRoutes: readonly (string | undefined)[] = [gitRoute, lfsRoute, webRoute];
+/** Routes without authentication: they reveal nothing sensitive, or the URL is signed. */
+const publicRoutes: readonly (string | undefined)[] = ["/-/health", "/-/ready", objectRoute];
 
-/** How long a request about the node may wait until its password is checked. */
+/** Timeout for authenticating a node-level request. */
 const admitTimeoutMs = 10_000;
 
 class HttpGateway implements Gateway {
@@ -56,7 +56,7 @@ class HttpGateway implements Gateway {
   readonly #admission: Admission;
   readonly #web: WebHandler;
   readonly #connections = new Connections();
-  readonly #overTls = new Acceptor((socket) => void this.#app.server.emit("connection", socket));
+  readonly #tlsAcceptor = new Acceptor((socket) => void this.#app.server.emit("connection", socket));
   #closing = false;
 
   constructor(options: GatewayOptions, deps: GatewayDeps) {
@@ -68,10 +68,10 @@ class HttpGateway implements Gateway {
     this.#admission = new Admission(options, deps, this.#exchanges);
     this.#web = new WebHandler(options, deps, this.#exchanges, this.#forwarder, this.#admission);
     this.#app = fastify({
-      // A push may take any time. The handler's own timer finds a client that stops sending.
+      // A push may take any time. The handler's idle timer detects a client that stops sending.
       requestTimeout: 0,
       keepAliveTimeout: options.keepAliveTimeoutMs,
-      // No timer runs while a client waits for the node. TCP keep-alive finds clients that vanish then.
+      // No timer runs while a client waits for the node. TCP keep-alive detects dead clients then.
       http: { maxHeaderSize: options.maxHeaderBytes, keepAlive: true, keepAliveInitialDelay: 60_000 },
       bodyLimit: Number.MAX_SAFE_INTEGER,
       rewriteUrl: ({ url = "/", method = "" }) => this.#routeOf(method, url),
@@ -82,8 +82,8 @@ class HttpGateway implements Gateway {
       clientErrorHandler: (error, socket) => {
         const status = error.code === "HPE_HEADER_OVERFLOW" ? "431 Request Header Fields Too Large" : "400 Bad Request";
         const head = `HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Type: text/plain; charset=utf-8\r\n`;
-        // The client would take the message for a part of a response that has begun.
-        if (socket.writable && !this.#connections.isAnswering(socket))
+        // The client would read the message as part of a response in progress.
+        if (socket.writable && !this.#connections.isResponding(socket))
           socket.end(`${head}Gitaly-Node: ${options.nodeName}\r\n\r\nmalformed request\n`);
         socket.destroySoon();
       },
@@ -98,9 +98,9 @@ class HttpGateway implements Gateway {
       reply.header("Gitaly-Node", this.#options.nodeName);
       if (this.#closing) reply.header("Connection", "close");
       const { url: route } = request.routeOptions;
-      if (openRoutes.includes(route)) return;
+      if (publicRoutes.includes(route)) return;
       this.#deps.access.checkSite(request.raw);
-      if (guardedRoutes.includes(route)) return;
+      if (selfAuthorizingRoutes.includes(route)) return;
       using deadline = startDeadline(this.#deps.clock, admitTimeoutMs);
       // The route is undefined if the node has no such address.
       await this.#admission.admitToNode(request.raw, `${request.method} ${route ?? ""}`.trimEnd(), deadline.signal);
@@ -108,11 +108,9 @@ class HttpGateway implements Gateway {
     app.setErrorHandler(async (error, request, reply) => {
       if (CodedError.is(error)) {
         const { status, message, headers } = httpError(error, "");
-        const isLargeFile = request.routeOptions.url === largeFileRoute;
+        const isLfs = request.routeOptions.url === lfsRoute;
         reply.code(status).headers(headers);
-        return isLargeFile
-          ? reply.type(largeFileMediaType).send(JSON.stringify({ message }))
-          : reply.type("text/plain").send(`${message}\n`);
+        return isLfs ? reply.type(lfsMediaType).send(JSON.stringify({ message })) : reply.type("text/plain").send(`${message}\n`);
       }
       const status = statusOf(error);
       if (status >= 500) this.#deps.logger.error("HTTP request failed", { error, route: request.routeOptions.url });
@@ -129,12 +127,12 @@ class HttpGateway implements Gateway {
     this.#addNodeRoutes();
     await this.#deps.extraRoutes?.(app);
     const git = new GitHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
-    const largeFiles = new LargeFileHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
+    const lfs = new LfsHandler(this.#options, this.#deps, this.#exchanges, this.#forwarder, this.#admission);
     const objects = new ObjectHandler(this.#options, this.#deps, this.#exchanges);
     const { tracer } = this.#deps;
     const handlers = [
       [gitRoute, git],
-      [largeFileRoute, largeFiles],
+      [lfsRoute, lfs],
       [objectRoute, objects],
       [webRoute, this.#web],
     ] as const;
@@ -151,7 +149,7 @@ class HttpGateway implements Gateway {
     await app.ready();
     this.#connections.watch(app.server);
     app.server.on("checkContinue", (request: IncomingMessage, response: ServerResponse) => {
-      // Another node waits with the body until its credential is checked.
+      // A relaying node holds back the body until its credential is verified.
       if (request.headers[relayHeader] === undefined) response.writeContinue();
       app.server.emit("request", request, response);
     });
@@ -163,15 +161,15 @@ class HttpGateway implements Gateway {
       const url = parseWebUrl(target);
       return url !== undefined && this.#web.has(method, url);
     };
-    if (!succeeds(() => isFromGit(method, target)) && succeeds(isWeb)) return webRoute;
-    if (succeeds(() => parseRepositoryUrl(target) !== undefined)) return gitRoute;
-    if (succeeds(() => parseLargeFileUrl(target) !== undefined)) return largeFileRoute;
+    if (!trueOrThrows(() => isFromGit(method, target)) && trueOrThrows(isWeb)) return webRoute;
+    if (trueOrThrows(() => parseRepositoryUrl(target) !== undefined)) return gitRoute;
+    if (trueOrThrows(() => parseLfsUrl(target) !== undefined)) return lfsRoute;
     const clone = method === "GET" || method === "HEAD" ? parseCloneUrl(target) : undefined;
     return clone && this.#web.has(method, clone) && !this.#hasOwnRoute(splitTarget(target).rawPath) ? webRoute : target;
   }
 
   #hasOwnRoute(path: string): boolean {
-    // The router would take other characters for a pattern.
+    // The router would treat other characters as a pattern.
     return /^[\w./-]+$/.test(path) && this.#app.hasRoute({ method: "GET", url: path });
   }
 
@@ -189,21 +187,21 @@ class HttpGateway implements Gateway {
   }
 
   async listenForTls(at: ListenerAddress, tls: NodeTls): Promise<ListenerAddress> {
-    return { host: at.host, port: await this.#overTls.listenForTls(at, tls, { protocol: "http/1.1", asksClients: false }) };
+    return { host: at.host, port: await this.#tlsAcceptor.listenForTls(at, tls, { protocol: "http/1.1", requiresClientCert: false }) };
   }
 
   get runningRequests(): number {
-    return this.#connections.runningRequests - this.#exchanges.endlessAnswers;
+    return this.#connections.runningRequests - this.#exchanges.openEventStreams;
   }
 
   async close(signal: AbortSignal): Promise<void> {
     this.#closing = true;
-    void this.#overTls.stop();
-    this.#exchanges.endEndlessAnswers();
+    void this.#tlsAcceptor.stop();
+    this.#exchanges.closeEventStreams();
     const { server } = this.#app;
-    const cutOff = () => server.closeAllConnections();
-    if (signal.aborted) cutOff();
-    signal.addEventListener("abort", cutOff, { once: true });
+    const closeAllConnections = () => server.closeAllConnections();
+    if (signal.aborted) closeAllConnections();
+    signal.addEventListener("abort", closeAllConnections, { once: true });
     try {
       const closed = server.listening ? once(server, "close") : undefined;
       if (server.listening) server.close();
@@ -212,9 +210,9 @@ class HttpGateway implements Gateway {
       await this.#exchanges.settled();
       this.#relay[Symbol.dispose]();
       await this.#app.close();
-      await this.#overTls.destroy();
+      await this.#tlsAcceptor.destroy();
     } finally {
-      signal.removeEventListener("abort", cutOff);
+      signal.removeEventListener("abort", closeAllConnections);
     }
   }
 
@@ -247,8 +245,8 @@ class HttpGateway implements Gateway {
   }
 }
 
-/** Also true for a malformed URL, so that the handler answers with the reason. */
-function succeeds(check: () => boolean): boolean {
+/** Also true if `check` throws on a malformed URL, so that the handler responds with the reason. */
+function trueOrThrows(check: () => boolean): boolean {
   try {
     return check();
   } catch {

@@ -2,8 +2,8 @@ import type { IncomingMessage } from "node:http";
 import type { Clock } from "../base/index.ts";
 
 /**
- * Reads and drops the rest of a request's body, so that a client that still sends can read the response, and the connection stays usable.
- * Cuts off a client that sends more than `maxBytes`, or for longer than `timeoutMs`.
+ * Drains the rest of a request body, so that a client that is still sending can read the response and the connection stays usable.
+ * Disconnects a client that sends more than `maxBytes`, or for longer than `timeoutMs`.
  */
 export function discardBody(request: IncomingMessage, limits: { maxBytes: number; timeoutMs: number }, clock: Clock): void {
   if (request.complete || request.destroyed) {
@@ -19,6 +19,6 @@ export function discardBody(request: IncomingMessage, limits: { maxBytes: number
   request.on("close", () => timer[Symbol.dispose]());
   request.on("end", () => timer[Symbol.dispose]());
   request.on("error", () => {});
-  // Whoever read the body before may have paused it.
+  // An earlier reader may have paused the stream.
   request.resume();
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { Visitor } from "../access/index.ts";
+import type { Principal } from "../access/index.ts";
 import { CodedError, Semaphore, sharedAbortController } from "../base/index.ts";
 import { discardBody } from "./discard-body.ts";
 import { type GatewayMetrics, gatewayMetrics } from "./gateway-metrics.ts";
@@ -8,8 +8,8 @@ import { type HttpError, httpError } from "./http-error.ts";
 import { requestBody } from "./request-body.ts";
 import { sendText } from "./send-text.ts";
 
-/** Caches between client and node must not keep responses, because the next one may differ. */
-const neverCached = {
+/** Proxies must not cache responses, because the next one may differ. */
+const noCacheHeaders = {
   Expires: "Fri, 01 Jan 1980 00:00:00 GMT",
   Pragma: "no-cache",
   "Cache-Control": "no-cache, max-age=0, must-revalidate",
@@ -27,24 +27,24 @@ export interface Exchange {
   readonly onIdle: () => void;
   /** The headers of every response. */
   readonly headers: Readonly<Record<string, string>>;
-  /** What the log and the metrics say about the request. Its handler sets it. */
-  about: { readonly route: string; readonly relativePath?: string; readonly storageName?: string | undefined };
+  /** The request's labels for logs and metrics. Set by its handler. */
+  labels: { readonly route: string; readonly relativePath?: string; readonly storageName?: string | undefined };
   /** Responds to a request that failed before its response began. Its handler may replace it; by default it sends a line of text. */
   sendError: (failure: HttpError, error: unknown) => void | Promise<void>;
-  /** Undefined until the request is let in. */
-  visitor?: Visitor;
+  /** Undefined until the request is authorized. */
+  visitor?: Principal;
   /** Whether this node could not look up which repository the address means. */
   isUnresolved?: boolean;
   /** The status to count for an error that was sent inside a 200 response, so that git shows it. */
-  failedWith?: number;
+  errorStatus?: number;
 }
 
-/** Runs the requests of git and of git-lfs: watches their clients, and counts and logs them. */
+/** Runs git and LFS requests: detects idle and disconnected clients, records metrics and logs. */
 export class Exchanges {
   readonly metrics: GatewayMetrics;
-  readonly #places: Semaphore;
-  readonly #openPlaces: Semaphore;
-  readonly #endlessPlaces: Semaphore;
+  readonly #permits: Semaphore;
+  readonly #publicPermits: Semaphore;
+  readonly #eventStreamPermits: Semaphore;
   readonly #closing = sharedAbortController();
   readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
@@ -54,9 +54,9 @@ export class Exchanges {
     this.#options = options;
     this.#deps = deps;
     this.metrics = gatewayMetrics(deps.metrics);
-    this.#places = new Semaphore(options.maxRequests, options.maxRequests);
-    this.#openPlaces = new Semaphore(options.maxRequests, options.maxRequests);
-    this.#endlessPlaces = new Semaphore(options.maxEndlessAnswers);
+    this.#permits = new Semaphore(options.maxRequests, options.maxRequests);
+    this.#publicPermits = new Semaphore(options.maxRequests, options.maxRequests);
+    this.#eventStreamPermits = new Semaphore(options.maxEventStreams);
   }
 
   /** Runs one request. `serve` responds to it, and never rejects. */
@@ -76,13 +76,12 @@ export class Exchanges {
     return this.#closing.signal;
   }
 
-  /** Answers that now run and have no end of their own. */
-  get endlessAnswers(): number {
-    return this.#endlessPlaces.held;
+  /** The number of open event streams. */
+  get openEventStreams(): number {
+    return this.#eventStreamPermits.held;
   }
 
-  /** Lets the answers end that have no end of their own. */
-  endEndlessAnswers(): void {
+  closeEventStreams(): void {
     this.#closing.abort(new CodedError("node_unavailable", "the node is stopping"));
   }
 
@@ -92,23 +91,23 @@ export class Exchanges {
   }
 
   /** Waits until a request that works on a repository may run. Errors: `limit_exceeded`, the signal's reason. */
-  takePlace({ signal }: Exchange): Promise<Disposable> {
-    return this.#places.acquire(signal);
+  acquirePermit({ signal }: Exchange): Promise<Disposable> {
+    return this.#permits.acquire(signal);
   }
 
   /**
-   * Waits until a request may run that everybody may send. It takes no place of git, which would have to wait for strangers who send slowly.
-   * Errors: `limit_exceeded`, the signal's reason.
+   * Acquires a permit for a route that needs no authorization. The permits are separate from git's, so that slow anonymous clients cannot
+   * block git. Errors: `limit_exceeded`, the signal's reason.
    */
-  takeOpenPlace({ signal }: Exchange): Promise<Disposable> {
-    return this.#openPlaces.acquire(signal);
+  acquirePublicPermit({ signal }: Exchange): Promise<Disposable> {
+    return this.#publicPermits.acquire(signal);
   }
 
-  /** Takes a place for an answer that has no end of its own. Errors: `limit_exceeded`. */
-  takeEndlessPlace(): Disposable {
-    const place = this.#endlessPlaces.tryAcquire();
-    if (place) return place;
-    const fields = { limit: this.#options.maxEndlessAnswers };
+  /** Acquires a permit for an event stream, without waiting. Errors: `limit_exceeded`. */
+  acquireEventStreamPermit(): Disposable {
+    const permit = this.#eventStreamPermits.tryAcquire();
+    if (permit) return permit;
+    const fields = { limit: this.#options.maxEventStreams };
     throw new CodedError("limit_exceeded", "too many open event streams on this node", fields, { retryAfterMs: 10_000 });
   }
 
@@ -119,16 +118,16 @@ export class Exchanges {
 
   /** Ends a request that failed: with an error response if that is still possible, else by closing the connection. Never rejects. */
   async fail(exchange: Exchange, error: unknown): Promise<void> {
-    const { response, signal, about, visitor } = exchange;
+    const { response, signal, labels, visitor } = exchange;
     const { logger } = this.#deps;
     const hasLeft = signal.aborted || CodedError.is(error, "cancelled");
     if (hasLeft || response.headersSent) {
-      logger[hasLeft ? "debug" : "error"]("an HTTP response was cut off", { error, ...about });
+      logger[hasLeft ? "debug" : "error"]("an HTTP response was cut off", { error, ...labels });
       response.destroy();
       return;
     }
-    const failure = httpError(error, about.relativePath ?? "", about.storageName, visitor);
-    if (failure.status === 500) logger.error("HTTP request failed", { error, ...about });
+    const failure = httpError(error, labels.relativePath ?? "", labels.storageName, visitor);
+    if (failure.status === 500) logger.error("HTTP request failed", { error, ...labels });
     try {
       await exchange.sendError(failure, error);
     } catch {
@@ -154,8 +153,8 @@ export class Exchanges {
         client.abort(new CodedError("deadline_exceeded", "client idle timeout"));
         response.destroy();
       },
-      headers: { ...neverCached, "Gitaly-Node": this.#options.nodeName, ...(lastOnConnection ? { Connection: "close" } : {}) },
-      about: { route: "none" },
+      headers: { ...noCacheHeaders, "Gitaly-Node": this.#options.nodeName, ...(lastOnConnection ? { Connection: "close" } : {}) },
+      labels: { route: "none" },
       sendError: ({ status, message, headers }) => sendText(exchange, status, message, headers),
     };
     response.on("close", () => {
@@ -165,8 +164,8 @@ export class Exchanges {
     this.metrics.inFlight.add(1);
     await serve(exchange);
     discardBody(request, { maxBytes: maxDiscardedBytes, timeoutMs: this.#options.idleTimeoutMs }, clock);
-    const { route, relativePath } = exchange.about;
-    const status = response.writableEnded ? (exchange.failedWith ?? response.statusCode) : 0;
+    const { route, relativePath } = exchange.labels;
+    const status = response.writableEnded ? (exchange.errorStatus ?? response.statusCode) : 0;
     const seconds = (clock.monotonic() - startedMs) / 1000;
     this.metrics.inFlight.add(-1);
     this.metrics.requests.add(1, { route, status });

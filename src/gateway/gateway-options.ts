@@ -1,13 +1,13 @@
 import type { FastifyInstance } from "fastify";
 import type { HttpAccess } from "../access/index.ts";
-import type { Clock, Late, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
-import type { LargeFileService } from "../lfs/index.ts";
+import type { Clock, LateInit, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
+import type { LfsService } from "../lfs/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
 import type { Pipeline } from "../policy/index.ts";
 import type { SmartHttp } from "../repository/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
-import type { Part, WebSite } from "../web/index.ts";
+import type { ByteRange, WebSite } from "../web/index.ts";
 
 export interface GatewayOptions {
   /** The value of the response header `Gitaly-Node`. */
@@ -17,23 +17,23 @@ export interface GatewayOptions {
   /** The URL that others reach this node by, if one is configured. */
   readonly advertisedUrl: string | undefined;
   /**
-   * How requests get to an owner of the repository. `redirect` sends anonymous clients there, and passes other requests on, because git forgets a
-   * redirect that follows a 401. `relay` passes all of them on.
+   * How requests reach an owner of the repository. `redirect` redirects anonymous clients and relays other requests, because git forgets a
+   * redirect that follows a 401. `relay` relays all of them.
    */
   readonly http: "redirect" | "relay";
   /** Whether `/metrics` is served here. */
   readonly metricsRoute: boolean;
   /** The connection is closed if the client neither sends nor reads a byte for this long. */
   readonly idleTimeoutMs: number;
-  /** Largest size of a compressed request body after it is inflated. */
+  /** Maximum inflated size of a compressed request body. */
   readonly maxInflatedBytes: number;
-  /** Git requests that run at once. As many again may wait; further ones are refused. */
+  /** Maximum concurrent git requests. The same number may queue; further ones are rejected. */
   readonly maxRequests: number;
-  /** Answers without an end that run at once, such as those that keep a page up to date. Further ones are refused. */
-  readonly maxEndlessAnswers: number;
-  /** Largest size of a request's first line and headers together. */
+  /** Maximum concurrent event streams, such as a page's live updates. Further ones are rejected. */
+  readonly maxEventStreams: number;
+  /** Maximum size of the request line and headers together. */
   readonly maxHeaderBytes: number;
-  /** A connection without a request is closed after this time. Git keeps one open while it packs objects. */
+  /** An idle connection is closed after this time. Git keeps one open while it packs objects. */
   readonly keepAliveTimeoutMs: number;
 }
 
@@ -44,7 +44,7 @@ export const defaultGatewayOptions: Omit<GatewayOptions, "nodeName" | "storageNa
   idleTimeoutMs: 120_000,
   maxInflatedBytes: 1024 ** 3,
   maxRequests: 512,
-  maxEndlessAnswers: 64,
+  maxEventStreams: 64,
   maxHeaderBytes: 16 * 1024,
   keepAliveTimeoutMs: 75_000,
 };
@@ -52,7 +52,7 @@ export const defaultGatewayOptions: Omit<GatewayOptions, "nodeName" | "storageNa
 /** A file in a store. */
 export interface StoredFile {
   readonly sizeBytes: number;
-  read(part: Part): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
+  read(range: ByteRange): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
 }
 
 export interface GatewayDeps {
@@ -61,14 +61,14 @@ export interface GatewayDeps {
   /** What the JSON bodies of LFS draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
   readonly smartHttp: SmartHttp;
-  readonly largeFiles: Pick<Late<LargeFileService>, "value">;
+  readonly lfs: Pick<LateInit<LfsService>, "value">;
   /**
-   * Opens an object of the store for a client that shows a signed URL. Undefined if the node gives out none. Errors: `permission_denied`,
+   * Opens a stored object for a client with a signed URL. Undefined if the node issues no signed URLs. Errors: `permission_denied`,
    * `not_found`.
    */
   readonly openObject?: (path: string, query: URLSearchParams, signal: AbortSignal) => Promise<StoredFile>;
   readonly view: () => MemberView;
-  /** How this node meets others over TLS. Default: it trusts whom the system trusts, and has no certificate. */
+  /** TLS settings for connections to other nodes. Default: the system's CAs, and no client certificate. */
   readonly tls?: () => ClientTls;
   /** Where the repository is served. */
   readonly placementOf: (path: string) => Placement;
@@ -76,17 +76,17 @@ export interface GatewayDeps {
   readonly spread?: ReadSpread | undefined;
   readonly ready: () => { readonly ready: boolean; readonly reason: string };
   /**
-   * Returns the consistency token for a client that has pushed to `name`. `given` are the tokens that the client sent. Undefined if the node
-   * issues none, which is the default.
+   * Returns the consistency token for a client that has pushed to `name`. `clientTokens` are the tokens that the client sent. Undefined if
+   * the node issues none, which is the default.
    */
-  readonly consistency?: (name: RepositoryName, given: readonly string[], signal: AbortSignal) => Promise<string | undefined>;
+  readonly consistency?: (name: RepositoryName, clientTokens: readonly string[], signal: AbortSignal) => Promise<string | undefined>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** Follows requests. Undefined while nobody wants traces. */
+  /** Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
-  /** Pages and APIs. The first one that has a request's address answers it. Default: none. */
+  /** Pages and APIs. The first one with a matching route serves the request. Default: none. */
   readonly sites?: readonly WebSite[];
-  /** Adds routes of other parts. A route whose path ends like a request of git is never reached. */
+  /** Registers additional routes. A route whose path ends like a git request is never reached. */
   readonly extraRoutes?: (app: FastifyInstance) => void | Promise<void>;
 }

@@ -8,10 +8,10 @@ export interface Gateway extends AsyncDisposable {
   listenForTls(at: ListenerAddress, tls: NodeTls): Promise<ListenerAddress>;
   /** Undefined while the listener accepts no connections. */
   readonly address: ListenerAddress | undefined;
-  /** Requests that have not ended yet, without those whose answers have no end. */
+  /** Requests in flight, excluding event streams. */
   readonly runningRequests: number;
-  /** Stops accepting connections and resolves when all requests have ended. Cuts off those that still run when `signal` aborts. */
+  /** Stops accepting connections and resolves when all requests have finished. Aborts the remaining ones when `signal` aborts. */
   close(signal: AbortSignal): Promise<void>;
-  /** Cuts off all requests and closes the listener. */
+  /** Aborts all requests and closes the listener. */
   destroy(): Promise<void>;
 }

@@ -9,7 +9,7 @@ import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import type { HttpError } from "./http-error.ts";
 import { protocolVersion } from "./protocol-version.ts";
 import { parseRepositoryUrl, type RepositoryUrl } from "./repository-url.ts";
-import { type SendOptions, sendAnswer } from "./send-answer.ts";
+import { type SendOptions, sendResponse } from "./send-answer.ts";
 import { sendText } from "./send-text.ts";
 
 const advertisementPolicies: Readonly<Record<GitService, RoutePolicy>> = {
@@ -21,7 +21,7 @@ const transferPolicies: Readonly<Record<GitService, RoutePolicy>> = {
   "git-receive-pack": writePolicy("SmartHTTPService/PostReceivePack"),
 };
 
-/** Serves the requests of git over HTTP, or lets an owner of the repository do so. */
+/** Serves git's smart HTTP requests, or forwards them to an owner of the repository. */
 export class GitHandler {
   readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
@@ -43,9 +43,9 @@ export class GitHandler {
     if (!url) throw new CodedError("not_found", "not found");
     const { route, redirected } = url;
     const { request } = exchange;
-    exchange.about = { route, relativePath: url.path, storageName: url.storageName };
+    exchange.labels = { route, relativePath: url.path, storageName: url.storageName };
     if (route !== "info/refs") exchange.sendError = (failure) => sendGitError(route, failure, exchange);
-    // HTTP/1.0 has no trailers, so the push would end with an error although it counts.
+    // HTTP/1.0 has no trailers, so the push would end with an error although it was applied.
     if (request.httpVersion === "1.0") delete request.headers[consistencyHeader.toLowerCase()];
     const service = route === "info/refs" ? new URLSearchParams(url.query).get("service") : route;
     const access = service === "git-receive-pack" ? "write" : "read";
@@ -58,7 +58,7 @@ export class GitHandler {
     const isAdvertisement = route === "info/refs";
     const tail = isAdvertisement ? `info/refs?service=${service}` : route;
     const forward = (repository: RepositoryName) =>
-      this.#forwarder.sendElsewhere({ access, repository, redirected }, tail, exchange, isAdvertisement);
+      this.#forwarder.forward({ access, repository, redirected }, tail, exchange, isAdvertisement);
     const policy = (isAdvertisement ? advertisementPolicies : transferPolicies)[service];
     await this.#admission.run(policy, { ...named, forward }, exchange, async ({ repository, ...context }) => {
       const { smartHttp } = this.#deps;
@@ -73,12 +73,12 @@ export class GitHandler {
     });
   }
 
-  /** The catalog lists a push only after the response. The trailer has a token with which the client sees its push there. */
+  /** The catalog is updated only after the response. The trailer carries a token that gives the client read-your-writes there. */
   #trailers(name: RepositoryName, { request, signal }: Exchange): SendOptions["trailers"] {
     const { consistency } = this.#deps;
-    const given = request.headers[consistencyHeader.toLowerCase()];
-    if (!consistency || given === undefined) return undefined;
-    const tokens = commaList(String(given));
+    const header = request.headers[consistencyHeader.toLowerCase()];
+    if (!consistency || header === undefined) return undefined;
+    const tokens = commaList(String(header));
     return async () => {
       const token = await consistency(name, tokens, signal);
       return token === undefined ? {} : { [consistencyHeader]: token };
@@ -94,7 +94,7 @@ export class GitHandler {
     const { response, signal, onIdle } = exchange;
     const headers = { ...exchange.headers, "Content-Type": contentType, ...(trailers && { Trailer: consistencyHeader }) };
     const options = { idleTimeoutMs: this.#options.idleTimeoutMs, onIdle, signal, ...(trailers && { trailers }) };
-    this.#exchanges.metrics.sentBytes.add(await sendAnswer(response, headers, chunks, options, this.#deps.clock));
+    this.#exchanges.metrics.sentBytes.add(await sendResponse(response, headers, chunks, options, this.#deps.clock));
   }
 }
 
@@ -116,7 +116,7 @@ function problemWith(
 function sendGitError(service: GitService, { status, code, message, headers }: HttpError, exchange: Exchange): void {
   const isDamage = code === "corrupt" || code === "artifact_missing";
   if (((code === "limit_exceeded" && status !== 503) || isDamage) && exchange.visitor) {
-    exchange.failedWith = status;
+    exchange.errorStatus = status;
     exchange.response.writeHead(200, { ...exchange.headers, ...headers, "Content-Type": `application/x-${service}-result` });
     exchange.response.end(refusal(service, message));
   } else sendText(exchange, status, message, headers);

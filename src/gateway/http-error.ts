@@ -1,5 +1,5 @@
-import type { Visitor } from "../access/index.ts";
-import { type Code, CodedError, otherRepository, shellWord } from "../base/index.ts";
+import type { Principal } from "../access/index.ts";
+import { type Code, CodedError, shellQuote, wrongRepositoryError } from "../base/index.ts";
 import { outOfMemory } from "../git/index.ts";
 
 /** The response to a request that fails before the first byte of its body is sent. */
@@ -29,18 +29,18 @@ const statusOf: Partial<Record<Code, number>> = {
   node_unavailable: 503,
 };
 
-/** Lets git ask for a user and a password, or take them from where it keeps them. */
+/** Makes git prompt for credentials, or use its credential helper. */
 const challenge = { "WWW-Authenticate": 'Basic realm="gitaly", charset="UTF-8"' };
 
 /**
- * Converts an error to a response. Errors that are not meant for clients become "internal error". `storageName` is the
- * storage in the URL, if it names one. A `visitor` who may open one repository does not learn which other ones exist.
+ * Converts an error to a response. Errors that are not meant for clients become "internal error". `storageName` is the storage in the URL,
+ * if it names one. A `principal` scoped to one repository does not learn which others exist.
  */
-export function httpError(error: unknown, path: string, storageName?: string, visitor?: Visitor): HttpError {
+export function httpError(error: unknown, path: string, storageName?: string, principal?: Principal): HttpError {
   if (!CodedError.is(error)) return { status: 500, code: "internal", message: "internal error", headers: {} };
   const { code, message } = error;
   if (code === "repository_not_found") {
-    if (visitor?.repositoryId !== undefined) return httpError(otherRepository(), path);
+    if (principal?.repositoryId !== undefined) return httpError(wrongRepositoryError(), path);
     return { status: 404, code, message: notFound(path, storageName), headers: {} };
   }
   if (code === "unauthenticated") return { status: 401, code, message, headers: challenge };
@@ -50,9 +50,9 @@ export function httpError(error: unknown, path: string, storageName?: string, vi
     // If a retry cannot help, the request itself is too large.
     if (error.retryAfterMs === undefined) return { status: 413, code, message, headers: {} };
     const busy = error.fields["busy"] === true;
-    // Limits for calls name what they count by. Their messages are Gitaly's, which say little to a person.
-    const counted = busy && error.fields["key"] !== undefined;
-    const explained = counted ? `too many requests like this one (${message}); try again in a moment` : message;
+    // Errors of per-method limits carry their limit key. Their messages are Gitaly's, which mean little to a user.
+    const isMethodLimit = busy && error.fields["key"] !== undefined;
+    const explained = isMethodLimit ? `too many requests like this one (${message}); try again in a moment` : message;
     return { status: busy ? 429 : 503, code, message: explained, headers: retryAfter(error.retryAfterMs) };
   }
   const status = statusOf[code];
@@ -65,6 +65,6 @@ function retryAfter(ms: number): Record<string, string> {
 }
 
 function notFound(path: string, storageName: string | undefined): string {
-  const storage = storageName === undefined ? "" : `--storage ${shellWord(storageName)} `;
-  return `repository not found; create it with: gitaly repo create ${storage}${shellWord(path)}`;
+  const storage = storageName === undefined ? "" : `--storage ${shellQuote(storageName)} `;
+  return `repository not found; create it with: gitaly repo create ${storage}${shellQuote(path)}`;
 }

@@ -3,12 +3,12 @@ import { Agent as HttpsAgent, request as requestHttps } from "node:https";
 import type { SecureContext } from "node:tls";
 import { type ClientTls, secureContextOf } from "../network/index.ts";
 
-/** A request that an owner of a repository has taken. */
+/** A request that an owner of the repository has accepted. */
 export interface OwnerCall {
-  /** Its body is to be written. */
+  /** The caller writes its body. */
   readonly request: ClientRequest;
-  /** Rejects if the owner goes away. */
-  readonly answer: Promise<IncomingMessage>;
+  /** Rejects if the connection to the owner is lost. */
+  readonly response: Promise<IncomingMessage>;
 }
 
 interface OwnerRequest {
@@ -16,11 +16,11 @@ interface OwnerRequest {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-const connections = { keepAlive: true, maxFreeSockets: 64 };
+const agentOptions = { keepAlive: true, maxFreeSockets: 64 };
 
-/** The connections to other nodes. They are kept for further requests. */
+/** Keep-alive connections to other nodes. */
 export class OwnerConnections implements Disposable {
-  readonly #http = new HttpAgent(connections);
+  readonly #http = new HttpAgent(agentOptions);
   readonly #tls: () => ClientTls;
   #https: { readonly secureContext: SecureContext; readonly agent: HttpsAgent } | undefined;
 
@@ -30,31 +30,31 @@ export class OwnerConnections implements Disposable {
   }
 
   /**
-   * Offers a request to the node at `url`. Undefined if that node cannot be reached, refuses the request's head, or says nothing until `signal`
-   * aborts. Nothing of the body was sent then.
+   * Sends the request headers to the node at `url` and waits for 100 Continue. Undefined if that node is unreachable, rejects the request,
+   * or does not respond before `signal` aborts. None of the body was sent then.
    */
   async offer(url: string, { method, headers }: OwnerRequest, signal: AbortSignal): Promise<OwnerCall | undefined> {
     const options = { method, headers: { ...headers, Expect: "100-continue" } };
     const request = url.startsWith("https:")
       ? requestHttps(url, { ...options, agent: this.#agentForTls() })
       : requestHttp(url, { ...options, agent: this.#http });
-    const answer = new Promise<IncomingMessage>((resolve, reject) => {
+    const response = new Promise<IncomingMessage>((resolve, reject) => {
       request.once("response", resolve);
       request.on("error", reject);
     });
-    const giveUp = () => request.destroy();
-    signal.addEventListener("abort", giveUp, { once: true });
-    const isTaken = await new Promise<boolean>((resolve) => {
-      // The answer may come with it, so nothing may run in between.
+    const abort = () => request.destroy();
+    signal.addEventListener("abort", abort, { once: true });
+    const isAccepted = await new Promise<boolean>((resolve) => {
+      // The response may arrive together with the 100 Continue, so nothing may run in between.
       request.once("continue", () => resolve(true));
-      answer.then(
+      response.then(
         () => resolve(false),
         () => resolve(false),
       );
-      if (signal.aborted) giveUp();
+      if (signal.aborted) abort();
     });
-    signal.removeEventListener("abort", giveUp);
-    if (isTaken) return { request, answer };
+    signal.removeEventListener("abort", abort);
+    if (isAccepted) return { request, response };
     request.destroy();
     return undefined;
   }
@@ -62,8 +62,8 @@ export class OwnerConnections implements Disposable {
   #agentForTls(): HttpsAgent {
     const secureContext = secureContextOf(this.#tls());
     if (this.#https?.secureContext !== secureContext) {
-      // The owners close the connections of the agent before, once nobody uses them.
-      this.#https = { secureContext, agent: new HttpsAgent({ ...connections, secureContext }) };
+      // The owners close the previous agent's connections once they are idle.
+      this.#https = { secureContext, agent: new HttpsAgent({ ...agentOptions, secureContext }) };
     }
     return this.#https.agent;
   }

@@ -1,26 +1,25 @@
 import type { Placement, RepositoryName } from "../base/index.ts";
 import { decide, type MemberView, type ReadSpread } from "../routing/index.ts";
 
-/** The properties of a request that its owners depend on. */
-export interface OwnedRequest {
+/** The properties of a request that routing depends on. */
+export interface RoutingRequest {
   readonly name: RepositoryName;
   /** Another node sent the request here. */
   readonly redirected: boolean;
   readonly kind: "read" | "write";
   readonly placement: Placement;
-  /** Whether an owner may send the request to another one, if many requests read the repository at once. */
+  /** Whether an owner may redirect the request to another one, to spread the reads of a hot repository. */
   readonly mayMove: boolean;
 }
 
 /** A node that owns a repository and is ready. */
 export interface Owner {
   readonly name: string;
-  /** What the URLs on it begin with. */
   readonly baseUrl: string;
 }
 
 /** The nodes that should serve a request instead of this one, in order of preference. Empty if this node serves it. */
-export function ownersElsewhere(view: MemberView, request: OwnedRequest, spread?: ReadSpread): readonly Owner[] {
+export function remoteOwners(view: MemberView, request: RoutingRequest, spread?: ReadSpread): readonly Owner[] {
   const { name, redirected, kind, placement, mayMove } = request;
   if (redirected) return [];
   const intent = { kind, placement, aware: true, hops: 0, knownOwners: mayMove ? undefined : Number.POSITIVE_INFINITY };

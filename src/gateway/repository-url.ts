@@ -5,17 +5,17 @@ import { encodeRepositoryPath } from "../web/index.ts";
 type GitRoute = "info/refs" | "git-upload-pack" | "git-receive-pack";
 
 /** The repository that a URL names. */
-export interface RepositoryPlace {
+export interface RepositoryLocator {
   /** Undefined if the URL names no storage, which means the node's default one. */
   readonly storageName: string | undefined;
-  /** Checked relative path of the repository. */
+  /** The validated relative path of the repository. */
   readonly path: string;
   /** Whether another node redirected the client here. This node then serves the request even if it is no owner. */
   readonly redirected: boolean;
 }
 
 /** The parts of a URL with which git addresses a repository. */
-export interface RepositoryUrl extends RepositoryPlace {
+export interface RepositoryUrl extends RepositoryLocator {
   readonly route: GitRoute;
   /** The text after `?`, not decoded. */
   readonly query: string;
@@ -25,29 +25,29 @@ const routes: readonly GitRoute[] = ["info/refs", "git-upload-pack", "git-receiv
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /**
- * The start of the path in a redirect's URL. It ends the chain of redirects. It is a part of the path, because git keeps the path for its
- * later requests and refuses a redirect with another query. If a repository's own path starts like this, its URL needs the mark before the
- * path, or a percent-encoded first character.
+ * The path prefix of a redirect's URL. It ends the redirect chain. It is part of the path because git keeps the path for its later requests
+ * and rejects a redirect with a different query. If a repository's own path starts like this, its URL needs the prefix before the path, or
+ * a percent-encoded first character.
  */
-const redirectMark = "-/hop/1/";
+const redirectPrefix = "-/hop/1/";
 
 /**
- * What may stand before the path of a repository: the mark of a redirect, and the name of a storage. Behind the mark, a URL may carry the trace of
- * the request: git sends no headers of ours, but keeps the path for all its later requests.
+ * The optional prefixes of a repository path: the redirect prefix and a storage name. The redirect prefix may be followed by the request's
+ * trace context: git sends none of our headers, but keeps the path for all its later requests.
  */
-const marks = /^(-\/hop\/1\/(?:-\/trace\/([0-9a-f-]{55})\/)?)?(?:-\/storage\/([^/]+)\/(?=.))?/;
+const prefixPattern = /^(-\/hop\/1\/(?:-\/trace\/([0-9a-f-]{55})\/)?)?(?:-\/storage\/([^/]+)\/(?=.))?/;
 
 /** Parses a raw request target. Undefined if it is not a request of git. Errors: `invalid_path`. */
 export function parseRepositoryUrl(target: string): RepositoryUrl | undefined {
   const { rawPath, query } = splitTarget(target);
   const route = routes.find((candidate) => rawPath.endsWith(`/${candidate}`));
   if (route === undefined || !rawPath.startsWith("/")) return undefined;
-  return { route, query, ...parsePlace(rawPath.slice(1, Math.max(1, rawPath.length - route.length - 1))) };
+  return { route, query, ...parseLocator(rawPath.slice(1, Math.max(1, rawPath.length - route.length - 1))) };
 }
 
 /** Parses the part of a raw path that names the repository, without the slashes around it. As in git, one more at its end is ignored. Errors: `invalid_path`. */
-export function parsePlace(rest: string): RepositoryPlace {
-  const [before = "", redirect, , storage] = marks.exec(rest) ?? [];
+export function parseLocator(rest: string): RepositoryLocator {
+  const [before = "", redirect, , storage] = prefixPattern.exec(rest) ?? [];
   return {
     storageName: storage === undefined ? undefined : decode(storage),
     path: checkRelativePath(decode(rest.slice(before.length).replace(/\/$/, ""))),
@@ -55,23 +55,23 @@ export function parsePlace(rest: string): RepositoryPlace {
   };
 }
 
-/** The length of what stands before the path of the repository in `rest`, which is that of `parsePlace`. */
-export function lengthOfMarks(rest: string): number {
-  return marks.exec(rest)?.[0].length ?? 0;
+/** The length of the prefixes before the repository path in `rest`, as passed to `parseLocator`. */
+export function prefixLength(rest: string): number {
+  return prefixPattern.exec(rest)?.[0].length ?? 0;
 }
 
 /**
- * The URL of a repository on the node at `baseUrl`, which then serves the request itself. `tail` is what follows the repository, for example
- * `git-upload-pack`. The node goes on with the trace of `traceparent` if that is recorded.
+ * The URL of a repository on the node at `baseUrl`, which then serves the request itself. `tail` is what follows the repository, for
+ * example `git-upload-pack`. That node continues the trace of `traceparent` if it is sampled.
  */
 export function ownerUrl(baseUrl: string, path: string, tail: string, traceparent?: string): string {
   const trace = traceparent?.endsWith("-01") ? `-/trace/${traceparent}/` : "";
-  return `${baseUrl.replace(/\/+$/, "")}/${redirectMark}${trace}${encodeRepositoryPath(path)}/${tail}`;
+  return `${baseUrl.replace(/\/+$/, "")}/${redirectPrefix}${trace}${encodeRepositoryPath(path)}/${tail}`;
 }
 
 /** The trace that a redirect's URL carries, as `traceparent`; undefined if it carries none. */
 export function traceInUrl(target: string): string | undefined {
-  return marks.exec(splitTarget(target).rawPath.slice(1))?.[2];
+  return prefixPattern.exec(splitTarget(target).rawPath.slice(1))?.[2];
 }
 
 /** The URL of a storage on the node at `baseUrl`. The path of a repository follows it after a slash. */

@@ -6,7 +6,7 @@ import { type Clock, CodedError, errnoOf } from "../base/index.ts";
 export interface RequestBodyOptions {
   /** `onIdle` is called if the client sends nothing for this long. */
   readonly idleTimeoutMs: number;
-  /** Largest size of a compressed body after it is inflated. */
+  /** Maximum inflated size of a compressed body. */
   readonly maxInflatedBytes: number;
   readonly onIdle: () => void;
 }
@@ -17,12 +17,12 @@ export interface RequestBodyOptions {
  */
 export function requestBody(request: IncomingMessage, options: RequestBodyOptions, clock: Clock): AsyncIterable<Uint8Array> {
   const encoding = (request.headers["content-encoding"] ?? "identity").trim().toLowerCase();
-  if (encoding === "identity") return watched(request, options, clock);
+  if (encoding === "identity") return withIdleTimeout(request, options, clock);
   if (encoding === "gzip" || encoding === "x-gzip") return inflated(request, options, clock);
   throw new CodedError("invalid_argument", "content encoding is not gzip", { encoding: encoding.slice(0, 100) });
 }
 
-async function* watched(stream: Readable, options: RequestBodyOptions, clock: Clock): AsyncGenerator<Uint8Array> {
+async function* withIdleTimeout(stream: Readable, options: RequestBodyOptions, clock: Clock): AsyncGenerator<Uint8Array> {
   const chunks = stream.iterator({ destroyOnReturn: false });
   try {
     for (;;) {
@@ -42,7 +42,7 @@ async function* inflated(request: IncomingMessage, options: RequestBodyOptions, 
   const feeding = pipeline(request.iterator({ destroyOnReturn: false }), gunzip, () => {});
   let inflatedBytes = 0;
   try {
-    for await (const chunk of watched(feeding, options, clock)) {
+    for await (const chunk of withIdleTimeout(feeding, options, clock)) {
       inflatedBytes += chunk.length;
       if (inflatedBytes > options.maxInflatedBytes) {
         throw new CodedError("limit_exceeded", `request body is too large once inflated: the limit is ${options.maxInflatedBytes} bytes`, {

@@ -13,22 +13,21 @@ export interface SendOptions {
 }
 
 /**
- * The body is written in small pieces, so that a client that reads slowly does not look idle. Each piece costs about the same, so they grow while
- * the client takes them quickly.
+ * The body is written in small pieces, so that a slow reader does not look idle. The cost per write is about constant, so the pieces grow
+ * while the client reads quickly.
  */
 const minPieceBytes = 65_536;
 const maxPieceBytes = 1_048_576;
-/** A piece was quick if it took less than this part of the idle timeout. Busy machines delay clients for some hundred milliseconds. */
-const quickShare = 1 / 40;
+/** A write is fast if it takes less than this fraction of the idle timeout. Busy machines delay clients by several hundred milliseconds. */
+const fastWriteFraction = 1 / 40;
 
 /**
- * Sends `chunks` as the response's body, as fast as the client reads. The headers are sent with the first chunk, so that
- * an earlier error can still become a status. After a later error, the caller must cut off the response, so that it does
- * not look complete.
+ * Streams `chunks` as the response body, with backpressure. The headers are sent with the first chunk, so that an earlier error can still
+ * set the status. After a later error, the caller must destroy the response, so that it does not look complete.
  *
  * @returns the number of bytes sent.
  */
-export async function sendAnswer(
+export async function sendResponse(
   response: ServerResponse,
   headers: Readonly<Record<string, string>>,
   chunks: AsyncIterable<Uint8Array>,
@@ -46,9 +45,9 @@ export async function sendAnswer(
       for (let at = 0; at < next.value.length; ) {
         const piece = next.value.subarray(at, at + pieceBytes);
         const startedMs = clock.monotonic();
-        if (!response.write(piece)) await heard(response, "drain", options, clock);
-        const isQuick = clock.monotonic() - startedMs < options.idleTimeoutMs * quickShare;
-        pieceBytes = isQuick ? Math.min(pieceBytes * 2, maxPieceBytes) : minPieceBytes;
+        if (!response.write(piece)) await waitForEvent(response, "drain", options, clock);
+        const isFast = clock.monotonic() - startedMs < options.idleTimeoutMs * fastWriteFraction;
+        pieceBytes = isFast ? Math.min(pieceBytes * 2, maxPieceBytes) : minPieceBytes;
         at += piece.length;
         sentBytes += piece.length;
       }
@@ -62,11 +61,11 @@ export async function sendAnswer(
   if (trailers) response.addTrailers(trailers);
   response.end();
   // No other timer watches the client while it reads the last pieces.
-  if (!response.writableFinished) await heard(response, "finish", options, clock);
+  if (!response.writableFinished) await waitForEvent(response, "finish", options, clock);
   return sentBytes;
 }
 
-async function heard(response: ServerResponse, event: "drain" | "finish", options: SendOptions, clock: Clock): Promise<void> {
+async function waitForEvent(response: ServerResponse, event: "drain" | "finish", options: SendOptions, clock: Clock): Promise<void> {
   using _timer = clock.timer(options.idleTimeoutMs, options.onIdle);
   let onEvent = () => {};
   try {

@@ -1,12 +1,12 @@
 import { type Clock, CodedError } from "../base/index.ts";
-import { readRange } from "../web/index.ts";
+import { parseRange } from "../web/index.ts";
 import type { Exchange } from "./exchanges.ts";
 import type { StoredFile } from "./gateway-options.ts";
-import { sendAnswer } from "./send-answer.ts";
+import { sendResponse } from "./send-answer.ts";
 
 /**
- * Sends a file, or the part of it that the request's `Range` header names. `etag` identifies the content. Resolves with the number of bytes sent.
- * Sends nothing and resolves with undefined if the file ends before the range begins.
+ * Sends a file, or the range that the request's `Range` header names. `etag` identifies the content. Resolves with the number of bytes
+ * sent. Sends nothing and resolves with undefined if the range is unsatisfiable.
  */
 export async function sendFile(
   { request, response, headers, signal, onIdle }: Exchange,
@@ -15,10 +15,10 @@ export async function sendFile(
   idleTimeoutMs: number,
   clock: Clock,
 ): Promise<number | undefined> {
-  const range = readRange(request.headers.range, sizeBytes);
+  const range = parseRange(request.headers.range, sizeBytes);
   if (range === "outside") return undefined;
   const { from, to } = range ?? { from: 0, to: sizeBytes };
-  const all = {
+  const responseHeaders = {
     ...headers,
     "Content-Type": "application/octet-stream",
     "X-Content-Type-Options": "nosniff",
@@ -29,16 +29,16 @@ export async function sendFile(
   };
   await using stream = sizeBytes === 0 ? undefined : await read({ from, to });
   const options = { status: range ? 206 : 200, idleTimeoutMs, onIdle, signal };
-  return await sendAnswer(response, all, whole(stream?.body ?? [], to - from), options, clock);
+  return await sendResponse(response, responseHeaders, checkLength(stream?.body ?? [], to - from), options, clock);
 }
 
-/** The header of an answer to a range that begins after the end of the file. */
-export function outsideOf(sizeBytes: number): Readonly<Record<string, string>> {
+/** The `Content-Range` header of a 416 response. */
+export function unsatisfiedRangeHeader(sizeBytes: number): Readonly<Record<string, string>> {
   return { "Content-Range": `bytes */${sizeBytes}` };
 }
 
-/** Fails if the chunks have another length together, so that the client does not take a part for the whole. */
-async function* whole(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, expectedBytes: number): AsyncGenerator<Uint8Array> {
+/** Throws if the total length differs, so that the client does not mistake a truncated body for a complete one. */
+async function* checkLength(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, expectedBytes: number): AsyncGenerator<Uint8Array> {
   let sentBytes = 0;
   for await (const chunk of chunks) {
     sentBytes += chunk.length;

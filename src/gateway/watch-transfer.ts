@@ -3,34 +3,34 @@ import type { Socket } from "node:net";
 import type { Clock } from "../base/index.ts";
 import type { Exchange } from "./exchanges.ts";
 
-/** How often a transfer is looked at. A timer for each piece would cost more than the piece. */
-const lookAgainMs = 5000;
+/** How often a transfer's progress is polled. A timer per chunk would cost more than the chunk. */
+const pollIntervalMs = 5000;
 
 /**
- * Watches a request that is passed on to another node. Calls `onIdle` of the exchange if the client neither sends nor reads for `idleTimeoutMs`
- * although it could, and `onStill` each time when nothing has moved: a machine that loses its power does not close its connections.
+ * Watches a relayed request. Calls the exchange's `onIdle` if the client neither sends nor reads for `idleTimeoutMs` although it could, and
+ * `onStall` after each poll without progress: a machine that loses power does not close its connections.
  */
 export function watchTransfer(
   { request, response, onIdle }: Exchange,
-  passedOn: ClientRequest,
+  relayed: ClientRequest,
   idleTimeoutMs: number,
   clock: Clock,
-  onStill: () => void,
+  onStall: () => void,
 ): Disposable {
-  let movedBytes = -1;
-  let stillMs = 0;
+  let transferredBytes = -1;
+  let stalledMs = 0;
   let timer: Disposable;
-  const look = () => {
-    timer = clock.timer(lookAgainMs, look);
-    const bytes = bytesOn(request.socket) + bytesOn(passedOn.socket);
-    stillMs = bytes === movedBytes ? stillMs + lookAgainMs : 0;
-    movedBytes = bytes;
-    if (stillMs === 0) return;
-    const isClientsTurn = response.writableLength > 0 || !(request.complete || passedOn.writableNeedDrain);
-    if (isClientsTurn && stillMs >= idleTimeoutMs) onIdle();
-    else onStill();
+  const poll = () => {
+    timer = clock.timer(pollIntervalMs, poll);
+    const bytes = bytesOn(request.socket) + bytesOn(relayed.socket);
+    stalledMs = bytes === transferredBytes ? stalledMs + pollIntervalMs : 0;
+    transferredBytes = bytes;
+    if (stalledMs === 0) return;
+    const isWaitingForClient = response.writableLength > 0 || !(request.complete || relayed.writableNeedDrain);
+    if (isWaitingForClient && stalledMs >= idleTimeoutMs) onIdle();
+    else onStall();
   };
-  look();
+  poll();
   return { [Symbol.dispose]: () => timer[Symbol.dispose]() };
 }
 

@@ -1,28 +1,28 @@
-import { CodedError, type KnownRepository, otherRepository } from "../base/index.ts";
+import { CodedError, type KnownRepository, wrongRepositoryError } from "../base/index.ts";
 import { type AdmittedRequest, gitNames } from "../policy/index.ts";
-import type { WebAnswer, WebRequest, WebRoute, WebSite } from "../web/index.ts";
+import type { WebRequest, WebResponse, WebRoute, WebSite } from "../web/index.ts";
 import type { Admission, HttpTarget } from "./admission.ts";
 import { clientBaseUrl } from "./client-url.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
-import { sendAnswer } from "./send-answer.ts";
+import { sendResponse } from "./send-answer.ts";
 import { parseCloneUrl, parseWebUrl, type WebUrl } from "./web-url.ts";
 
-interface Found {
+interface RouteMatch {
   readonly site: WebSite;
   readonly route: WebRoute;
 }
 
-/** A site's answers have these headers unless it sets them itself: a browser runs nothing of them and loads nothing for them. */
-const carefulHeaders = {
+/** Default headers of a site's responses: browsers run no scripts and load no subresources for them. */
+const securityHeaders = {
   "Content-Security-Policy": "default-src 'none'; frame-ancestors 'none'",
   "Cross-Origin-Resource-Policy": "same-origin",
   "Referrer-Policy": "same-origin",
   "X-Content-Type-Options": "nosniff",
 };
 
-/** Serves pages and the JSON API, or lets an owner of the repository do so. */
+/** Serves pages and the JSON API, or forwards the request to an owner of the repository. */
 export class WebHandler {
   readonly #options: GatewayOptions;
   readonly #deps: GatewayDeps;
@@ -39,8 +39,8 @@ export class WebHandler {
   }
 
   /** Whether a site has a route for a request. */
-  has(method: string, { path, place }: WebUrl): boolean {
-    return this.#find(method, path, place !== undefined) !== undefined;
+  has(method: string, { path, locator }: WebUrl): boolean {
+    return this.#find(method, path, locator !== undefined) !== undefined;
   }
 
   /** Serves one request whose raw target is `target`. */
@@ -49,58 +49,61 @@ export class WebHandler {
     let site = this.#deps.sites?.at(-1);
     let about: Pick<WebRequest, "repository" | "path"> = { repository: undefined, path: "" };
     exchange.sendError = async (failure) => {
-      const answer = (await site?.explain(failure, { ...about, headers })) ?? { body: `${failure.message}\n` };
+      const answer = (await site?.errorResponse(failure, { ...about, headers })) ?? { body: `${failure.message}\n` };
       await this.#send({ ...answer, status: failure.status, headers: { ...answer.headers, ...failure.headers } }, exchange);
     };
     const url = parseWebUrl(target) ?? parseCloneUrl(target);
-    const found = url && this.#find(method, url.path, url.place !== undefined);
+    const found = url && this.#find(method, url.path, url.locator !== undefined);
     if (!url || !found) throw new CodedError("not_found", "not found");
-    const { place, path, query } = url;
+    const { locator, path, query } = url;
     const { route } = found;
     site = found.site;
-    about = { repository: place && this.#admission.nameOf(place), path };
-    exchange.about = { route: route.endless ? "news" : "web", ...(place && { relativePath: place.path, storageName: place.storageName }) };
+    about = { repository: locator && this.#admission.nameOf(locator), path };
+    exchange.labels = {
+      route: route.isEventStream ? "news" : "web",
+      ...(locator && { relativePath: locator.path, storageName: locator.storageName }),
+    };
     const named: HttpTarget = {
       names: about.repository ? gitNames(about.repository) : [],
-      action: place ? `${method} /-/${path.split("/")[0]}` : `${method} ${path === "" ? "/" : `/-/${path}`}`,
+      action: locator ? `${method} /-/${path.split("/")[0]}` : `${method} ${path === "" ? "/" : `/-/${path}`}`,
       forward: (repository) => {
         const operation = {
           access: route.policy.access === "write" ? "write" : "read",
           repository,
-          redirected: place?.redirected ?? false,
+          redirected: locator?.redirected ?? false,
         } as const;
-        return this.#forwarder.sendElsewhere(
+        return this.#forwarder.forward(
           operation,
           `-/${path}${query === "" ? "" : `?${query}`}`,
           exchange,
           method === "GET" || method === "HEAD",
         );
       },
-      acquirePermit: () => this.#placeFor(route, exchange),
+      acquirePermit: () => this.#acquirePermit(route, exchange),
     };
     await this.#admission.run(route.policy, named, exchange, async (admitted) => {
       await this.#send(await route.serve(this.#requestOf(url, admitted, exchange)), exchange);
     });
   }
 
-  #find(method: string, path: string, ofRepository: boolean): Found | undefined {
+  #find(method: string, path: string, hasRepository: boolean): RouteMatch | undefined {
     for (const site of this.#deps.sites ?? []) {
-      const route = site.find(method, path, ofRepository);
+      const route = site.find(method, path, hasRepository);
       if (route) return { site, route };
     }
     return undefined;
   }
 
-  async #placeFor({ endless, policy: { access } }: WebRoute, exchange: Exchange): Promise<Disposable> {
-    if (endless) return this.#exchanges.takeEndlessPlace();
-    return await (access === "anything" ? this.#exchanges.takeOpenPlace(exchange) : this.#exchanges.takePlace(exchange));
+  async #acquirePermit({ isEventStream, policy: { access } }: WebRoute, exchange: Exchange): Promise<Disposable> {
+    if (isEventStream) return this.#exchanges.acquireEventStreamPermit();
+    return await (access === "anything" ? this.#exchanges.acquirePublicPermit(exchange) : this.#exchanges.acquirePermit(exchange));
   }
 
   #requestOf(url: WebUrl, admitted: AdmittedRequest, exchange: Exchange): WebRequest {
     const { request, signal } = exchange;
     const authorize = async (access: "read" | "write", name: KnownRepository) => {
       const { repositoryId } = await this.#deps.access.admit(request, { access, repository: name }, signal);
-      if (repositoryId !== undefined && repositoryId !== name.id) throw otherRepository();
+      if (repositoryId !== undefined && repositoryId !== name.id) throw wrongRepositoryError();
     };
     return {
       ...admitted,
@@ -108,7 +111,7 @@ export class WebHandler {
       path: url.path,
       query: new URLSearchParams(url.query),
       headers: request.headers,
-      isGuarded: this.#deps.access.isGuarded,
+      requiresAuth: this.#deps.access.requiresAuth,
       baseUrl: clientBaseUrl(request, this.#options.advertisedUrl),
       closing: this.#exchanges.closing,
       body: () => this.#exchanges.body(exchange),
@@ -117,7 +120,7 @@ export class WebHandler {
         const named = { names: [name], action: admitted.caller.action ?? "", acquirePermit: () => undefined };
         return this.#admission.run(policy, named, exchange, async (context) => {
           if (context.repository?.id === undefined) return await work(context);
-          const error = otherRepository();
+          const error = wrongRepositoryError();
           context.onDenied(error);
           throw error;
         });
@@ -127,33 +130,33 @@ export class WebHandler {
           await authorize(access, name);
           return true;
         } catch (error) {
-          // Who shows no password sees what is open to everybody.
-          const isStranger = CodedError.is(error, "unauthenticated") && request.headers.authorization === undefined;
-          if (isStranger || CodedError.is(error, "permission_denied")) return false;
+          // Anonymous clients see only what is public.
+          const isAnonymous = CodedError.is(error, "unauthenticated") && request.headers.authorization === undefined;
+          if (isAnonymous || CodedError.is(error, "permission_denied")) return false;
           throw error;
         }
       },
     };
   }
 
-  async #send({ status = 200, headers = {}, body }: WebAnswer, exchange: Exchange): Promise<void> {
+  async #send({ status = 200, headers = {}, body }: WebResponse, exchange: Exchange): Promise<void> {
     const { request, response, signal, onIdle } = exchange;
-    const all = { ...exchange.headers, ...carefulHeaders, ...headers };
+    const responseHeaders = { ...exchange.headers, ...securityHeaders, ...headers };
     if (typeof body === "string" || body instanceof Uint8Array) {
       const bytes = typeof body === "string" ? Buffer.from(body) : body;
-      response.writeHead(status, { ...all, "Content-Length": String(bytes.length) });
+      response.writeHead(status, { ...responseHeaders, "Content-Length": String(bytes.length) });
       response.end(request.method === "HEAD" ? undefined : bytes);
       this.#exchanges.metrics.sentBytes.add(bytes.length);
       return;
     }
-    const chunks = request.method === "HEAD" ? noneOf(body) : body;
+    const chunks = request.method === "HEAD" ? discardChunks(body) : body;
     const options = { status, idleTimeoutMs: this.#options.idleTimeoutMs, onIdle, signal };
-    this.#exchanges.metrics.sentBytes.add(await sendAnswer(response, all, chunks, options, this.#deps.clock));
+    this.#exchanges.metrics.sentBytes.add(await sendResponse(response, responseHeaders, chunks, options, this.#deps.clock));
   }
 }
 
-/** Begins and ends the body, so that what it reads from is closed. */
-async function* noneOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** Starts and closes the body iterator, so that it releases its source. */
+async function* discardChunks(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for await (const chunk of body) {
     yield chunk.subarray(0, 0);
     return;

@@ -1,30 +1,30 @@
-import { lengthOfMarks, parsePlace, type RepositoryPlace, splitTarget } from "./repository-url.ts";
+import { parseLocator, prefixLength, type RepositoryLocator, splitTarget } from "./repository-url.ts";
 
 /** The parts of a URL of a page or of the JSON API. */
 export interface WebUrl {
-  /** Undefined if the URL is about the node. */
-  readonly place: RepositoryPlace | undefined;
-  /** The raw path behind `/-/`. */
+  /** Undefined for node-level URLs. */
+  readonly locator: RepositoryLocator | undefined;
+  /** The raw path after `/-/`. */
   readonly path: string;
   /** The text after `?`, not decoded. */
   readonly query: string;
 }
 
 /**
- * Parses a raw request target. The first `/-/` ends the path of the repository, so a repository whose own path has such a part has no pages.
- * Undefined if the target is neither about a repository's pages nor about the node. Errors: `invalid_path`.
+ * Parses a raw request target. The first `/-/` ends the repository path, so a repository whose own path contains it has no pages. Undefined
+ * if the target is neither a repository page nor a node-level URL. Errors: `invalid_path`.
  */
 export function parseWebUrl(target: string): WebUrl | undefined {
   const { rawPath, query } = splitTarget(target);
-  if (rawPath === "/") return { place: undefined, path: "", query };
+  if (rawPath === "/") return { locator: undefined, path: "", query };
   const rest = rawPath.slice(1);
-  const start = lengthOfMarks(rest);
-  if (start === 0 && rest.startsWith("-/")) return { place: undefined, path: rest.slice(2), query };
-  // Without a page, people see the repository when they open the URL that they clone.
+  const start = prefixLength(rest);
+  if (start === 0 && rest.startsWith("-/")) return { locator: undefined, path: rest.slice(2), query };
+  // The clone URL itself opens the repository's start page.
   const clone = /^(.+\.git)\/?$/s.exec(rest)?.[1];
-  if (clone !== undefined && !clone.includes("/-/", start)) return { place: parsePlace(clone), path: "", query };
+  if (clone !== undefined && !clone.includes("/-/", start)) return { locator: parseLocator(clone), path: "", query };
   const end = rest.indexOf("/-/", start);
-  return end < 0 ? undefined : { place: parsePlace(rest.slice(0, end)), path: rest.slice(end + 3), query };
+  return end < 0 ? undefined : { locator: parseLocator(rest.slice(0, end)), path: rest.slice(end + 3), query };
 }
 
 /**
@@ -36,16 +36,16 @@ export function parseCloneUrl(target: string): WebUrl | undefined {
   const rest = rawPath.slice(1);
   // Browsers and crawlers request these by themselves.
   if (rest === "favicon.ico" || rest === "robots.txt") return undefined;
-  if (!rawPath.startsWith("/") || /(?:^|\/)-(?:\/|$)|\.git\/|\/info\/(?:refs$|lfs\/)|\/git-\w+-pack$/.test(rest.slice(lengthOfMarks(rest))))
+  if (!rawPath.startsWith("/") || /(?:^|\/)-(?:\/|$)|\.git\/|\/info\/(?:refs$|lfs\/)|\/git-\w+-pack$/.test(rest.slice(prefixLength(rest))))
     return undefined;
   try {
-    return { place: parsePlace(rest), path: "", query };
+    return { locator: parseLocator(rest), path: "", query };
   } catch {
     return undefined;
   }
 }
 
-/** Whether a request is one of git or git-lfs, although a page could have its address. */
+/** Whether a request comes from git or git-lfs, although its URL could also be that of a page. */
 export function isFromGit(method: string, target: string): boolean {
   const { rawPath, query } = splitTarget(target);
   if (/\/info\/lfs\/(objects|uploads|locks)(\/|$)/.test(rawPath)) return true;

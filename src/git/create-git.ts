@@ -16,10 +16,10 @@ import { indexPackFile } from "./objects/index-pack-file.ts";
 import { ObjectDraft } from "./objects/object-draft.ts";
 import { ObjectReader } from "./objects/object-reader.ts";
 import { peelTags } from "./objects/peel-tags.ts";
-import { findComplaints, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
+import { fsck, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
 import { TreeDepths } from "./objects/tree-depths.ts";
 import { Packer } from "./packing/packer.ts";
-import { tidy, unsetConfig } from "./packing/tidy.ts";
+import { gc, unsetConfig } from "./packing/tidy.ts";
 import { Cgroups, type CgroupsOptions } from "./processes/cgroups.ts";
 import { commandOutput } from "./processes/command-output.ts";
 import { DirectSpawner } from "./processes/direct-spawner.ts";
@@ -50,7 +50,7 @@ export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPac
   readonly catfileIdleMs: number;
   /** Larger objects are not read. Default: 64 MiB. */
   readonly maxObjectBytes: number;
-  /** How bad findings of fsck are, by their names, in objects that are pushed and when a repository is checked. Default: as git has it. */
+  /** Severities by fsck message id, for pushed objects and for repository checks. Default: git's own. */
   readonly fsck: { readonly pushedObjects: Readonly<Record<string, Severity>>; readonly storedObjects: Readonly<Record<string, Severity>> };
   /** A directory for small private files. Only this process may use it: it is emptied at start. Default: a new temporary directory. */
   readonly tempDir?: string;
@@ -80,7 +80,7 @@ export interface GitDeps {
   readonly metrics: Metrics;
   /** What buffered requests draw on. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
-  /** Follows calls. Undefined while nobody wants traces. */
+  /** Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
 }
 
@@ -158,14 +158,14 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       historyBytes: (view, tips, signal) => historyBytes(gate, view, tips, signal),
       packHistory: (view, tips, into, signal) => packHistory(gate, view, tips, into, signal),
       indexPackFile: (packFile, objectFormat, signal) => indexPackFile(gate, packFile, objectFormat, signal),
-      findComplaints: (view, signal) => findComplaints(gate, view, signal),
+      fsck: (view, signal) => fsck(gate, view, signal),
       peel: (view, oids, signal) => pool.with(view, signal, (catfile) => peelTags(catfile, oids, signal)),
       mergePacks: (snapshot, into, signal, priority) => packer.merge(snapshot, into, signal, priority),
       repack: (snapshot, dir, signal) => packer.repack(snapshot, dir, signal),
       packRecent: (snapshot, recent, dir, signal) => packer.packRecent(snapshot, recent, dir, signal),
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),
-      tidy: (directories, options, signal) => tidy(gate, directories, options, signal),
+      gc: (directories, options, signal) => gc(gate, directories, options, signal),
       unsetConfig: (directories, name, signal) => unsetConfig(gate, directories, name, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),
       parseConfig: (text, signal) => parseConfig(gate, text, signal),

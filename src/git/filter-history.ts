@@ -7,7 +7,7 @@ import type { ChildExit } from "./processes/spawner.ts";
 import type { RepositoryView } from "./repository-view.ts";
 import { type ScratchDeps, ScratchRepository } from "./scratch-repository.ts";
 
-/** What to take out of a history. */
+/** What to remove from a history. */
 export interface HistoryFilter {
   /** The ids of blobs to remove. */
   readonly blobs: readonly string[];

@@ -3,7 +3,7 @@ import type { LocalPack, ObjectFormat, RefResult, RefUpdate, Rejection } from ".
 import type { HistoryFilter } from "./filter-history.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
-import type { TidyOptions } from "./packing/tidy.ts";
+import type { GcOptions } from "./packing/tidy.ts";
 import type { GitCommand } from "./processes/command-table.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
 import type { HookRun } from "./processes/run-hook.ts";
@@ -26,7 +26,7 @@ export interface CheckedPush {
   readonly pack: LocalPack | undefined;
   /** The values of `git push -o`; undefined if there are none. */
   readonly pushOptions?: readonly ByteString[];
-  /** Default true. Otherwise what the repository's configuration forbids to pushes is allowed, and HEAD stays even if the first branch comes. */
+  /** Default true. If false, the repository's push restrictions do not apply, and creating the first branch does not change HEAD. */
   readonly isPush?: boolean;
   /** Whether hooks saw which refs it moves. Then it fails if a symbolic ref would redirect it since. Default false. */
   readonly isInspected?: boolean;
@@ -41,7 +41,7 @@ export interface ServerPush {
   readonly pushOptions?: readonly ByteString[];
 }
 
-/** A small push whose objects nobody has checked. */
+/** A small push whose objects are not checked yet. */
 export interface SmallPush {
   readonly commands: readonly RefUpdate[];
   readonly atomic: boolean;
@@ -52,16 +52,16 @@ export interface SmallPush {
   readonly isPush?: boolean;
 }
 
-/** Pushes to check together. */
+/** A batch of pushes to check. */
 export interface CheckRequest {
   /** An empty private directory for their objects. */
   readonly quarantineDir: string;
   readonly pushes: readonly SmallPush[];
-  /** Whether the repository is known to have every object that any of its objects names. Then the check costs less. */
+  /** Whether the repository is known to contain every object that its objects reference. This makes the check cheaper. */
   readonly complete: boolean;
 }
 
-/** The objects of pushes that were checked together. All of them are needed to make any of these pushes durable. */
+/** The objects of a checked batch. All of them are needed to make any of its pushes durable. */
 export interface CheckedTogether {
   /** Undefined if the pushes bring no objects. */
   readonly pack: LocalPack | undefined;
@@ -69,21 +69,21 @@ export interface CheckedTogether {
   readonly commands: readonly RefUpdate[];
   /** The pushes that must not be accepted as they are. If there are any, the others need a new check without their objects. */
   readonly refused: ReadonlySet<SmallPush>;
-  /** Whether the repository stays complete with these objects: it has every object that any of its objects names. */
+  /** Whether the repository stays complete with these objects: it contains every object that its objects reference. */
   readonly complete: boolean;
 }
 
 /**
- * Checks a push together with others and makes it durable. The results are in the order of its commands. Undefined if nothing was written: then
- * the push is to be served alone, which also finds out what is wrong with it.
+ * Checks a push in a batch with others and makes it durable. The results are in the order of its commands. Undefined if nothing was
+ * written: the push must then be served alone, which also finds its error.
  */
-type JoinPushes = (push: SmallPush, signal: AbortSignal) => Promise<readonly RefResult[] | undefined>;
+type BatchPush = (push: SmallPush, signal: AbortSignal) => Promise<readonly RefResult[] | undefined>;
 
 /** Makes a push durable. The results are in the order of its commands. The client gets no report before this resolves. */
 export type PublishPush = (push: CheckedPush, signal: AbortSignal) => Promise<readonly RefResult[]>;
 
-/** Shows text to the person who pushes. `stream` is where a hook has written it. Default: stdout. */
-export type Say = (text: Uint8Array, stream?: "stdout" | "stderr") => void;
+/** Sends text to the pushing client. `stream` is where a hook wrote it. Default: stdout. */
+export type WriteToClient = (text: Uint8Array, stream?: "stdout" | "stderr") => void;
 
 /** A checked push whose objects are in a quarantine. */
 export interface QuarantinedPush extends CheckedPush {
@@ -91,13 +91,13 @@ export interface QuarantinedPush extends CheckedPush {
   open(): Promise<GitDirectories>;
 }
 
-/** Others who have a say in a push. */
+/** Lets hooks inspect and reject a push. */
 export interface PushInspection {
   /** Called first, if a client waits. `say` may be called until `followUp` has resolved. */
-  begin(say: Say): void;
-  /** Returns for each command why it must be refused; undefined, or nothing at all, if it need not be. */
+  begin(writeToClient: WriteToClient): void;
+  /** Returns a rejection reason for each command; undefined, or no entry, accepts it. */
   inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]>;
-  /** Does what is left to do once the client has the results of its refs. The answer stays open until then. */
+  /** Runs after the client has its ref results. The response stays open until this resolves. */
   followUp(): Promise<void>;
 }
 
@@ -110,17 +110,17 @@ export interface ConfigEntry {
 
 /** How a push ended. */
 export interface PushReport {
-  /** What the client asked for. */
+  /** The requested ref updates. */
   readonly changes: readonly RefUpdate[];
   /** Why each of these refs did not move, in the same order. Undefined if it did. */
   readonly reasons: readonly (string | undefined)[];
-  /** Undefined if it is known of each ref whether it moved. */
+  /** Undefined if the outcome of every ref is known. */
   readonly error: unknown;
 }
 
 /**
- * What the server knows of new objects that it has made itself. "links": the repository has the other objects that they name. "history": it also has
- * all that these lead to.
+ * What is known about objects that the server created itself. "links": the repository has the objects that they reference directly.
+ * "history": it has everything reachable from them.
  */
 export type KnownObjects = "links" | "history";
 
@@ -128,49 +128,49 @@ export interface ReceivePackOptions {
   /** Resolves with a private directory on the same disk as the repository's objects, the same each time. The caller removes it. */
   readonly quarantineDir: () => Promise<string>;
   readonly publish: PublishPush;
-  /** Serves small pushes that wait at the same time. Default: each push is served alone. */
-  readonly join?: JoinPushes;
+  /** Batches concurrent small pushes. Default: each push is served alone. */
+  readonly join?: BatchPush;
   /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
   readonly isImport?: boolean;
-  /** The largest pack that this client may push, if that is less than the node takes. */
+  /** This client's pack size limit, if lower than the node's. */
   readonly maxPackBytes?: number | undefined;
-  /** Default: nobody is asked. Pushes that `join` serves are not inspected. */
+  /** Default: no inspection. Pushes that `join` serves are not inspected. */
   readonly inspection?: PushInspection | undefined;
-  /** The client waits for its answer without ending the stream, as over SSH. Default: the stream ends after the pack. */
+  /** The client waits for the response without ending the stream, as over SSH. Default: the stream ends after the pack. */
   readonly staysOpen?: boolean | undefined;
   /** Refs that the client may not change, as values of `transfer.hideRefs`. */
   readonly hideRefs?: readonly ByteString[] | undefined;
-  /** See `CheckedPush.isPush`. If false, HEAD's branch may go, and if publishing fails, so does the call. */
+  /** See `CheckedPush.isPush`. If false, HEAD's branch may be deleted, and a failure to publish fails the call. */
   readonly isPush?: boolean | undefined;
   /** Default: nothing. */
   readonly known?: KnownObjects | undefined;
-  /** Whether no object of the repository lacks one that it names, as far as this is known. Then new objects are not followed far. */
+  /** Whether the repository is known to contain every object that its objects reference. This shortens the connectivity check. */
   readonly isComplete?: () => boolean;
   /** Called once if objects seem to be missing. Returns true if files of the repository were damaged and `snapshot` now replaces them. */
   readonly repair?: (signal: AbortSignal) => Promise<boolean>;
-  /** Called once with the result of the push, also if the client has left. Not called if the client only asks whether it may push. */
+  /** Called once with the result of the push, even if the client has disconnected. Not called for an empty probe request. */
   readonly onReport?: ((report: PushReport) => void) | undefined;
   readonly signal: AbortSignal;
 }
 
 export interface UploadPackOptions {
-  /** "", "version=1" or "version=2". Any other value counts as "". */
+  /** "", "version=1" or "version=2". Any other value is treated as "". */
   readonly gitProtocol: string;
   readonly signal: AbortSignal;
-  /** Waits until git may compute an answer for this client. Errors: `limit_exceeded`, the signal's reason. Default: git computes it at once. */
+  /** Acquires a permit to generate a pack for this client. Errors: `limit_exceeded`, the signal's reason. Default: no limit. */
   readonly startPacking?: (signal: AbortSignal) => Promise<Disposable | undefined>;
   /** Refs that are not listed, as values of `transfer.hideRefs`. Their objects can be fetched by id all the same, unless `onlyListed` forbids it. */
   readonly hideRefs?: readonly ByteString[] | undefined;
   /** Whether clients get only objects that the listed refs reach. As in git, those of protocol version 2 get any object. Default false. */
   readonly onlyListed?: boolean | undefined;
-  /** Called with `git_failed` if git fails, also if the answer explains the failure to the client. */
+  /** Called with `git_failed` if git fails, even if the response reports the failure to the client. */
   readonly onFailure?: ((error: CodedError) => void) | undefined;
 }
 
 export interface AdvertiseOptions {
   /** Further features of `fetch` in protocol version 2, which the caller serves itself. */
   readonly fetchFeatures?: readonly string[];
-  /** The client goes on over the same connection, as over SSH. Default: this is the body of `info/refs`, with its `# service=` line. */
+  /** The client continues on the same connection, as over SSH. Default: this is the body of `info/refs`, with its `# service=` line. */
   readonly staysOpen?: boolean;
   /** Refs that are not listed, as values of `transfer.hideRefs`. */
   readonly hideRefs?: readonly ByteString[] | undefined;
@@ -187,8 +187,8 @@ export interface GitObject extends ObjectInfo {
   readonly content: Uint8Array;
 }
 
-/** Which object a revision stands for. */
-export interface ObjectWish {
+/** Selects the object that a revision resolves to. */
+export interface ReadObjectOptions {
   /** What the revision is peeled to. Default: nothing is peeled. */
   readonly as?: "any" | "commit" | "tree";
   /** A path below the tree of the revision, without a slash at its ends. Default: the revision's own object. */
@@ -196,10 +196,10 @@ export interface ObjectWish {
 }
 
 /** A git command that reads a repository. */
-export interface ReadingCommand {
+export interface ReadCommand {
   readonly command: GitCommand;
   readonly flags: readonly ByteString[];
-  /** Object ids, each with its suffixes and with `^` before it if its history is left out. */
+  /** Object ids, each with its suffixes, and prefixed with `^` to exclude its history. */
   readonly revisions?: readonly string[];
   /** Pathspecs, or one path, as the command takes them after `--`. */
   readonly paths?: readonly ByteString[];
@@ -209,31 +209,31 @@ export interface ReadingCommand {
   readonly withRefs?: boolean;
   /** The content of trees that only this command sees, beside the repository's objects. `treeOid` names them. */
   readonly trees?: readonly Uint8Array[];
-  /** Objects that the command sees beside the repository's. It adds those that it makes. Default: it makes none. */
+  /** Objects that the command sees besides the repository's, and where it writes new ones. Default: it writes none. */
   readonly draft?: Pick<ObjectDraft, "objectDir">;
-  /** Exit codes that are no failures. Default: 0. */
+  /** Exit codes that mean success. Default: 0. */
   readonly goodExits?: readonly number[];
 }
 
 export type GitService = "git-upload-pack" | "git-receive-pack";
 
-/** Everything that a node does with git. The caller holds the lease behind a view until it has consumed the result. */
+/** Everything that a node does with git. The caller holds the pin behind a view until it has consumed the result. */
 export interface Git extends AsyncDisposable {
   /** For example "2.39.5". */
   readonly version: string;
-  /** The children that work for calls now. */
+  /** The number of children currently serving calls. */
   readonly running: number;
   readonly signer: Signer;
   /** What buffered requests draw on. */
   readonly memory: MemoryBudget;
 
-  /** What a server says first: its refs and what it can do. Made from the view's refs without a child. */
+  /** The ref and capability advertisement. Built from the view's refs without a child. */
   advertise(view: RepositoryView, service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array>;
 
   /**
-   * Serves one stateless request of `git-upload-pack`. This process answers `ls-refs`; `git upload-pack` answers `fetch` and protocol
-   * versions 0 and 1. If git refuses a request, the answer ends with git's reason as an error message of the protocol. Errors: `git_failed`;
-   * see `isAnswered`.
+   * Serves one stateless request of `git-upload-pack`. This process serves `ls-refs`; `git upload-pack` serves `fetch` and protocol
+   * versions 0 and 1. If git rejects a request, the response ends with git's reason as a protocol error message. Errors: `git_failed`; see
+   * `isReportedToClient`.
    */
   uploadPack(view: RepositoryView, body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<Uint8Array>;
 
@@ -243,7 +243,7 @@ export interface Git extends AsyncDisposable {
    */
   negotiatedFetch(view: RepositoryView, stdin: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<ProgramOutput>;
 
-  /** Answers `git archive --remote`. Errors: `git_failed`. */
+  /** Serves `git archive --remote`. Errors: `git_failed`. */
   uploadArchive(view: RepositoryView, request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput>;
 
   /** Serves one request of `git-receive-pack`: reads the commands, checks the pack in quarantine, publishes, reports on each ref. */
@@ -253,12 +253,15 @@ export interface Git extends AsyncDisposable {
   push(view: RepositoryView, push: ServerPush, options: ReceivePackOptions): Promise<readonly RefResult[]>;
 
   /**
-   * Checks the objects of pushes to different refs together. Errors: `git_failed` if git refuses them all because of one, or because it is too
-   * old to take them together.
+   * Checks the objects of a batch of pushes to different refs. Errors: `git_failed` if git rejects the whole batch because of one push, or
+   * is too old to check a batch.
    */
   checkTogether(view: RepositoryView, check: CheckRequest, signal: AbortSignal): Promise<CheckedTogether>;
 
-  /** Takes a pack into the quarantine and checks its objects. They may need others of the repository. Errors: `git_failed`, in an import `failed_precondition`. */
+  /**
+   * Indexes a pack into the quarantine and checks its objects, which may reference those of the repository. Errors: `git_failed`, in an
+   * import `failed_precondition`.
+   */
   takePack(
     view: RepositoryView,
     quarantineDir: string,
@@ -288,9 +291,11 @@ export interface Git extends AsyncDisposable {
    * Undefined if nothing has that name. Errors: `invalid_argument` for a revision that could be an option, `limit_exceeded` if the object is
    * larger than 64 MiB, `corrupt`, `git_failed`.
    */
-  readObject(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined>;
+  readObject(view: RepositoryView, revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined>;
 
-  /** Reads many commits or trees at once. Undefined for a revision that names none, and for very large ones: `readObject` knows more about both. */
+  /**
+   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
+   */
   readMany(
     view: RepositoryView,
     revisions: readonly ByteString[],
@@ -298,14 +303,19 @@ export interface Git extends AsyncDisposable {
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]>;
 
-  /** The same object without its content, of any size. */
-  describeObject(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined>;
+  /** Like `readObject`, but without the content or a size limit. */
+  describeObject(
+    view: RepositoryView,
+    revision: ByteString,
+    options: ReadObjectOptions,
+    signal: AbortSignal,
+  ): Promise<ObjectInfo | undefined>;
 
-  /** Makes a place for new objects in the format of a repository. */
+  /** Creates a temporary directory for new objects in the given format. */
   createDraft(format: ObjectFormat): Promise<ObjectDraft>;
 
   /** Runs a command and yields its output. The command ends when the caller stops reading. Errors: `git_failed`, `limit_exceeded`. */
-  output(view: RepositoryView, command: ReadingCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  output(view: RepositoryView, command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
 
   /**
    * Whether the repository's packs hold the history of `tips` and nothing else. Costs little if they have a bitmap. Errors: `git_failed`,
@@ -322,27 +332,27 @@ export interface Git extends AsyncDisposable {
   /** Writes the index of a complete pack beside it, and returns the index's path. `packFile` ends in ".pack". */
   indexPackFile(packFile: string, objectFormat: ObjectFormat, signal: AbortSignal): Promise<string>;
 
-  /** Has git check every object and reference. Returns its complaints, one in each line; "" if the repository is sound. */
-  findComplaints(view: RepositoryView, signal: AbortSignal): Promise<string>;
+  /** Runs `git fsck`. Returns its findings, one per line; "" if there are none. */
+  fsck(view: RepositoryView, signal: AbortSignal): Promise<string>;
 
   /** Maps each annotated tag among `oids` to its peeled object. */
   peel(view: RepositoryView, oids: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>>;
 
   /**
-   * Packs the objects of all packs in `snapshot.objectDir` into one, at low priority unless somebody waits. That directory may lack the rest of
-   * the history. `dir` is an empty private directory on the same disk. Errors: `git_failed`.
+   * Merges all packs in `snapshot.objectDir` into one, by default at low priority. That directory may lack the rest of the history. `dir`
+   * is an empty private directory on the same disk. Errors: `git_failed`.
    */
   mergePacks(snapshot: PacksToReplace, dir: string, signal: AbortSignal, priority?: Priority): Promise<LocalPack>;
 
   /**
-   * Packs all objects of `snapshot` anew, at low priority: one pack for those that the refs reach, one for the others. `dir` is an empty
-   * private directory on the same disk. Errors: `git_failed`.
+   * Repacks all objects of `snapshot` at low priority: one pack for the reachable objects, one for the others. `dir` is an empty private
+   * directory on the same disk. Errors: `git_failed`.
    */
   repack(snapshot: PacksToReplace, dir: string, signal: AbortSignal): Promise<Repacked>;
 
   /**
-   * After `repack` into `dir`, packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined if
-   * there are none. Errors: `git_failed`, also if one of them names a missing object.
+   * After `repack` into `dir`, packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined
+   * if there are none. Errors: `git_failed`, also if one of them references a missing object.
    */
   packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
 
@@ -352,28 +362,28 @@ export interface Git extends AsyncDisposable {
   /** Writes a filtered copy of the history of all refs into a scratch repository. Errors: those of `filterHistory`. */
   filterHistory(view: RepositoryView, filter: HistoryFilter, signal: AbortSignal): Promise<ScratchRepository>;
 
-  /** Packs a plain repository of git. Errors: `git_failed`. */
-  tidy(directories: RepositorySnapshot, options: TidyOptions, signal: AbortSignal): Promise<void>;
+  /** Runs `git gc` in a standalone repository. Errors: `git_failed`. */
+  gc(directories: RepositorySnapshot, options: GcOptions, signal: AbortSignal): Promise<void>;
 
-  /** Removes a value from the configuration file of a plain repository. Errors: `git_failed`. */
+  /** Removes a value from the configuration file of a standalone repository. Errors: `git_failed`. */
   unsetConfig(directories: RepositorySnapshot, name: string, signal: AbortSignal): Promise<void>;
 
   /** Runs a hook until it ends, or until `signal` has ended it. Errors, if it does not start: `git_failed`, `limit_exceeded`, the signal's reason. */
   runHook(hook: HookRun, signal: AbortSignal): Promise<ChildExit>;
 
-  /** Reads the text of a git configuration file without the files that it includes. Errors: `git_failed` if git cannot read it. */
+  /** Parses the text of a git configuration file, without following includes. Errors: `git_failed` if git cannot parse it. */
   parseConfig(text: Uint8Array, signal: AbortSignal): Promise<readonly ConfigEntry[]>;
 
-  /** Lists HEAD and all refs of a plain repository of git, in any ref format. Needs git 2.45. Errors: `git_failed`. */
+  /** Lists HEAD and all refs of a standalone repository, in any ref format. Needs git 2.45. Errors: `git_failed`. */
   listRefs(directories: RepositorySnapshot, signal: AbortSignal): Promise<ListedRefs>;
 
-  /** Points HEAD or another symbolic ref of a plain repository to a ref. Both names are UTF-8. Errors: `git_failed`. */
+  /** Points HEAD or another symbolic ref of a standalone repository to a ref. Both names are UTF-8. Errors: `git_failed`. */
   writeSymbolicRef(
     directories: RepositorySnapshot,
     symbolicRef: { readonly ref: string; readonly target: string },
     signal: AbortSignal,
   ): Promise<void>;
 
-  /** Starts a process that moves refs in a plain repository of git. `mark` is a value in its environment. Errors: `git_failed`. */
+  /** Starts a process that updates refs in a standalone repository. `mark` is a value in its environment. Errors: `git_failed`. */
   startRefTransaction(directories: RepositorySnapshot, mark: string, signal: AbortSignal): Promise<RefTransaction>;
 }

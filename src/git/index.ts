@@ -1,7 +1,7 @@
 export { readArchiveRequest } from "./archive/upload-archive.ts";
 export { createGit, defaultGitOptions, type GitDeps, type GitOptions } from "./create-git.ts";
-export { isAnswered } from "./fetch/answered-failure.ts";
-export { answerWithPacks, emptyPack, type RemotePack } from "./fetch/clone-answer.ts";
+export { isReportedToClient } from "./fetch/answered-failure.ts";
+export { emptyPack, packfileUrisResponse, type RemotePack } from "./fetch/clone-answer.ts";
 export { type CloneRequest, openRequest } from "./fetch/clone-request.ts";
 export { type FetchCommand, readFetchRequest } from "./fetch/fetch-request.ts";
 export { Negotiation, type NegotiationStatistics } from "./fetch/negotiation.ts";
@@ -16,17 +16,17 @@ export type {
   GitService,
   KnownObjects,
   ObjectInfo,
-  ObjectWish,
   PublishPush,
   PushInspection,
   PushReport,
   QuarantinedPush,
-  ReadingCommand,
+  ReadCommand,
+  ReadObjectOptions,
   ReceivePackOptions,
-  Say,
   ServerPush,
   SmallPush,
   UploadPackOptions,
+  WriteToClient,
 } from "./git.ts";
 export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
 export { allIds, idsInIndex } from "./objects/index-ids.ts";
@@ -35,7 +35,7 @@ export { objectFiles } from "./objects/object-files.ts";
 export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
 export type { PacksToReplace, Repacked } from "./packing/packer.ts";
-export type { TidyOptions } from "./packing/tidy.ts";
+export type { GcOptions } from "./packing/tidy.ts";
 export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";
@@ -48,7 +48,7 @@ export { untilAborted } from "./protocol/until-aborted.ts";
 export { type BundleHeader, type OpenBundle, openBundle } from "./push/bundle.ts";
 export type { Severity } from "./push/fsck-flags.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
-export { mayHaveMoved, reportOf } from "./push/push-report.ts";
+export { outcomeUnknownError, reportOf } from "./push/push-report.ts";
 export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";

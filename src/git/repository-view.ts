@@ -12,7 +12,7 @@ export interface ObjectSnapshot {
   readonly shallowOids?: ReadonlySet<string>;
 }
 
-/** Directories that git children may read. They lose nothing while the lease behind them is held. */
+/** Directories that git children may read. Nothing is evicted from them while the pin behind them is held. */
 export interface RepositorySnapshot extends ObjectSnapshot {
   /** Has `HEAD`, `refs/`, `packed-refs` and `config`, but no objects. The refs may be missing unless they were asked for. */
   readonly gitDir: string;
@@ -26,8 +26,8 @@ export interface RepositoryView extends RefSnapshot {
    */
   snapshot(signal: AbortSignal, options?: { readonly withRefs: boolean }): Promise<RepositorySnapshot>;
   /**
-   * The objects alone, for whoever tries again after git reported damage: nobody looks whether the files are still there. Absent where
-   * `snapshot` costs as little.
+   * Only the objects, without checking that the files still exist: for callers that retry after git reports damage. Absent where `snapshot`
+   * is as cheap.
    */
   objects?(signal: AbortSignal): Promise<ObjectSnapshot>;
 }

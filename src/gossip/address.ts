@@ -1,4 +1,4 @@
-import { CodedError, hostPort, sameBytes, withoutMapping } from "../base/index.ts";
+import { CodedError, hostPort, sameBytes, unmapIpv4Bytes } from "../base/index.ts";
 
 /** Address of a member, for both packets and streams. */
 export interface GossipAddress {
@@ -20,7 +20,7 @@ export function checkPort({ host, port }: GossipAddress): void {
 
 /** Formats the 4 or 16 bytes of an IP address; an IPv4-mapped address becomes IPv4. Returns undefined for other lengths. */
 export function bytesToIp(bytes: Uint8Array): string | undefined {
-  const plain = withoutMapping(bytes);
+  const plain = unmapIpv4Bytes(bytes);
   if (plain.length === 4) return plain.join(".");
   if (plain.length !== 16) return undefined;
   const groups = Array.from({ length: 8 }, (_, i) => (((plain[2 * i] as number) << 8) | (plain[2 * i + 1] as number)).toString(16));
@@ -30,5 +30,5 @@ export function bytesToIp(bytes: Uint8Array): string | undefined {
 /** Orders addresses by their bytes, then by port. An IPv4 address equals its IPv4-mapped form. */
 export function compareAddresses(a: { address: Uint8Array; port: number }, b: { address: Uint8Array; port: number }): number {
   if (a.port === b.port && sameBytes(a.address, b.address)) return 0;
-  return Buffer.compare(withoutMapping(a.address), withoutMapping(b.address)) || a.port - b.port;
+  return Buffer.compare(unmapIpv4Bytes(a.address), unmapIpv4Bytes(b.address)) || a.port - b.port;
 }

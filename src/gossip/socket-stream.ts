@@ -1,5 +1,5 @@
 import type { Socket } from "node:net";
-import { abortable, type Clock, CodedError, plainHost } from "../base/index.ts";
+import { abortable, type Clock, CodedError, unmapIpv4Host } from "../base/index.ts";
 import type { GossipAddress } from "./address.ts";
 import type { GossipStream } from "./transport.ts";
 
@@ -23,7 +23,7 @@ export class SocketStream implements GossipStream {
   }
 
   get remote(): GossipAddress {
-    return { host: plainHost(this.#socket.remoteAddress ?? ""), port: this.#socket.remotePort ?? 0 };
+    return { host: unmapIpv4Host(this.#socket.remoteAddress ?? ""), port: this.#socket.remotePort ?? 0 };
   }
 
   async write(bytes: Uint8Array, signal: AbortSignal): Promise<void> {

@@ -3,7 +3,7 @@ import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { connect, createServer, isIPv4, isIPv6, type Server, type Socket } from "node:net";
 import { networkInterfaces } from "node:os";
-import { abortable, type Clock, CodedError, errnoOf, neverAborted, plainHost } from "../base/index.ts";
+import { abortable, type Clock, CodedError, errnoOf, neverAborted, unmapIpv4Host } from "../base/index.ts";
 import type { GossipAddress } from "./address.ts";
 import { SocketStream } from "./socket-stream.ts";
 import type { GossipStream, Transport, TransportHandlers } from "./transport.ts";
@@ -93,7 +93,7 @@ class UdpTcpTransport implements Transport {
 
   start(handlers: TransportHandlers): void {
     this.#datagrams.on("message", (bytes, remote) => {
-      if (!this.#closed) handlers.onPacket(bytes, { host: plainHost(remote.address), port: remote.port });
+      if (!this.#closed) handlers.onPacket(bytes, { host: unmapIpv4Host(remote.address), port: remote.port });
     });
     this.#server.off("connection", refuse);
     this.#server.on("connection", (socket) => {

@@ -1,14 +1,14 @@
-import type { Say } from "../git/index.ts";
+import type { WriteToClient } from "../git/index.ts";
 
-const leftOut = "\n(the remaining output of the server's hooks is truncated)\n";
+const truncationNote = "\n(the remaining output of the server's hooks is truncated)\n";
 
-/** Passes on at most `maxBytes` of what hooks say. */
-export function boundedOutput(say: Say, maxBytes: number): Say {
+/** Forwards at most `maxBytes` of hook output. */
+export function boundedOutput(writeToClient: WriteToClient, maxBytes: number): WriteToClient {
   let leftBytes = maxBytes;
   return (text, stream) => {
     if (leftBytes < 0 || text.length === 0) return;
-    if (text.length <= leftBytes) say(text, stream);
-    else say(Buffer.concat([text.subarray(0, leftBytes), Buffer.from(leftOut)]), stream);
+    if (text.length <= leftBytes) writeToClient(text, stream);
+    else writeToClient(Buffer.concat([text.subarray(0, leftBytes), Buffer.from(truncationNote)]), stream);
     leftBytes -= text.length;
   };
 }

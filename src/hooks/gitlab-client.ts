@@ -8,13 +8,13 @@ export interface GitlabOptions {
   readonly url: string;
   /** The path below which GitLab is served on a socket. A URL of the other kinds has it already. */
   readonly relativeUrlRoot: string;
-  /** The secret that GitLab shares with those who may call its internal API. */
+  /** The shared secret for GitLab's internal API. */
   readonly secret: string;
   readonly readTimeoutMs: number;
   /** For a proxy in front of GitLab. */
   readonly user: string | undefined;
   readonly password: string | undefined;
-  /** Certificates, in PEM, of those who may vouch for GitLab. Undefined means the platform's. */
+  /** CA certificates for GitLab, in PEM. Undefined means the platform's. */
   readonly ca: string | undefined;
 }
 
@@ -23,15 +23,15 @@ export interface GitlabClientDeps {
   readonly clock: Clock;
 }
 
-/** What GitLab answers to one call. */
-export interface GitlabAnswer {
+/** GitLab's response to one request. */
+export interface GitlabResponse {
   readonly status: number;
   /** Undefined unless it is JSON. */
   readonly json: unknown;
 }
 
 const apiPath = "/api/v4/internal";
-const tokenLifeSeconds = 60;
+const tokenTtlSeconds = 60;
 const socketScheme = "http+unix://";
 
 /** Calls GitLab's internal API as Gitaly does. */
@@ -44,8 +44,11 @@ export class GitlabClient {
     this.#deps = deps;
   }
 
-  /** Sends `question` to a path below the internal API on behalf of `caller`. Errors: `deadline_exceeded`, those of the network, the signal's reason. */
-  async ask(path: string, question: Readonly<Record<string, unknown>>, caller: Caller, signal: AbortSignal): Promise<GitlabAnswer> {
+  /**
+   * Posts `payload` to a path below the internal API on behalf of `caller`. Errors: `deadline_exceeded`, those of the network, the signal's
+   * reason.
+   */
+  async request(path: string, payload: Readonly<Record<string, unknown>>, caller: Caller, signal: AbortSignal): Promise<GitlabResponse> {
     const { clock, post } = this.#deps;
     const { url, headers, route } = gitlabRequest(this.#options, path, clock.now());
     using deadline = startDeadline(clock, this.#options.readTimeoutMs, signal);
@@ -55,12 +58,12 @@ export class GitlabClient {
       ...(caller.forwardedFor && { "X-Forwarded-For": caller.forwardedFor }),
       ...(caller.correlationId && { "X-Request-Id": caller.correlationId }),
     };
-    const { status, body } = await post(url, JSON.stringify(question), allHeaders, deadline.signal, route);
+    const { status, body } = await post(url, JSON.stringify(payload), allHeaders, deadline.signal, route);
     return { status, json: parseJson(body) };
   }
 }
 
-/** Where a request for a path below the internal API goes, and the headers that admit it. */
+/** The URL, route and authentication headers of a request to a path below the internal API. */
 export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password }: GitlabOptions, path: string, nowMs: number) {
   const isSocket = url.startsWith(socketScheme);
   const root = (isSocket ? `http://unix/${relativeUrlRoot.replace(/^\//, "")}` : url).replace(/\/$/, "");
@@ -75,10 +78,10 @@ export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password
   return { url: new URL(`${root}${apiPath}${path}`), headers, route };
 }
 
-/** Reads an answer with status 200 or 300. Errors: `protocol_error`. */
-export function readAnswer<T>(schema: z.ZodType<T>, { status, json }: GitlabAnswer): T {
-  const answer = status === 200 || status === 300 ? schema.safeParse(json) : undefined;
-  if (answer?.success) return answer.data;
+/** Parses a response with status 200 or 300. Errors: `protocol_error`. */
+export function parseResponse<T>(schema: z.ZodType<T>, { status, json }: GitlabResponse): T {
+  const parsed = status === 200 || status === 300 ? schema.safeParse(json) : undefined;
+  if (parsed?.success) return parsed.data;
   throw new CodedError("protocol_error", "GitLab's internal API did not respond as expected", { status });
 }
 
@@ -86,6 +89,6 @@ export function readAnswer<T>(schema: z.ZodType<T>, { status, json }: GitlabAnsw
 function apiToken(secret: string, nowMs: number): string {
   const encode = (value: unknown) => Buffer.from(JSON.stringify(value)).toString("base64url");
   const iat = Math.floor(nowMs / 1000);
-  const signed = `${encode({ alg: "HS256", typ: "JWT" })}.${encode({ iss: "gitlab-shell", iat, exp: iat + tokenLifeSeconds })}`;
+  const signed = `${encode({ alg: "HS256", typ: "JWT" })}.${encode({ iss: "gitlab-shell", iat, exp: iat + tokenTtlSeconds })}`;
   return `${signed}.${createHmac("sha256", secret.trim()).update(signed).digest("base64url")}`;
 }

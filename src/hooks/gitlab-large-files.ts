@@ -2,37 +2,37 @@ import type { HttpDownload, StartDownload } from "../access/index.ts";
 import { abortable, type Clock, CodedError, startDeadline } from "../base/index.ts";
 import { type GitlabOptions, gitlabRequest } from "./gitlab-client.ts";
 
-export interface GitlabLargeFilesDeps {
+export interface GitlabLfsDeps {
   readonly get: StartDownload;
   readonly clock: Clock;
 }
 
-/** A large file on its way from GitLab. */
-interface GitlabFile {
-  /** Undefined if GitLab does not say. */
+/** An LFS object that is being downloaded from GitLab. */
+interface GitlabLfsObject {
+  /** Undefined if GitLab does not report it. */
   readonly sizeBytes: number | undefined;
   readonly content: AsyncIterable<Uint8Array>;
 }
 
-/** Reads the files of git-lfs that GitLab keeps for its projects. */
-export class GitlabLargeFiles {
+/** Reads the LFS objects that GitLab stores for its projects. */
+export class GitlabLfs {
   readonly #options: GitlabOptions;
-  readonly #deps: GitlabLargeFilesDeps;
+  readonly #deps: GitlabLfsDeps;
 
-  constructor(options: GitlabOptions, deps: GitlabLargeFilesDeps) {
+  constructor(options: GitlabOptions, deps: GitlabLfsDeps) {
     this.#options = options;
     this.#deps = deps;
   }
 
   /**
-   * Undefined if the project has no such file. The connection closes when the content was read or `signal` aborts. Errors: `store_unavailable`,
-   * the signal's reason.
+   * Undefined if the project has no such object. The connection closes when the content was read or `signal` aborts. Errors:
+   * `store_unavailable`, the signal's reason.
    */
-  async open(glRepository: string, sha256: string, signal: AbortSignal): Promise<GitlabFile | undefined> {
+  async open(glRepository: string, sha256: string, signal: AbortSignal): Promise<GitlabLfsObject | undefined> {
     const query = new URLSearchParams({ oid: sha256, gl_repository: glRepository });
     const { url, headers, route } = gitlabRequest(this.#options, `/lfs?${query}`, this.#deps.clock.now());
     const download = this.#deps.get(url, headers, signal, route);
-    const { status, sizeBytes, body } = await this.#inTime(download.answer, download, signal);
+    const { status, sizeBytes, body } = await this.#withIdleTimeout(download.response, download, signal);
     if (status === 200) return { sizeBytes, content: this.#read(body[Symbol.asyncIterator](), download, signal) };
     download.close();
     if (status === 404) return undefined;
@@ -44,7 +44,7 @@ export class GitlabLargeFiles {
   async *#read(body: AsyncIterator<Uint8Array>, download: HttpDownload, signal: AbortSignal): AsyncGenerator<Uint8Array> {
     try {
       for (;;) {
-        const { done, value } = await this.#inTime(body.next(), download, signal);
+        const { done, value } = await this.#withIdleTimeout(body.next(), download, signal);
         if (done) return;
         yield value;
       }
@@ -53,8 +53,8 @@ export class GitlabLargeFiles {
     }
   }
 
-  /** A file may take any time, as long as GitLab goes on sending. */
-  async #inTime<T>(next: Promise<T>, download: HttpDownload, signal: AbortSignal): Promise<T> {
+  /** A download may take any time, as long as GitLab keeps sending. */
+  async #withIdleTimeout<T>(next: Promise<T>, download: HttpDownload, signal: AbortSignal): Promise<T> {
     using deadline = startDeadline(this.#deps.clock, this.#options.readTimeoutMs, signal);
     try {
       return await abortable(next, deadline.signal);

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { shownText } from "./shown-text.ts";
+import { messageText } from "./shown-text.ts";
 
-/** GitLab's answer after a push. Other kinds of messages than these two are shown like `basic`. */
+/** GitLab's post-receive response. Message types other than `basic` and `alert` are formatted like `basic`. */
 export const messagesSchema = z.object({
   messages: z
-    .array(z.object({ message: shownText, type: z.string() }))
+    .array(z.object({ message: messageText, type: z.string() }))
     .max(100)
     .nullish()
     .transform((messages) => messages ?? []),
@@ -16,8 +16,8 @@ type Message = z.infer<typeof messagesSchema>["messages"][number];
 const width = 72;
 const margin = 2;
 
-/** Lays out GitLab's messages for a terminal. An alert stands between two lines, wrapped and centred. */
-export function gitlabMessages(messages: readonly Message[]): string {
+/** Formats GitLab's messages for a terminal. An alert is wrapped and centred between two rules. */
+export function formatGitlabMessages(messages: readonly Message[]): string {
   return messages.map(({ message, type }) => `\n${type === "alert" ? alert(message) : message}\n\n`).join("");
 }
 

@@ -1,41 +1,41 @@
 import { z } from "zod";
 import { displayText } from "../base/index.ts";
-import type { Say } from "../git/index.ts";
-import { type GitlabAnswer, type GitlabClient, readAnswer } from "./gitlab-client.ts";
-import { gitlabMessages, messagesSchema } from "./gitlab-messages.ts";
+import type { WriteToClient } from "../git/index.ts";
+import { type GitlabClient, type GitlabResponse, parseResponse } from "./gitlab-client.ts";
+import { formatGitlabMessages, messagesSchema } from "./gitlab-messages.ts";
 import {
   commandLines,
   type HookedPush,
-  hasTextNames,
+  hasUtf8Names,
   type InspectedDirectories,
   type Inspector,
   type Listener,
-  onlyTextNames,
+  nonUtf8Reason,
   type Refusal,
-  unanswered,
+  undecidedRefusal,
 } from "./hooked-push.ts";
-import { shownText } from "./shown-text.ts";
+import { messageText } from "./shown-text.ts";
 
-const verdictSchema = z.object({ status: z.boolean(), message: shownText.nullish() });
-const refusalSchema = z.object({ message: shownText });
-const countedSchema = z.object({ reference_counter_increased: z.boolean() });
+const allowedSchema = z.object({ status: z.boolean(), message: messageText.nullish() });
+const refusalSchema = z.object({ message: messageText });
+const preReceiveSchema = z.object({ reference_counter_increased: z.boolean() });
 
 const declined = "pre-receive hook declined";
 
-/** Asks GitLab whether a push is allowed. Runs before all other hooks. GitLab's own programs may write without that. */
+/** Asks GitLab whether a push is allowed. Runs before all other hooks. Writes by GitLab's own services skip it. */
 export function gitlabAccess(client: GitlabClient): Inspector {
   return {
     moment: "pre-receive",
-    ask: async (push, directories, say, signal) => {
+    ask: async (push, directories, writeToClient, signal) => {
       if (push.caller.isProgram) return undefined;
       const { glId = "", glRepository = "", protocol = "http" } = push.caller;
-      const who = identityOf(glId);
-      if (!who || glRepository === "") {
-        tell("this server asks GitLab about every push, and this one did not come through GitLab", say);
-        return unanswered("GitLab does not know who pushes", glRepository === "" ? "repository not set" : "user ID not set");
+      const identity = identityOf(glId);
+      if (!identity || glRepository === "") {
+        printMessage("this server asks GitLab about every push, and this one did not come through GitLab", writeToClient);
+        return undecidedRefusal("GitLab does not know who pushes", glRepository === "" ? "repository not set" : "user ID not set");
       }
-      if (!hasTextNames(push)) return unanswered(onlyTextNames);
-      const question = {
+      if (!hasUtf8Names(push)) return undecidedRefusal(nonUtf8Reason);
+      const payload = {
         action: "git-receive-pack",
         gl_repository: glRepository,
         project: push.repository.relativePath,
@@ -45,38 +45,41 @@ export function gitlabAccess(client: GitlabClient): Inspector {
         env: JSON.stringify(quarantineOf(directories)),
         ...(push.pushOptions.length > 0 && { push_options: push.pushOptions.map(displayText) }),
         ...contextOf(push),
-        ...who,
+        ...identity,
       };
-      const answer = await client.ask("/allowed", question, push.caller, signal);
-      const error = errorText(answer);
-      const { status, message } = error === undefined ? readAnswer(verdictSchema, answer) : { status: false, message: error };
-      return status ? undefined : refuse(answer, message ?? "", say);
+      const response = await client.request("/allowed", payload, push.caller, signal);
+      const error = errorText(response);
+      const { status, message } = error === undefined ? parseResponse(allowedSchema, response) : { status: false, message: error };
+      return status ? undefined : refuse(response, message ?? "", writeToClient);
     },
   };
 }
 
-/** Tells GitLab that a push is about to be written. Runs after all other hooks, since GitLab counts such pushes until they are done. */
+/**
+ * Increments GitLab's reference counter before a push is written. Runs after all other hooks, since GitLab counts such pushes until they
+ * are done.
+ */
 export function gitlabCounter(client: GitlabClient): Inspector {
   return {
     moment: "pre-receive",
-    ask: async ({ caller }, _directories, say, signal) => {
+    ask: async ({ caller }, _directories, writeToClient, signal) => {
       if (caller.isProgram) return undefined;
-      const answer = await client.ask("/pre_receive", { gl_repository: caller.glRepository }, caller, signal);
-      const error = errorText(answer);
-      if (error !== undefined) return refuse(answer, error, say);
-      return readAnswer(countedSchema, answer).reference_counter_increased ? undefined : unanswered(declined);
+      const response = await client.request("/pre_receive", { gl_repository: caller.glRepository }, caller, signal);
+      const error = errorText(response);
+      if (error !== undefined) return refuse(response, error, writeToClient);
+      return parseResponse(preReceiveSchema, response).reference_counter_increased ? undefined : undecidedRefusal(declined);
     },
   };
 }
 
-/** Tells GitLab of a push, and shows what GitLab says to the person who pushed. */
+/** Notifies GitLab of a push, and shows GitLab's messages to the pushing user. */
 export function gitlabListener(client: GitlabClient): Listener {
   return {
     name: "gitlab",
-    tell: async (push, _repository, say, signal) => {
+    notify: async (push, _repository, writeToClient, signal) => {
       if (push.caller.isProgram) return true;
       const { glId, glRepository } = push.caller;
-      const facts = {
+      const payload = {
         gl_repository: glRepository,
         identifier: glId,
         changes: changesOf(push),
@@ -85,22 +88,22 @@ export function gitlabListener(client: GitlabClient): Listener {
         gitaly_client_context_bin: null,
         ...contextOf(push),
       };
-      const { messages } = readAnswer(messagesSchema, await client.ask("/post_receive", facts, push.caller, signal));
-      if (messages.length > 0) say(Buffer.from(gitlabMessages(messages)));
+      const { messages } = parseResponse(messagesSchema, await client.request("/post_receive", payload, push.caller, signal));
+      if (messages.length > 0) writeToClient(Buffer.from(formatGitlabMessages(messages)));
       return true;
     },
   };
 }
 
 /** The reason in a response with an error status, such as 401 for a denied push or 503 for a timeout. Undefined if it has none. */
-function errorText({ status, json }: GitlabAnswer): string | undefined {
+function errorText({ status, json }: GitlabResponse): string | undefined {
   if (status < 400) return undefined;
   // GitLab's rate limiter responds in plain text.
   return refusalSchema.safeParse(json).data?.message ?? (status === 429 ? "rate limited" : undefined);
 }
 
-function refuse({ status }: GitlabAnswer, message: string, say: Say): Refusal {
-  tell(message, say);
+function refuse({ status }: GitlabResponse, message: string, writeToClient: WriteToClient): Refusal {
+  printMessage(message, writeToClient);
   return { reason: declined, by: status === 429 ? "busy gitlab" : "gitlab", message };
 }
 
@@ -119,12 +122,12 @@ function changesOf(push: HookedPush): string {
   return displayText(commandLines(push));
 }
 
-/** The names that GitLab puts into its requests to read the new objects, and those of the repository beside them. */
-function quarantineOf({ shownAs }: InspectedDirectories): Readonly<Record<string, unknown>> {
-  if (shownAs === undefined) return {};
-  return { GIT_OBJECT_DIRECTORY_RELATIVE: shownAs, GIT_ALTERNATE_OBJECT_DIRECTORIES_RELATIVE: ["objects"] };
+/** The quarantine variables that GitLab puts into its requests to read the new objects along with the repository's. */
+function quarantineOf({ exposedPath }: InspectedDirectories): Readonly<Record<string, unknown>> {
+  if (exposedPath === undefined) return {};
+  return { GIT_OBJECT_DIRECTORY_RELATIVE: exposedPath, GIT_ALTERNATE_OBJECT_DIRECTORIES_RELATIVE: ["objects"] };
 }
 
-function tell(message: string, say: Say): void {
-  say(Buffer.from(`GitLab: ${message}\n`));
+function printMessage(message: string, writeToClient: WriteToClient): void {
+  writeToClient(Buffer.from(`GitLab: ${message}\n`));
 }

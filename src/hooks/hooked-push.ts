@@ -1,9 +1,9 @@
 import { type ByteString, type Caller, displayText, type RepositoryName, toByteString } from "../base/index.ts";
-import type { HookDirectories, Say } from "../git/index.ts";
+import type { HookDirectories, WriteToClient } from "../git/index.ts";
 import type { RefUpdate } from "../refs/index.ts";
 
 /** When hooks run. The names are those of git. */
-export type Moment = "pre-receive" | "update" | "post-receive";
+export type HookPhase = "pre-receive" | "update" | "post-receive";
 
 /** A push as hooks see it. */
 export interface HookedPush {
@@ -13,68 +13,68 @@ export interface HookedPush {
   readonly pushOptions: readonly ByteString[];
 }
 
-/** Makes the objects of a push readable for those who are asked about it, until it is disposed. */
-export interface ShownObjects extends Disposable {
-  /** What requests call the directory of these objects, relative to the repository. */
+/** Exposes the quarantined objects of a push to requests from its hooks, until it is disposed. */
+export interface ExposedObjects extends Disposable {
+  /** The name by which requests refer to the directory of these objects, relative to the repository. */
   readonly path: string;
 }
 
-/** The repository and the objects of a push that is not through yet. */
+/** The repository and the quarantined objects of a pending push. */
 export interface InspectedDirectories extends HookDirectories {
-  /** See `ShownObjects.path`. Undefined if requests cannot read the objects. */
-  readonly shownAs?: string | undefined;
+  /** See `ExposedObjects.path`. Undefined if requests cannot read the objects. */
+  readonly exposedPath?: string | undefined;
 }
 
 /** Why a push is refused. */
 export interface Refusal {
   /** What git's client shows beside the ref. */
   readonly reason: string;
-  /** A hook of the operator, GitLab, GitLab because it has too much to do, or nobody: then the question could not be asked or answered. */
+  /** An operator's hook, GitLab, GitLab's rate limit, or nobody: then the hook could not be run or did not respond. */
   readonly by: "hook" | "gitlab" | "busy gitlab" | "nobody";
-  /** For programs: what GitLab says, or what is wrong if the hook itself says nothing. */
+  /** For API callers: GitLab's message, or the error if the hook itself gives none. */
   readonly message: string;
 }
 
-/** A refusal with what the hooks have said until then. */
-export interface ToldRefusal extends Refusal {
+/** A refusal with the hooks' output up to that point. */
+export interface RefusalWithOutput extends Refusal {
   readonly moment: Inspector["moment"];
   readonly stdout: Uint8Array;
   readonly stderr: Uint8Array;
 }
 
-/** The refusal of a push about which nobody can say whether it is allowed. */
-export function unanswered(reason: string, message = reason): Refusal {
+/** The refusal of a push for which the hooks could not reach a decision. */
+export function undecidedRefusal(reason: string, message = reason): Refusal {
   return { reason, by: "nobody", message };
 }
 
-/** Somebody who may refuse a push before its refs move. */
+/** A hook that may refuse a push before its refs are updated. */
 export interface Inspector {
   readonly moment: "pre-receive" | "update";
   /**
-   * Returns why the push must be refused; undefined if it need not be. At the moment "update", the push has one command. Errors: the signal's
+   * Returns why the push is refused; undefined if it is allowed. In the "update" phase, the push has one command. Errors: the signal's
    * reason; anything else refuses the push as well.
    */
-  ask(push: HookedPush, directories: InspectedDirectories, say: Say, signal: AbortSignal): Promise<Refusal | undefined>;
+  ask(push: HookedPush, directories: InspectedDirectories, writeToClient: WriteToClient, signal: AbortSignal): Promise<Refusal | undefined>;
 }
 
-/** Somebody who hears of a push after its refs have moved. */
+/** A hook that is notified of a push after its refs were updated. */
 export interface Listener {
-  /** Tells the listeners of a repository apart. */
+  /** Unique among the listeners of a repository. */
   readonly name: string;
-  /** Returns whether the push was heard of. Otherwise it is told again later. */
-  tell(push: HookedPush, repository: WithDirectories, say: Say, signal: AbortSignal): Promise<boolean>;
+  /** Returns whether the notification was delivered. Otherwise it is retried later. */
+  notify(push: HookedPush, repository: WithDirectories, writeToClient: WriteToClient, signal: AbortSignal): Promise<boolean>;
 }
 
 /** Runs `work` on the directories of the repository as it is now. Errors: `repository_not_found`, and those of `work`. */
 export type WithDirectories = <T>(work: (directories: HookDirectories) => Promise<T>, signal: AbortSignal) => Promise<T>;
 
-/** Whether all refs have names in UTF-8. Other names would reach a hook that takes text as those of other refs. */
-export function hasTextNames({ commands }: Pick<HookedPush, "commands">): boolean {
+/** Whether all ref names are valid UTF-8. Other names would reach a text-based hook as those of other refs. */
+export function hasUtf8Names({ commands }: Pick<HookedPush, "commands">): boolean {
   return commands.every(({ ref }) => toByteString(displayText(ref)) === ref);
 }
 
-/** Why a hook that takes text refuses other names. */
-export const onlyTextNames = "the server's hooks only take names in UTF-8";
+/** The reason with which a text-based hook refuses other names. */
+export const nonUtf8Reason = "the server's hooks only take names in UTF-8";
 
 /** The lines that git gives to its hooks: old value, new value and name of each ref. */
 export function commandLines({ commands }: Pick<HookedPush, "commands">): ByteString {

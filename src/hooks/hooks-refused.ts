@@ -1,13 +1,13 @@
 import { CodedError } from "../base/index.ts";
 import type { RefUpdate } from "../refs/index.ts";
-import type { ToldRefusal } from "./hooked-push.ts";
+import type { RefusalWithOutput } from "./hooked-push.ts";
 
 /** Hooks or GitLab refuse a change, as they would refuse a push. */
 export class HooksRefused extends CodedError {
-  readonly refusal: ToldRefusal;
+  readonly refusal: RefusalWithOutput;
   readonly update: RefUpdate;
 
-  constructor(refusal: ToldRefusal, update: RefUpdate) {
+  constructor(refusal: RefusalWithOutput, update: RefUpdate) {
     super("permission_denied", refusal.reason, { ref: update.ref });
     this.refusal = refusal;
     this.update = update;

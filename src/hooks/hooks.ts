@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { HttpPost } from "../access/index.ts";
 import { type Clock, CodedError, startDeadline } from "../base/index.ts";
-import type { Git, Say } from "../git/index.ts";
+import type { Git, WriteToClient } from "../git/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
 import { boundedOutput } from "./bounded-output.ts";
 import { gitlabAccess, gitlabCounter, gitlabListener } from "./gitlab.ts";
@@ -12,7 +12,7 @@ import {
   type Inspector,
   type Listener,
   type Refusal,
-  unanswered,
+  undecidedRefusal,
   type WithDirectories,
 } from "./hooked-push.ts";
 import { findScripts } from "./script-files.ts";
@@ -20,15 +20,15 @@ import { scriptInspectors, scriptListener } from "./scripts.ts";
 import { type WebhooksOptions, webhookInspectors, webhookListener } from "./webhooks.ts";
 
 export interface HooksOptions {
-  /** Has the server hooks of all repositories. */
+  /** The directory with the server hooks of all repositories. */
   readonly customHooksDir: string | undefined;
   /** Undefined if there are none. */
   readonly webhooks: WebhooksOptions | undefined;
   /** Undefined if GitLab is not asked about pushes. */
   readonly gitlab: GitlabOptions | undefined;
-  /** The hooks of one push may take this long before its refs move, and as long again afterwards. Default: 1 min. */
+  /** Timeout for the hooks of one push before its refs are updated, and again afterwards. Default: 1 min. */
   readonly timeoutMs: number;
-  /** A client gets this much of what the hooks of its push say. Default: 64 KiB before the refs move, and as much again afterwards. */
+  /** Maximum hook output that a client gets for its push. Default: 64 KiB before the refs are updated, and as much again afterwards. */
   readonly maxOutputBytes: number;
 }
 
@@ -46,11 +46,11 @@ export interface HooksDeps {
   readonly post: HttpPost;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Follows calls. Undefined while nobody wants traces. */
+  /** Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
 }
 
-/** The hooks of a node: programs of the operator that may refuse pushes, or hear of them. */
+/** The hooks of a node: the operator's programs that may refuse pushes or are notified of them. */
 export class Hooks {
   readonly #options: HooksOptions;
   readonly #deps: HooksDeps;
@@ -72,15 +72,15 @@ export class Hooks {
     return this.#gitlab !== undefined;
   }
 
-  /** Whether anybody may hear of pushes to repositories that have no hooks of their own. */
+  /** Whether any hooks are configured for repositories that have none of their own. */
   get areConfigured(): boolean {
     const { customHooksDir, webhooks, gitlab } = this.#options;
     return customHooksDir !== undefined || webhooks !== undefined || gitlab !== undefined;
   }
 
   /**
-   * The hooks that pushes to a repository run now; undefined if there are none. `ownDirs` have those of this repository alone. Errors:
-   * `failed_precondition` if it is not known which hooks there are.
+   * The hooks that pushes to a repository run now; undefined if there are none. `ownDirs` hold the repository's own hooks. Errors:
+   * `failed_precondition` if the hooks cannot be listed.
    */
   async of(ownDirs: readonly string[]): Promise<RepositoryHooks | undefined> {
     const { customHooksDir, webhooks } = this.#options;
@@ -107,7 +107,7 @@ interface RepositoryHooksDeps extends HooksDeps {
   readonly listeners: readonly Listener[];
 }
 
-type RefusalAt = Refusal & Pick<Inspector, "moment">;
+type RefusalWithPhase = Refusal & Pick<Inspector, "moment">;
 
 /** The hooks that one push runs. */
 export class RepositoryHooks {
@@ -119,83 +119,86 @@ export class RepositoryHooks {
     this.#deps = deps;
   }
 
-  /** The names of those who are to hear of pushes. */
+  /** The names of the listeners to notify of pushes. */
   get listeners(): readonly string[] {
     return this.#deps.listeners.map(({ name }) => name);
   }
 
-  /** Whether anybody is asked before refs move. */
+  /** Whether any hook runs before refs are updated. */
   get mayRefuse(): boolean {
     return this.#deps.inspectors.length > 0;
   }
 
-  /** Asks all who may refuse the push. Returns for each command why it is refused; undefined if it is not. Errors: the signal's reason. */
+  /**
+   * Runs all hooks that may refuse the push. Returns for each command why it is refused; undefined if it is not. Errors: the signal's
+   * reason.
+   */
   async inspect(
     push: HookedPush,
     directories: InspectedDirectories,
-    say: Say,
+    writeToClient: WriteToClient,
     signal: AbortSignal,
-  ): Promise<readonly (RefusalAt | undefined)[]> {
+  ): Promise<readonly (RefusalWithPhase | undefined)[]> {
     using deadline = startDeadline(this.#deps.clock, this.#options.timeoutMs, signal);
-    const bounded = boundedOutput(say, this.#options.maxOutputBytes);
-    const ask = async (moment: Inspector["moment"], about: HookedPush): Promise<RefusalAt | undefined> => {
+    const bounded = boundedOutput(writeToClient, this.#options.maxOutputBytes);
+    const runPhase = async (moment: Inspector["moment"], subject: HookedPush): Promise<RefusalWithPhase | undefined> => {
       for (const inspector of this.#deps.inspectors) {
         if (inspector.moment !== moment) continue;
-        const refusal = await this.#ask(inspector, about, directories, bounded, deadline.signal);
+        const refusal = await this.#runInspector(inspector, subject, directories, bounded, deadline.signal);
         signal.throwIfAborted();
         if (refusal !== undefined) return { ...refusal, moment };
       }
       return undefined;
     };
-    const refusal = await ask("pre-receive", push);
+    const refusal = await runPhase("pre-receive", push);
     if (refusal !== undefined) return push.commands.map(() => refusal);
-    const refusals: (RefusalAt | undefined)[] = [];
-    for (const command of push.commands) refusals.push(await ask("update", { ...push, commands: [command] }));
+    const refusals: (RefusalWithPhase | undefined)[] = [];
+    for (const command of push.commands) refusals.push(await runPhase("update", { ...push, commands: [command] }));
     return refusals;
   }
 
-  /** Tells those of `names` about a push whose refs have moved. Returns the names of those who did not hear of it. Never rejects. */
-  async tell(
+  /** Notifies the listeners in `names` of a push whose refs were updated. Returns the names of those that failed. Never rejects. */
+  async notify(
     push: HookedPush,
     names: readonly string[],
     repository: WithDirectories,
-    say: Say,
+    writeToClient: WriteToClient,
     signal: AbortSignal,
   ): Promise<readonly string[]> {
     const { clock, logger, listeners } = this.#deps;
     using deadline = startDeadline(clock, this.#options.timeoutMs, signal);
-    const bounded = boundedOutput(say, this.#options.maxOutputBytes);
-    const deaf: string[] = [];
+    const bounded = boundedOutput(writeToClient, this.#options.maxOutputBytes);
+    const failed: string[] = [];
     for (const listener of listeners) {
       if (!names.includes(listener.name)) continue;
       try {
-        if (!(await listener.tell(push, repository, bounded, deadline.signal))) deaf.push(listener.name);
+        if (!(await listener.notify(push, repository, bounded, deadline.signal))) failed.push(listener.name);
       } catch (error) {
         const { relativePath } = push.repository;
         logger.warn("a hook could not be notified of a push", { relativePath, listener: listener.name, error });
-        if (!CodedError.is(error, "repository_not_found")) deaf.push(listener.name);
+        if (!CodedError.is(error, "repository_not_found")) failed.push(listener.name);
       }
     }
-    return deaf;
+    return failed;
   }
 
-  /** A push is refused if nobody can say whether it is allowed. */
-  async #ask(
+  /** Fails closed: a push is refused if a hook cannot reach a decision. */
+  async #runInspector(
     inspector: Inspector,
     push: HookedPush,
     directories: InspectedDirectories,
-    say: Say,
+    writeToClient: WriteToClient,
     signal: AbortSignal,
   ): Promise<Refusal | undefined> {
     try {
       const { tracer } = this.#deps;
-      if (!tracer) return await inspector.ask(push, directories, say, signal);
-      return await tracer.step(`hook ${inspector.moment}`, {}, () => inspector.ask(push, directories, say, signal));
+      if (!tracer) return await inspector.ask(push, directories, writeToClient, signal);
+      return await tracer.step(`hook ${inspector.moment}`, {}, () => inspector.ask(push, directories, writeToClient, signal));
     } catch (error) {
       const { relativePath } = push.repository;
       this.#deps.logger.warn("a push is refused because a hook did not respond", { relativePath, moment: inspector.moment, error });
-      if (CodedError.is(error, "deadline_exceeded")) return unanswered("the server's hooks timed out");
-      return unanswered("the server's hooks did not respond");
+      if (CodedError.is(error, "deadline_exceeded")) return undecidedRefusal("the server's hooks timed out");
+      return undecidedRefusal("the server's hooks did not respond");
     }
   }
 }

@@ -1,50 +1,50 @@
 import { parseJson } from "../base/index.ts";
 import type { HookedPush } from "./hooked-push.ts";
 
-/** A push that hooks are to hear of. It is kept until they have, beyond the life of the process that took the push. */
-export interface Notice extends HookedPush {
+/** A push of which hooks are to be notified. It is persisted until they are, and outlives the process that received the push. */
+export interface OutboxEntry extends HookedPush {
   readonly id: string;
-  /** The node that wrote the notice; "" on a plain disk. */
+  /** The node that wrote the entry; "" on a standalone node. */
   readonly node: string;
-  /** The generation that the push builds on; 0 on a plain disk. */
+  /** The generation that the push builds on; 0 on a standalone node. */
   readonly base: number;
   readonly writtenAtMs: number;
-  /** When they were told last; undefined if they never were, or if that was cut short. */
+  /** The time of the last delivery attempt; undefined if there was none, or if it was interrupted. */
   readonly toldAtMs?: number;
-  /** The names of those who have not heard of it. */
+  /** The names of the listeners that have not been notified yet. */
   readonly listeners: readonly string[];
-  /** Whether all refs in `commands` have moved. The notice is written before that is known. */
+  /** Whether all refs in `commands` were updated. The entry is written before that is known. */
   readonly moved: boolean;
 }
 
-/** Reads a notice that was left. Undefined if this process need not look after it, for example because its hooks have heard meanwhile. */
-export type ReadNotice = (signal: AbortSignal) => Promise<Notice | undefined>;
+/** Reads a pending entry. Undefined if this process need not handle it, for example because it was delivered meanwhile. */
+export type ReadOutboxEntry = (signal: AbortSignal) => Promise<OutboxEntry | undefined>;
 
-/** Keeps the notices of a node's repositories. */
-export interface NoticeShelf {
-  /** Makes a notice durable, in the place of an older state of it. */
-  put(notice: Notice, signal: AbortSignal): Promise<void>;
-  /** Removes a notice. Resolves also if there is none. */
-  remove(notice: Notice, signal: AbortSignal): Promise<void>;
+/** Persists the pending hook notifications of a node's repositories. */
+export interface Outbox {
+  /** Durably writes an entry, replacing an older state of it. */
+  put(entry: OutboxEntry, signal: AbortSignal): Promise<void>;
+  /** Removes an entry. Succeeds if there is none. */
+  remove(entry: OutboxEntry, signal: AbortSignal): Promise<void>;
   /**
-   * The notices that this process must look after: those that it has left itself and does not attend to now, and those of processes that died.
-   * There may be very many, so each is read only when its turn comes.
+   * The entries that this process must deliver: its own that are not in flight, and those of processes that died. There may be very many,
+   * so each is read lazily.
    */
-  left(isAttended: (id: string) => boolean, signal: AbortSignal): AsyncIterable<ReadNotice>;
-  /** The commands of a notice whose refs have moved; undefined if that is not certain yet. */
-  moved(notice: Notice, signal: AbortSignal): Promise<Notice["commands"] | undefined>;
+  pending(isInFlight: (id: string) => boolean, signal: AbortSignal): AsyncIterable<ReadOutboxEntry>;
+  /** The commands of an entry whose refs were updated; undefined if that is not certain yet. */
+  appliedCommands(entry: OutboxEntry, signal: AbortSignal): Promise<OutboxEntry["commands"] | undefined>;
 }
 
-/** Reads a notice from its JSON. Undefined if it is damaged. */
-export function parseNotice(text: string): Notice | undefined {
-  const notice = parseJson(text) as Partial<Notice> | null | undefined;
-  const isWhole =
-    [notice?.id, notice?.node].every((value) => typeof value === "string") &&
-    typeof notice?.repository?.relativePath === "string" &&
-    typeof notice.repository.storageName === "string" &&
-    typeof notice.caller?.user === "string" &&
-    [notice.commands, notice.listeners, notice.pushOptions].every(Array.isArray);
-  return isWhole ? (notice as Notice) : undefined;
+/** Parses an entry from its JSON. Undefined if it is damaged. */
+export function parseOutboxEntry(text: string): OutboxEntry | undefined {
+  const entry = parseJson(text) as Partial<OutboxEntry> | null | undefined;
+  const isValid =
+    [entry?.id, entry?.node].every((value) => typeof value === "string") &&
+    typeof entry?.repository?.relativePath === "string" &&
+    typeof entry.repository.storageName === "string" &&
+    typeof entry.caller?.user === "string" &&
+    [entry.commands, entry.listeners, entry.pushOptions].every(Array.isArray);
+  return isValid ? (entry as OutboxEntry) : undefined;
 }
 
 /** Nodes read no larger notice from the store. */
@@ -53,8 +53,8 @@ export const maxNoticeBytes = 64 * 1024 ** 2;
 const maxCommandBytes = maxNoticeBytes - 4 * 1024 ** 2;
 
 /** Splits the commands of a push or an import so that each part fits into a notice. There is at least one part. */
-export function splitForNotices(commands: Notice["commands"]): readonly Notice["commands"][] {
-  const parts: Notice["commands"][] = [];
+export function splitForNotices(commands: OutboxEntry["commands"]): readonly OutboxEntry["commands"][] {
+  const parts: OutboxEntry["commands"][] = [];
   let [start, bytes] = [0, 0];
   for (const [index, { ref, oldOid }] of commands.entries()) {
     // In JSON, a byte of a ref name takes at most two.

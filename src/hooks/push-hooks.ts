@@ -11,24 +11,24 @@ import {
   shuffle,
   startDeadline,
 } from "../base/index.ts";
-import type { Say } from "../git/index.ts";
+import type { WriteToClient } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
-import type { HookedPush, ShownObjects, WithDirectories } from "./hooked-push.ts";
+import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
-import type { Notice, NoticeShelf, ReadNotice } from "./notices.ts";
-import { type Announcer, type PushOrigin, PushThroughHooks } from "./push-through-hooks.ts";
+import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./notices.ts";
+import { type PushNotifier, type PushOrigin, PushThroughHooks } from "./push-through-hooks.ts";
 
 /** What hooks need of the repositories of a node. */
 export interface HookedRepositories {
-  /** The name of this node; "" on a plain disk. */
+  /** The name of this node; "" on a standalone node. */
   readonly node: string;
-  /** The directories with the hooks of one repository alone. They need not exist. */
+  /** The directories with one repository's own hooks. They need not exist. */
   hooksDirs(repository: RepositoryName): Promise<readonly string[]>;
   /** Runs `work` on the directories of a repository as it is now. Errors: `repository_not_found`, and those of `work`. */
   withDirectories(repository: RepositoryName): WithDirectories;
-  readonly notices: NoticeShelf;
-  /** Shows the objects of a push to those who are asked about it. Undefined if their requests may reach a node that cannot relay them. */
-  showObjects(repository: RepositoryName, objectDir: string): ShownObjects | undefined;
+  readonly outbox: Outbox;
+  /** Exposes the objects of a push to requests from its hooks. Undefined if those may reach a node that cannot relay them. */
+  showObjects(repository: RepositoryName, objectDir: string): ExposedObjects | undefined;
 }
 
 export interface PushHooksDeps {
@@ -39,24 +39,24 @@ export interface PushHooksDeps {
   readonly logger: Logger;
 }
 
-const roundEveryMs = 60_000;
-const noteTimeoutMs = 10_000;
-/** After so many failures in one round, whoever does not hear is probably down. */
+const roundIntervalMs = 60_000;
+const outboxWriteTimeoutMs = 10_000;
+/** After this many failures in one round, the listener is probably down. */
 const maxFailures = 10;
-/** A round does not read more notices that have to wait, or that another node looks after. */
-const maxLater = 1000;
-/** A notice is given up after this time. */
+/** Maximum entries read in one round that are deferred or handled by another node. */
+const maxDeferred = 1000;
+/** An outbox entry is dropped after this time. */
 const maxAgeMs = 7 * 24 * 3_600_000;
 
-/** What came of a notice in one round. */
-type Told = "heard" | "later" | "failed";
+/** The outcome for an outbox entry in one round. */
+type DeliveryOutcome = "heard" | "later" | "failed";
 
-/** Takes pushes through the hooks of their repositories, and sees to it that each push is heard of at least once. */
-export class PushHooks implements Announcer, AsyncDisposable {
+/** Runs the hooks of pushes, and delivers each push to its listeners at least once. */
+export class PushHooks implements PushNotifier, AsyncDisposable {
   readonly #deps: PushHooksDeps;
-  /** The ids of the notices whose pushes are committed now, or told. */
-  readonly #attended = new Set<string>();
-  readonly #telling = new Set<Promise<unknown>>();
+  /** The ids of the outbox entries whose pushes are being committed or delivered. */
+  readonly #inFlight = new Set<string>();
+  readonly #deliveries = new Set<Promise<unknown>>();
   readonly #closing = sharedAbortController();
 
   constructor(deps: PushHooksDeps) {
@@ -67,120 +67,121 @@ export class PushHooks implements Announcer, AsyncDisposable {
   async begin(from: PushOrigin): Promise<PushThroughHooks | undefined> {
     const hooks = await this.#hooksOf(from.repository);
     const showObjects = (objectDir: string) => this.#deps.repositories.showObjects(from.repository, objectDir);
-    return hooks && new PushThroughHooks(from, { hooks, announcer: this, showObjects });
+    return hooks && new PushThroughHooks(from, { hooks, notifier: this, showObjects });
   }
 
-  async announce(push: HookedPush, base: number, hooks: RepositoryHooks, signal: AbortSignal): Promise<Notice> {
+  async enqueue(push: HookedPush, base: number, hooks: RepositoryHooks, signal: AbortSignal): Promise<OutboxEntry> {
     const { clock, random, repositories } = this.#deps;
     const id = randomHex(random, 16);
-    const notice = { ...push, id, node: repositories.node, base, writtenAtMs: clock.now(), listeners: hooks.listeners, moved: false };
-    this.#attended.add(id);
+    const entry = { ...push, id, node: repositories.node, base, writtenAtMs: clock.now(), listeners: hooks.listeners, moved: false };
+    this.#inFlight.add(id);
     try {
-      await repositories.notices.put(notice, signal);
+      await repositories.outbox.put(entry, signal);
     } catch (error) {
-      this.#attended.delete(id);
+      this.#inFlight.delete(id);
       throw error;
     }
-    return notice;
+    return entry;
   }
 
-  leave({ id }: Notice): void {
-    this.#attended.delete(id);
+  defer({ id }: OutboxEntry): void {
+    this.#inFlight.delete(id);
   }
 
-  tell(notice: Notice, hooks: RepositoryHooks, say: Say): Promise<boolean> {
-    this.#attended.add(notice.id);
-    const telling = this.#tell(notice, hooks, say).finally(() => {
-      this.#telling.delete(telling);
-      this.#attended.delete(notice.id);
+  notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<boolean> {
+    this.#inFlight.add(entry.id);
+    const delivery = this.#deliver(entry, hooks, writeToClient).finally(() => {
+      this.#deliveries.delete(delivery);
+      this.#inFlight.delete(entry.id);
     });
-    this.#telling.add(telling);
-    return telling;
+    this.#deliveries.add(delivery);
+    return delivery;
   }
 
-  /** Tells hooks what they have not heard, again and again until `signal` aborts. Never rejects. */
+  /** Periodically delivers pending outbox entries until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this.#deps;
     while (!signal.aborted) {
-      await this.tellLeft(signal).catch((error: unknown) => {
+      await this.deliverPending(signal).catch((error: unknown) => {
         if (!signal.aborted) logger.warn("cannot notify hooks of earlier pushes now", { error });
       });
-      await clock.sleep(roundEveryMs * (0.5 + random.float()), signal).catch(() => {});
+      await clock.sleep(roundIntervalMs * (0.5 + random.float()), signal).catch(() => {});
     }
   }
 
-  /** Tells hooks of the pushes that they have not heard of, because a process died or because they did not answer. */
-  async tellLeft(signal: AbortSignal): Promise<void> {
+  /** Delivers the pushes that hooks have missed, because a process died or because they did not respond. */
+  async deliverPending(signal: AbortSignal): Promise<void> {
     const { repositories, random } = this.#deps;
-    const left: ReadNotice[] = [];
-    for await (const read of repositories.notices.left((id) => this.#attended.has(id), signal)) left.push(read);
-    const counts: Record<Told, number> = { heard: 0, later: 0, failed: 0 };
-    // In any order, so that those which always fail do not keep back the others.
-    for (const read of shuffle(random, left)) {
+    const pending: ReadOutboxEntry[] = [];
+    for await (const read of repositories.outbox.pending((id) => this.#inFlight.has(id), signal)) pending.push(read);
+    const counts: Record<DeliveryOutcome, number> = { heard: 0, later: 0, failed: 0 };
+    // In random order, so that entries which always fail do not starve the others.
+    for (const read of shuffle(random, pending)) {
       signal.throwIfAborted();
-      counts[await this.#tryAgain(read, signal)]++;
-      if (counts.failed === maxFailures || counts.later === maxLater) return;
+      counts[await this.#tryRedeliver(read, signal)]++;
+      if (counts.failed === maxFailures || counts.later === maxDeferred) return;
     }
   }
 
-  /** Ends the hooks that hear of pushes now. They hear of them again from the next process that looks for what was left. */
+  /** Aborts running deliveries. The next process that scans the outbox retries them. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
-    await Promise.all(this.#telling);
+    await Promise.all(this.#deliveries);
   }
 
   async #hooksOf(repository: RepositoryName): Promise<RepositoryHooks | undefined> {
     return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository));
   }
 
-  /** A notice that cannot be told, because its repository is damaged for example, must not keep back the others. */
-  async #tryAgain(read: ReadNotice, signal: AbortSignal): Promise<Told> {
-    let notice: Notice | undefined;
+  /** An entry that cannot be delivered, for example because its repository is damaged, must not block the others. */
+  async #tryRedeliver(read: ReadOutboxEntry, signal: AbortSignal): Promise<DeliveryOutcome> {
+    let entry: OutboxEntry | undefined;
     try {
-      notice = await read(signal);
-      return notice ? await this.#tellAgain(notice, signal) : "later";
+      entry = await read(signal);
+      return entry ? await this.#redeliver(entry, signal) : "later";
     } catch (error) {
       signal.throwIfAborted();
-      this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...notice?.repository, error });
+      this.#deps.logger.warn("cannot notify hooks of an earlier push now", { ...entry?.repository, error });
       return "failed";
     }
   }
 
-  async #tellAgain(notice: Notice, signal: AbortSignal): Promise<Told> {
+  async #redeliver(entry: OutboxEntry, signal: AbortSignal): Promise<DeliveryOutcome> {
     const { clock, logger, repositories } = this.#deps;
-    const { notices } = repositories;
-    const { writtenAtMs, toldAtMs } = notice;
+    const { outbox } = repositories;
+    const { writtenAtMs, toldAtMs } = entry;
     if (clock.now() - writtenAtMs > maxAgeMs) {
-      logger.error("hooks were never notified of a push", { ...notice.repository, listeners: notice.listeners });
-      await notices.remove(notice, signal);
+      logger.error("hooks were never notified of a push", { ...entry.repository, listeners: entry.listeners });
+      await outbox.remove(entry, signal);
       return "heard";
     }
-    // The pauses grow, so that hooks that are down for long are not told ever more often.
+    // The backoff grows, so that the retries do not add up for hooks that are down for long.
     if (toldAtMs !== undefined && clock.now() - toldAtMs < toldAtMs - writtenAtMs) return "later";
-    const commands = notice.moved ? notice.commands : await notices.moved(notice, signal);
-    // The push may still be on its way.
+    const commands = entry.moved ? entry.commands : await outbox.appliedCommands(entry, signal);
+    // The push may still be in flight.
     if (!commands) return "later";
-    const hooks = commands.length > 0 ? await this.#hooksOf(notice.repository) : undefined;
-    if (hooks) return (await this.tell({ ...notice, commands, moved: true }, hooks, () => {})) ? "heard" : "failed";
-    await notices.remove(notice, signal);
+    const hooks = commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
+    if (hooks) return (await this.notify({ ...entry, commands, moved: true }, hooks, () => {})) ? "heard" : "failed";
+    await outbox.remove(entry, signal);
     return "heard";
   }
 
-  async #tell(notice: Notice, hooks: RepositoryHooks, say: Say): Promise<boolean> {
+  async #deliver(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<boolean> {
     const { clock, logger, repositories } = this.#deps;
-    const { notices } = repositories;
-    const { commands, listeners, repository } = notice;
+    const { outbox } = repositories;
+    const { commands, listeners, repository } = entry;
     using own = linkSignals(this.#closing.signal);
     const { signal } = own;
-    attribute(signal, newRequester(notice.caller, repository));
-    const left = commands.length === 0 ? [] : await hooks.tell(notice, listeners, repositories.withDirectories(repository), say, signal);
-    using deadline = startDeadline(clock, noteTimeoutMs);
+    attribute(signal, newRequester(entry.caller, repository));
+    const failed =
+      commands.length === 0 ? [] : await hooks.notify(entry, listeners, repositories.withDirectories(repository), writeToClient, signal);
+    using deadline = startDeadline(clock, outboxWriteTimeoutMs);
     try {
-      if (left.length === 0) await notices.remove(notice, deadline.signal);
-      else await notices.put({ ...notice, listeners: left, ...(signal.aborted ? {} : { toldAtMs: clock.now() }) }, deadline.signal);
+      if (failed.length === 0) await outbox.remove(entry, deadline.signal);
+      else await outbox.put({ ...entry, listeners: failed, ...(signal.aborted ? {} : { toldAtMs: clock.now() }) }, deadline.signal);
     } catch (error) {
       logger.warn("hooks may be notified of a push again", { ...repository, error });
     }
-    return left.length === 0;
+    return failed.length === 0;
   }
 }

@@ -2,23 +2,23 @@ import { constants } from "node:fs";
 import { access, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError, compareUtf8, errnoOf } from "../base/index.ts";
-import type { Moment } from "./hooked-push.ts";
+import type { HookPhase } from "./hooked-push.ts";
 
 /** The server hooks of a repository: absolute paths in the order in which they run. */
-export type ScriptFiles = Readonly<Record<Moment, readonly string[]>>;
+export type ScriptFiles = Readonly<Record<HookPhase, readonly string[]>>;
 
 /**
- * Finds the hooks of one repository in each of `ownDirs`, then those of all repositories in `commonDir`, as Gitaly does: `ownDir/<moment>`,
- * `ownDir/<moment>.d/*`, `commonDir/<moment>.d/*`. Files that cannot be executed, or whose name ends in `~`, are no hooks. Errors:
- * `failed_precondition` if a directory cannot be read, so that no push slips past its hooks.
+ * Finds the hooks of one repository in each of `ownDirs`, then those of all repositories in `commonDir`, as Gitaly does: `ownDir/<phase>`,
+ * `ownDir/<phase>.d/*`, `commonDir/<phase>.d/*`. Files that are not executable, or whose name ends in `~`, are ignored. Errors:
+ * `failed_precondition` if a directory cannot be read, so that no push bypasses its hooks.
  */
 export async function findScripts(ownDirs: readonly string[], commonDir: string | undefined): Promise<ScriptFiles> {
   const own = await Promise.all(ownDirs.map(async (dir) => ({ dir, names: await list(dir) })));
-  const find = async (moment: Moment) => {
-    const folder = `${moment}.d`;
+  const find = async (phase: HookPhase) => {
+    const folder = `${phase}.d`;
     const candidates: string[] = [];
     for (const { dir, names } of own) {
-      if (names.includes(moment)) candidates.push(join(dir, moment));
+      if (names.includes(phase)) candidates.push(join(dir, phase));
       if (names.includes(folder)) candidates.push(...(await filesIn(join(dir, folder))));
     }
     if (commonDir !== undefined) candidates.push(...(await filesIn(join(commonDir, folder))));

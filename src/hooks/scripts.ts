@@ -1,17 +1,17 @@
 import { basename } from "node:path";
 import { type ByteString, CodedError, displayText } from "../base/index.ts";
-import type { Git, HookDirectories, Say } from "../git/index.ts";
+import type { Git, HookDirectories, WriteToClient } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import {
   commandLines,
   type HookedPush,
-  hasTextNames,
+  type HookPhase,
+  hasUtf8Names,
   type Inspector,
   type Listener,
-  type Moment,
-  onlyTextNames,
+  nonUtf8Reason,
   type Refusal,
-  unanswered,
+  undecidedRefusal,
 } from "./hooked-push.ts";
 import type { ScriptFiles } from "./script-files.ts";
 
@@ -20,10 +20,10 @@ export interface ScriptsDeps {
   readonly logger: Logger;
 }
 
-/** What comes of the hooks of one moment. The first one that fails keeps the others from running. */
+/** The outcome of the hooks of one phase. The first failure skips the remaining ones. */
 interface Outcome {
   readonly end: "accepted" | "declined" | "cannot run" | "killed";
-  /** How the hook ended that declined; else "". */
+  /** How the declining hook exited; else "". */
   readonly exit: string;
 }
 
@@ -33,37 +33,37 @@ export function scriptInspectors(files: ScriptFiles, deps: ScriptsDeps): readonl
   if (files["pre-receive"].length > 0) {
     inspectors.push({
       moment: "pre-receive",
-      ask: async (push, directories, say, signal) => {
+      ask: async (push, directories, writeToClient, signal) => {
         const run = { moment: "pre-receive", args: [], input: commandLines(push), variables: optionVariables(push) } as const;
-        return refusalOf(await runScripts(files, run, push, directories, say, deps, signal), "pre-receive hook");
+        return refusalOf(await runScripts(files, run, push, directories, writeToClient, deps, signal), "pre-receive hook");
       },
     });
   }
   if (files.update.length > 0) {
     inspectors.push({
       moment: "update",
-      ask: async (push, directories, say, signal) => {
+      ask: async (push, directories, writeToClient, signal) => {
         const [{ ref, oldOid, newOid }] = push.commands as [HookedPush["commands"][number]];
         // The platform passes only text as arguments.
-        if (!hasTextNames(push)) return unanswered(onlyTextNames);
+        if (!hasUtf8Names(push)) return undecidedRefusal(nonUtf8Reason);
         const run = { moment: "update", args: [displayText(ref), oldOid, newOid], input: "", variables: {} } as const;
-        return refusalOf(await runScripts(files, run, push, directories, say, deps, signal), "hook");
+        return refusalOf(await runScripts(files, run, push, directories, writeToClient, deps, signal), "hook");
       },
     });
   }
   return inspectors;
 }
 
-/** The server hooks that hear of a push. As in git, their exit status changes nothing. */
+/** The server hooks that are notified of a push. As in git, their exit status is ignored. */
 export function scriptListener(files: ScriptFiles, deps: ScriptsDeps): Listener | undefined {
   if (files["post-receive"].length === 0) return undefined;
   return {
     name: "scripts",
-    tell: async (push, repository, say, signal) => {
+    notify: async (push, repository, writeToClient, signal) => {
       const run = { moment: "post-receive", args: [], input: commandLines(push), variables: optionVariables(push) } as const;
-      const { end } = await repository((directories) => runScripts(files, run, push, directories, say, deps, signal), signal);
+      const { end } = await repository((directories) => runScripts(files, run, push, directories, writeToClient, deps, signal), signal);
       if (end === "cannot run") return false;
-      // A hook that took too long would do so the next time as well. One that the end of the node has cut short would not.
+      // A hook that timed out would do so again. One that a node shutdown interrupted would not.
       return end !== "killed" || CodedError.is(signal.reason, "deadline_exceeded");
     },
   };
@@ -73,11 +73,11 @@ function refusalOf({ end, exit }: Outcome, hook: string): Refusal | undefined {
   if (end === "accepted") return undefined;
   // The reason is in git's own words.
   if (end === "declined") return { reason: `${hook} declined`, by: "hook", message: `executing custom hooks: error executing ${exit}` };
-  return unanswered(end === "killed" ? "the server's hooks timed out" : `${hook} cannot be run on the server`);
+  return undecidedRefusal(end === "killed" ? "the server's hooks timed out" : `${hook} cannot be run on the server`);
 }
 
 interface ScriptRun {
-  readonly moment: Moment;
+  readonly moment: HookPhase;
   readonly args: readonly string[];
   readonly input: ByteString;
   readonly variables: Readonly<Record<string, string>>;
@@ -88,7 +88,7 @@ async function runScripts(
   { moment, args, input, variables }: ScriptRun,
   push: HookedPush,
   directories: HookDirectories,
-  say: Say,
+  writeToClient: WriteToClient,
   { git, logger }: ScriptsDeps,
   signal: AbortSignal,
 ): Promise<Outcome> {
@@ -99,13 +99,13 @@ async function runScripts(
       args,
       input: Buffer.from(input, "latin1"),
       variables: { ...variables, ...callerVariables(push) },
-      onOutput: say,
+      onOutput: writeToClient,
     };
     const exit = await git.runHook(hook, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "git_failed")) throw error;
       return { code: undefined, signal: undefined, problem: error.message };
     });
-    // A script can go on when its children are killed, and end as if nothing had happened.
+    // A script can continue when its children are killed, and exit as if nothing had happened.
     if (exit.code === 0 && !signal.aborted) continue;
     const { relativePath } = push.repository;
     if (signal.aborted) {
@@ -114,7 +114,7 @@ async function runScripts(
     }
     if (exit.problem === undefined) {
       logger.info("a server hook failed", { file, relativePath, exitCode: exit.code, signal: exit.signal });
-      // People outside need not know where the hooks are.
+      // The hook's path is not disclosed to clients.
       return { end: "declined", exit: `"${basename(file)}": ${exit.signal ? `signal: ${exit.signal}` : `exit status ${exit.code}`}` };
     }
     logger.error("a server hook cannot be run", { file, relativePath, problem: exit.problem });

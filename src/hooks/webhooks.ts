@@ -1,14 +1,22 @@
 import { z } from "zod";
-import { type HttpAnswer, type HttpPost, webhookSignature } from "../access/index.ts";
+import { type HttpPost, type HttpPostResponse, webhookSignature } from "../access/index.ts";
 import { type Clock, CodedError, displayText, parseJson } from "../base/index.ts";
-import type { Say } from "../git/index.ts";
-import { type HookedPush, hasTextNames, type Inspector, type Listener, type Moment, onlyTextNames, unanswered } from "./hooked-push.ts";
-import { shownText } from "./shown-text.ts";
+import type { WriteToClient } from "../git/index.ts";
+import {
+  type HookedPush,
+  type HookPhase,
+  hasUtf8Names,
+  type Inspector,
+  type Listener,
+  nonUtf8Reason,
+  undecidedRefusal,
+} from "./hooked-push.ts";
+import { messageText } from "./shown-text.ts";
 
 export interface WebhooksOptions {
-  /** The URL that is asked, or told, at each moment. */
-  readonly urls: Readonly<Partial<Record<Moment, string>>>;
-  /** Signs what is sent. Undefined: it is not signed. */
+  /** The URL for each hook phase. */
+  readonly urls: Readonly<Partial<Record<HookPhase, string>>>;
+  /** Signs the requests. Undefined: they are not signed. */
   readonly secret: string | undefined;
 }
 
@@ -17,21 +25,21 @@ export interface WebhooksDeps {
   readonly clock: Clock;
 }
 
-const verdictSchema = z.object({ version: z.literal(1), result: z.enum(["allow", "refuse"]), message: shownText.optional() });
-const remarkSchema = z.object({ version: z.literal(1), message: shownText.optional() });
+const verdictSchema = z.object({ version: z.literal(1), result: z.enum(["allow", "refuse"]), message: messageText.optional() });
+const postReceiveSchema = z.object({ version: z.literal(1), message: messageText.optional() });
 
 /** The webhooks that may refuse a push. */
 export function webhookInspectors({ urls, secret }: WebhooksOptions, deps: WebhooksDeps): readonly Inspector[] {
   const inspector = (moment: Inspector["moment"], refusal: string): Inspector[] => {
     const url = urls[moment];
     if (url === undefined) return [];
-    const ask: Inspector["ask"] = async (push, _directories, say, signal) => {
-      if (!hasTextNames(push)) return unanswered(onlyTextNames);
+    const ask: Inspector["ask"] = async (push, _directories, writeToClient, signal) => {
+      if (!hasUtf8Names(push)) return undecidedRefusal(nonUtf8Reason);
       const { status, body } = await send({ url, secret, moment }, push, deps, signal);
       if (status !== 200) throw new CodedError("protocol_error", "a hook webhook returned a status other than 200", { status });
       const verdict = verdictSchema.safeParse(parseJson(body));
       if (!verdict.success) throw new CodedError("protocol_error", "a hook webhook's response does not match the documented schema");
-      sayLine(verdict.data.message, say);
+      printLine(verdict.data.message, writeToClient);
       return verdict.data.result === "allow" ? undefined : { reason: refusal, by: "hook", message: refusal };
     };
     return [{ moment, ask }];
@@ -39,33 +47,33 @@ export function webhookInspectors({ urls, secret }: WebhooksOptions, deps: Webho
   return [...inspector("pre-receive", "pre-receive hook declined"), ...inspector("update", "hook declined")];
 }
 
-/** The webhook that hears of pushes. */
+/** The webhook that is notified of pushes. */
 export function webhookListener({ urls, secret }: WebhooksOptions, deps: WebhooksDeps): Listener | undefined {
   const url = urls["post-receive"];
   if (url === undefined) return undefined;
   return {
     name: "webhook",
-    tell: async (push, _repository, say, signal) => {
+    notify: async (push, _repository, writeToClient, signal) => {
       const { status, body } = await send({ url, secret, moment: "post-receive" }, push, deps, signal);
       if (status < 200 || status > 299) return false;
-      sayLine(remarkSchema.safeParse(parseJson(body)).data?.message, say);
+      printLine(postReceiveSchema.safeParse(parseJson(body)).data?.message, writeToClient);
       return true;
     },
   };
 }
 
 async function send(
-  { url, secret, moment }: { readonly url: string; readonly secret: string | undefined; readonly moment: Moment },
+  { url, secret, moment }: { readonly url: string; readonly secret: string | undefined; readonly moment: HookPhase },
   push: HookedPush,
   { post, clock }: WebhooksDeps,
   signal: AbortSignal,
-): Promise<HttpAnswer> {
-  const body = JSON.stringify(factsOf(moment, push));
+): Promise<HttpPostResponse> {
+  const body = JSON.stringify(payloadOf(moment, push));
   return await post(new URL(url), body, webhookSignature(body, secret, clock.now()), signal);
 }
 
-/** What a webhook gets. Fields are added, never renamed. */
-function factsOf(moment: Moment, { repository, caller, commands, pushOptions }: HookedPush) {
+/** The webhook's payload. Fields are added, never renamed. */
+function payloadOf(moment: HookPhase, { repository, caller, commands, pushOptions }: HookedPush) {
   return {
     version: 1,
     moment,
@@ -78,6 +86,6 @@ function factsOf(moment: Moment, { repository, caller, commands, pushOptions }: 
   };
 }
 
-function sayLine(text: string | undefined, say: Say): void {
-  if (text) say(Buffer.from(text.endsWith("\n") ? text : `${text}\n`));
+function printLine(text: string | undefined, writeToClient: WriteToClient): void {
+  if (text) writeToClient(Buffer.from(text.endsWith("\n") ? text : `${text}\n`));
 }

@@ -14,17 +14,17 @@ import {
   sharedAbortController,
 } from "../base/index.ts";
 
-export interface InboxOptions {
-  /** Created if necessary. Needs room for the files that are uploaded at one time. */
+export interface UploadSpoolOptions {
+  /** Created if necessary. Needs space for all concurrent uploads. */
   readonly dir: string;
-  /** A part of a file is deleted if nothing was added to it for this long. */
+  /** A partial upload is deleted if nothing was appended to it for this long. */
   readonly keepPartsMs: number;
 }
 
-/** A file that a client uploads through the node. */
+/** An LFS object that a client uploads through the node. */
 export interface IncomingFile {
-  /** The id of the repository's shelf. */
-  readonly shelfId: string;
+  /** The id of the repository's LFS store. */
+  readonly lfsStoreId: string;
   readonly oid: string;
   readonly sizeBytes: number;
 }
@@ -34,42 +34,43 @@ interface Receiver {
   readonly ended: Promise<unknown>;
 }
 
-/** Receives files on the node's disk and checks them, before they go to the store. An upload that breaks off can continue later. */
-export class Inbox {
-  readonly #options: InboxOptions;
+/** Spools uploads to the node's disk and verifies them before they go to the store. An interrupted upload can be resumed. */
+export class UploadSpool {
+  readonly #options: UploadSpoolOptions;
   readonly #deps: { readonly clock: Clock; readonly random: Random };
   readonly #receivers = new Map<string, Receiver>();
   #sweptMs = Number.NEGATIVE_INFINITY;
 
-  constructor(options: InboxOptions, deps: { readonly clock: Clock; readonly random: Random }) {
+  constructor(options: UploadSpoolOptions, deps: { readonly clock: Clock; readonly random: Random }) {
     this.#options = options;
     this.#deps = deps;
   }
 
-  /** Refuses a file for which the disk has no room now, before the client sends it. Errors: `limit_exceeded`. */
-  async checkRoom(sizeBytes: number): Promise<void> {
+  /** Refuses an upload for which the disk has no space now, before the client sends it. Errors: `limit_exceeded`. */
+  async checkFreeSpace(sizeBytes: number): Promise<void> {
     await this.#prepare();
     const { bavail, bsize } = await statfs(this.#options.dir);
-    if (bavail * bsize < sizeBytes) throw noRoom("ENOSPC");
+    if (bavail * bsize < sizeBytes) throw diskFullError("ENOSPC");
   }
 
   /**
-   * How many bytes of a resumable upload are here; less than its size. Ends a request that still sends, since the client has begun a new one.
+   * How many bytes of a resumable upload were received; less than its size. Aborts a request that is still sending, since the client has
+   * started a new one.
    */
   async receivedBytes(incoming: IncomingFile): Promise<number> {
-    await endReceiver(this.#receivers.get(partName(incoming)));
+    await abortReceiver(this.#receivers.get(partName(incoming)));
     return await this.#partSize(incoming);
   }
 
   /**
-   * Receives a whole file. Returns the path of the checked file, which then belongs to the caller. Errors: `invalid_argument`,
-   * `limit_exceeded` if the disk is full.
+   * Receives a whole file. Returns the path of the verified file, which the caller then owns. Errors: `invalid_argument`, `limit_exceeded`
+   * if the disk is full.
    */
   async receive(incoming: IncomingFile, body: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<string> {
     await this.#prepare();
     const file = this.#newFile();
     try {
-      const received = await fill(file, 0, incoming, body, signal);
+      const received = await writeBody(file, 0, incoming, body, signal);
       if (received === incoming.sizeBytes) return file;
       throw new CodedError("invalid_argument", "the uploaded file is shorter than announced", { oid: incoming.oid, received });
     } catch (error) {
@@ -79,8 +80,9 @@ export class Inbox {
   }
 
   /**
-   * Receives more of a file, from `offset` on. What arrived stays if the upload breaks off. Returns the path of the checked file as `receive`
-   * does, or undefined if some of it is still missing. Errors: as `receive`; `conflict` if `offset` is not where the received part ends.
+   * Receives more of a file, from `offset` on. Received bytes are kept if the upload is interrupted. Returns the path of the verified file
+   * as `receive` does, or undefined if it is still incomplete. Errors: as `receive`; `conflict` if `offset` is not where the received part
+   * ends.
    */
   async resume(incoming: IncomingFile, offset: number, body: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<string | undefined> {
     const name = partName(incoming);
@@ -105,19 +107,19 @@ export class Inbox {
     body: AsyncIterable<Uint8Array>,
     signal: AbortSignal,
   ): Promise<string | undefined> {
-    await endReceiver(before);
+    await abortReceiver(before);
     if ((await this.#partSize(incoming)) !== offset) {
       throw new CodedError("conflict", "the upload does not continue where the received part ends", { offset });
     }
     await this.#prepare();
     const part = join(this.#options.dir, partName(incoming));
     try {
-      if ((await fill(part, offset, incoming, body, signal)) < incoming.sizeBytes) return undefined;
+      if ((await writeBody(part, offset, incoming, body, signal)) < incoming.sizeBytes) return undefined;
       const file = this.#newFile();
       await rename(part, file);
       return file;
     } catch (error) {
-      // A part that is wrong or fills the disk must not stay.
+      // A part that is invalid or fills the disk must be deleted.
       if (!signal.aborted && !CodedError.is(error, "cancelled")) await unlink(part).catch(ignoreMissing);
       throw localError(error);
     }
@@ -127,7 +129,7 @@ export class Inbox {
     const part = join(this.#options.dir, partName(incoming));
     const sizeBytes = (await stat(part).catch(ignoreMissing))?.size ?? 0;
     if (sizeBytes < incoming.sizeBytes) return sizeBytes;
-    // The node died before it passed the file on. A client that hears of a whole file sends nothing more.
+    // The node died before it stored the file. A client that is told that the file is complete would send nothing more.
     await unlink(part).catch(ignoreMissing);
     return 0;
   }
@@ -136,7 +138,7 @@ export class Inbox {
     return join(this.#options.dir, `${randomHex(this.#deps.random, 16)}.new`);
   }
 
-  /** Creates the directory, and deletes abandoned parts from time to time. */
+  /** Creates the directory, and periodically deletes abandoned parts. */
   async #prepare(): Promise<void> {
     const { dir, keepPartsMs } = this.#options;
     await makeDir(dir, 0o700).catch((error: unknown) => {
@@ -152,20 +154,17 @@ export class Inbox {
   }
 }
 
-async function endReceiver(receiver: Receiver | undefined): Promise<void> {
+async function abortReceiver(receiver: Receiver | undefined): Promise<void> {
   receiver?.stop.abort(new CodedError("conflict", "the client has started another request for this upload"));
   await receiver?.ended;
 }
 
-function partName({ shelfId, oid, sizeBytes }: IncomingFile): string {
-  return `${shelfId}.${oid}.${sizeBytes}.part`;
+function partName({ lfsStoreId, oid, sizeBytes }: IncomingFile): string {
+  return `${lfsStoreId}.${oid}.${sizeBytes}.part`;
 }
 
-/**
- * Writes the body behind the first `offset` bytes of the file, and returns how many there are then. Once the file is whole, compares its
- * digest.
- */
-async function fill(
+/** Writes the body after the first `offset` bytes of the file, and returns the new size. Once the file is complete, verifies its digest. */
+async function writeBody(
   file: string,
   offset: number,
   { oid, sizeBytes }: IncomingFile,
@@ -177,7 +176,7 @@ async function fill(
   // The store keeps the mode of the file.
   await using handle = await open(file, offset > 0 ? "r+" : "w", 0o644);
   let received = offset;
-  for await (const chunk of arriving(body, signal)) {
+  for await (const chunk of abortableChunks(body, signal)) {
     if (received + chunk.length > sizeBytes) {
       throw new CodedError("invalid_argument", "the uploaded file is longer than announced", { oid, sizeBytes });
     }
@@ -191,7 +190,7 @@ async function fill(
   return received;
 }
 
-async function* arriving(body: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* abortableChunks(body: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const chunks = body[Symbol.asyncIterator]();
   try {
     for (;;) {
@@ -203,7 +202,7 @@ async function* arriving(body: AsyncIterable<Uint8Array>, signal: AbortSignal): 
       yield next.value;
     }
   } finally {
-    // Not awaited: a body from which nothing arrives may not end.
+    // Not awaited: a stalled body may never end.
     void Promise.resolve(chunks.return?.()).catch(() => {});
   }
 }
@@ -215,11 +214,11 @@ async function writeAll(handle: FileHandle, chunk: Uint8Array, position: number)
 function localError(error: unknown): unknown {
   const errno = errnoOf(error);
   if (CodedError.is(error) || errno === undefined || errno === "ABORT_ERR") return error;
-  if (errno === "ENOSPC" || errno === "EDQUOT") return noRoom(errno);
+  if (errno === "ENOSPC" || errno === "EDQUOT") return diskFullError(errno);
   return new CodedError("internal", "the node cannot store the upload on its disk", { errno }, { cause: error });
 }
 
-function noRoom(errno: string): CodedError {
+function diskFullError(errno: string): CodedError {
   return new CodedError("limit_exceeded", "the node's disk has no space for the upload", { errno }, { retryAfterMs: 10_000 });
 }
 

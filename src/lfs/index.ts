@@ -1,7 +1,7 @@
 export type { NodeLinks } from "./batch.ts";
-export { type LargeFileDeps, type LargeFileOptions, LargeFileService, type OpenLargeFile } from "./large-file-service.ts";
+export { type LfsDeps, type LfsOptions, LfsService, type OpenLfsObject } from "./large-file-service.ts";
 export type { LockPage, LockQuery } from "./locks.ts";
-export type { BatchAnswer, LockMessage, Pointer } from "./messages.ts";
-export { type PlainShelvesDeps, plainShelves } from "./plain-shelf.ts";
-export { type PoolShelvesDeps, type PoolShelvesOptions, poolShelves } from "./pool-shelf.ts";
-export type { OpenShelf, Shelf } from "./shelf.ts";
+export type { BatchResponse, LockMessage, Pointer } from "./messages.ts";
+export { type StandaloneLfsStoresDeps, standaloneLfsStores } from "./plain-shelf.ts";
+export { type PoolLfsStoresDeps, type PoolLfsStoresOptions, poolLfsStores } from "./pool-shelf.ts";
+export type { LfsStore, OpenLfsStore } from "./shelf.ts";

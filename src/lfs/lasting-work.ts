@@ -1,29 +1,31 @@
 import { LRUCache } from "lru-cache";
 import { abortable, type Clock, CodedError, sharedAbortController, startDeadline } from "../base/index.ts";
 
-export interface LastingWorkOptions {
-  /** How long a caller waits. Git-lfs gives up a connection that is silent for 30 s. */
-  readonly patienceMs: number;
+export interface BackgroundJobsOptions {
+  /** How long a caller waits. Git-lfs closes a connection that is idle for 30 s. */
+  readonly maxWaitMs: number;
 }
 
 /**
- * Work that takes longer than a client waits, for example to check an upload of many gigabytes. It goes on after the client has left, and the
- * client asks again.
+ * Jobs that take longer than a client waits, for example verifying an upload of many gigabytes. They continue after the client has
+ * disconnected, and the client retries.
  */
-export class LastingWork implements AsyncDisposable {
-  readonly #options: LastingWorkOptions;
+export class BackgroundJobs implements AsyncDisposable {
+  readonly #options: BackgroundJobsOptions;
   readonly #clock: Clock;
   readonly #stop = sharedAbortController();
   readonly #running = new Map<string, Promise<void>>();
-  /** Failures that nobody has heard of. */
+  /** Failures that were not reported to a caller yet. */
   readonly #failures = new LRUCache<string, { readonly error: unknown }>({ max: 1000 });
 
-  constructor(options: LastingWorkOptions, deps: { readonly clock: Clock }) {
+  constructor(options: BackgroundJobsOptions, deps: { readonly clock: Clock }) {
     this.#options = options;
     this.#clock = deps.clock;
   }
 
-  /** Starts work whose signal aborts only when the node stops. Does nothing and returns false if work with this name runs already. */
+  /**
+   * Starts a job whose signal aborts only when the node stops. Does nothing and returns false if a job with this name is already running.
+   */
   start(name: string, work: (signal: AbortSignal) => Promise<void>): boolean {
     if (this.#running.has(name)) return false;
     this.#failures.delete(name);
@@ -35,8 +37,8 @@ export class LastingWork implements AsyncDisposable {
   }
 
   /**
-   * Waits for the work with this name. Resolves with false if there is none. Errors: those of the work, once; `limit_exceeded` with
-   * `fields.busy` if it takes longer than a client waits.
+   * Waits for the job with this name. Resolves with false if there is none. Errors: those of the job, once; `limit_exceeded` with
+   * `fields.busy` if it takes longer than `maxWaitMs`.
    */
   async join(name: string, signal: AbortSignal): Promise<boolean> {
     const running = this.#running.get(name);
@@ -53,9 +55,9 @@ export class LastingWork implements AsyncDisposable {
   }
 
   async #wait(running: Promise<void>, signal: AbortSignal): Promise<void> {
-    using patience = startDeadline(this.#clock, this.#options.patienceMs, signal);
+    using deadline = startDeadline(this.#clock, this.#options.maxWaitMs, signal);
     try {
-      await abortable(running, patience.signal);
+      await abortable(running, deadline.signal);
     } catch (error) {
       if (signal.aborted || !CodedError.is(error, "deadline_exceeded")) throw error;
       throw new CodedError("limit_exceeded", "the node is still storing the LFS object; retry", { busy: true }, { retryAfterMs: 5000 });

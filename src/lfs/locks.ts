@@ -1,9 +1,9 @@
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import type { ChainRecord } from "../storage/index.ts";
 import type { LockMessage } from "./messages.ts";
-import type { Shelf } from "./shelf.ts";
+import type { LfsStore } from "./shelf.ts";
 
-/** The most locks of one repository. */
+/** Maximum locks of one repository. */
 const maxLocks = 10_000;
 const maxPage = 1000;
 
@@ -12,7 +12,7 @@ export interface LocksDeps {
   readonly random: Random;
 }
 
-/** A part of the locks, in the order of their ids. */
+/** A page of locks, ordered by id. */
 export interface LockPage {
   readonly locks: readonly LockMessage[];
   readonly next: string | undefined;
@@ -21,12 +21,12 @@ export interface LockPage {
 export interface LockQuery {
   readonly path?: string | undefined;
   readonly id?: string | undefined;
-  /** The id of the last lock of the page before. */
+  /** The id of the last lock of the previous page. */
   readonly cursor?: string | undefined;
   readonly limit?: number | undefined;
 }
 
-/** What became of the wish to lock a path: a new lock, or the lock that it has already. */
+/** The result of a lock request: a new lock, or the path's existing one. */
 export interface LockResult {
   readonly created: boolean;
   readonly lock: LockMessage;
@@ -34,14 +34,14 @@ export interface LockResult {
 
 /** Locks a path. Errors: `limit_exceeded`, `outcome_unknown`. */
 export async function createLock(
-  shelf: Shelf,
+  lfsStore: LfsStore,
   path: string,
   owner: string,
   { clock, random }: LocksDeps,
   signal: AbortSignal,
 ): Promise<LockResult> {
   const lock = { id: randomHex(random, 16), path, locked_at: new Date(clock.now()).toISOString(), owner: { name: owner } };
-  return await change<LockResult>(shelf, signal, (locks) => {
+  return await change<LockResult>(lfsStore, signal, (locks) => {
     const other = locks.find((held) => held.path === path);
     if (other) return { result: { created: false, lock: other } };
     if (locks.length >= maxLocks) throw new CodedError("limit_exceeded", "the repository has too many locks", { maxLocks });
@@ -51,12 +51,12 @@ export async function createLock(
 
 /** Removes a lock. Errors: `not_found`, `permission_denied` if it has another owner and `force` is false, `outcome_unknown`. */
 export async function removeLock(
-  shelf: Shelf,
+  lfsStore: LfsStore,
   id: string,
   { owner, force }: { readonly owner: string; readonly force: boolean },
   signal: AbortSignal,
 ): Promise<LockMessage> {
-  return await change(shelf, signal, (locks) => {
+  return await change(lfsStore, signal, (locks) => {
     const lock = locks.find((held) => held.id === id);
     if (!lock) throw new CodedError("not_found", "there is no such lock; it may have been removed", { id });
     if (lock.owner.name !== owner && !force) {
@@ -67,8 +67,8 @@ export async function removeLock(
 }
 
 /** Lists the locks that match. */
-export async function listLocks(shelf: Shelf, { path, id, cursor = "", limit }: LockQuery, signal: AbortSignal): Promise<LockPage> {
-  const matching = decode(await shelf.locks.newest(signal))
+export async function listLocks(lfsStore: LfsStore, { path, id, cursor = "", limit }: LockQuery, signal: AbortSignal): Promise<LockPage> {
+  const matching = decode(await lfsStore.locks.newest(signal))
     .filter((lock) => (path === undefined || lock.path === path) && (id === undefined || lock.id === id) && lock.id > cursor)
     .sort((a, b) => (a.id < b.id ? -1 : 1));
   const count = Math.min(limit || maxPage, maxPage);
@@ -76,9 +76,9 @@ export async function listLocks(shelf: Shelf, { path, id, cursor = "", limit }: 
   return { locks, next: matching.length > count ? locks.at(-1)?.id : undefined };
 }
 
-/** Applies a change to the newest locks, again and again until no other writer comes in between. */
+/** Applies a change to the newest locks, retrying until no concurrent writer conflicts. */
 async function change<T>(
-  { locks: chain }: Shelf,
+  { locks: chain }: LfsStore,
   signal: AbortSignal,
   decide: (locks: readonly LockMessage[]) => { readonly locks?: readonly LockMessage[]; readonly result: T },
 ): Promise<T> {

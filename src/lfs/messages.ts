@@ -1,20 +1,20 @@
 import { z } from "zod";
 import { CodedError } from "../base/index.ts";
 
-/** The most files that one batch may name. Git-lfs sends 100. */
+/** Maximum objects in one batch. Git-lfs sends 100. */
 const maxBatch = 1000;
 const maxPathLength = 4096;
 
 const oid = z.string().regex(/^[0-9a-f]{64}$/);
 const pointer = z.object({ oid, size: z.int().min(0) });
 
-/** What a pointer file says about a large file. */
+/** The content of an LFS pointer file. */
 export type Pointer = z.infer<typeof pointer>;
 
 const batch = z.object({
   operation: z.enum(["download", "upload"]),
   transfers: z.array(z.string()).nullish(),
-  // A wrong one does not spoil the others.
+  // An invalid object does not fail the whole batch.
   objects: z.array(z.object({ oid: z.string(), size: z.number() })).max(maxBatch, `a batch may have at most ${maxBatch} objects`),
   hash_algo: z.literal("sha256").nullish(),
 });
@@ -33,7 +33,7 @@ export function isPointer(value: Pointer): boolean {
   return pointer.safeParse(value).success;
 }
 
-/** Checks the body of a request, and drops what the node does not know. Errors: `invalid_argument`. */
+/** Validates a request body, and drops unknown fields. Errors: `invalid_argument`. */
 function reader<T>(schema: z.ZodType<T>): (body: unknown) => T {
   return (body) => {
     const { data, error } = schema.safeParse(body);
@@ -47,7 +47,7 @@ function reader<T>(schema: z.ZodType<T>): (body: unknown) => T {
   };
 }
 
-/** An error as git-lfs shows it to people. */
+/** A per-object error, which git-lfs shows to the user. */
 interface ObjectError {
   readonly code: number;
   readonly message: string;
@@ -60,7 +60,7 @@ export interface Action {
   readonly expires_in?: number;
 }
 
-/** The answer about one file. Without `actions` and `error`, the client has nothing to upload. */
+/** The response for one object. Without `actions` and `error`, the client has nothing to upload. */
 export interface BatchObject {
   readonly oid: string;
   readonly size: number;
@@ -69,7 +69,7 @@ export interface BatchObject {
   readonly error?: ObjectError;
 }
 
-export interface BatchAnswer {
+export interface BatchResponse {
   readonly transfer: "basic" | "tus";
   readonly hash_algo: "sha256";
   readonly objects: readonly BatchObject[];

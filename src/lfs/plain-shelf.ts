@@ -3,9 +3,9 @@ import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, makeDir, type Random, type RepositoryName } from "../base/index.ts";
 import { FilesystemStore, openFilesystemStore, RecordChain } from "../storage/index.ts";
-import type { OpenShelf } from "./shelf.ts";
+import type { OpenLfsStore } from "./shelf.ts";
 
-export interface PlainShelvesDeps {
+export interface StandaloneLfsStoresDeps {
   /** Returns the directory of a bare repository; undefined if there is none. */
   readonly locate: (name: RepositoryName, toWrite: boolean, signal: AbortSignal) => Promise<string | undefined>;
   readonly clock: Clock;
@@ -13,10 +13,10 @@ export interface PlainShelvesDeps {
 }
 
 /**
- * The shelves of bare repositories on a plain disk. The files lie in the repository itself, where git-lfs looks for them if it is given the
- * path of the repository: in `lfs/objects/aa/bb/<oid>`.
+ * The LFS stores of standalone bare repositories. The objects are in the repository itself, where git-lfs looks for them if it is given the
+ * repository's path: in `lfs/objects/aa/bb/<oid>`.
  */
-export function plainShelves(deps: PlainShelvesDeps): OpenShelf {
+export function standaloneLfsStores(deps: StandaloneLfsStoresDeps): OpenLfsStore {
   return async (name, toWrite, signal) => {
     const directory = await deps.locate(name, toWrite, signal);
     if (directory === undefined) return undefined;
@@ -34,7 +34,7 @@ export function plainShelves(deps: PlainShelvesDeps): OpenShelf {
         const { objects } = await store.list({ prefix: key, maxKeys: 1 }, signal);
         return objects.find((object) => object.key === key);
       },
-      async keep(oid, content, signal) {
+      async put(oid, content, signal) {
         // The store would make directories that only the node's user can read, unlike the rest of the repository.
         await makeDir(dirname(join(directory, keyOf(oid))));
         await store.put(keyOf(oid), content, signal);

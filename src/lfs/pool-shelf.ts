@@ -1,57 +1,57 @@
 import { type Clock, CodedError, type Random } from "../base/index.ts";
 import {
   type Generation,
-  LargeFiles,
-  largeFileKey,
-  largeFileLocksPrefix,
-  largeFileUploadsPrefix,
+  LfsObjects,
+  lfsLocksPrefix,
+  lfsObjectKey,
+  lfsUploadsPrefix,
   type ObjectStore,
   RecordChain,
   type RepositoryStorage,
 } from "../storage/index.ts";
-import type { DirectShelf, OpenShelf, Shelf } from "./shelf.ts";
+import type { DirectLfsStore, LfsStore, OpenLfsStore } from "./shelf.ts";
 
-export interface PoolShelvesOptions {
+export interface PoolLfsStoresOptions {
   /** Whether clients may reach the store through signed URLs, if it has them. */
   readonly direct: boolean;
 }
 
-export interface PoolShelvesDeps {
+export interface PoolLfsStoresDeps {
   readonly storage: RepositoryStorage;
   readonly store: ObjectStore;
   readonly clock: Clock;
   readonly random: Random;
 }
 
-/** The shelves of repositories in an object store. Each lies in the pool that the repository shares with its forks. */
-export function poolShelves(options: PoolShelvesOptions, deps: PoolShelvesDeps): OpenShelf {
-  const files = new LargeFiles(deps);
+/** The LFS stores of repositories in an object store. Each is in the pool that the repository shares with its forks. */
+export function poolLfsStores(options: PoolLfsStoresOptions, deps: PoolLfsStoresDeps): OpenLfsStore {
+  const lfsObjects = new LfsObjects(deps);
   return async ({ relativePath }, toWrite, signal) => {
     if (toWrite) checkWritable(deps.storage);
-    const life = await deps.storage.newest(relativePath, signal);
-    if (!life) return undefined;
+    const incarnation = await deps.storage.newest(relativePath, signal);
+    if (!incarnation) return undefined;
     const { store } = deps;
-    const shelf: Shelf = {
-      id: life.repoId,
+    const lfsStore: LfsStore = {
+      id: incarnation.repoId,
       store,
-      locks: new RecordChain(largeFileLocksPrefix(life), deps),
-      direct: options.direct ? directShelf(life, files, store) : undefined,
+      locks: new RecordChain(lfsLocksPrefix(incarnation), deps),
+      direct: options.direct ? directLfsStore(incarnation, lfsObjects, store) : undefined,
       async find(oid, signal) {
-        const found = await files.find(life, oid, signal);
-        // A client does not upload what is there, so this is the last chance to complete an upload that a crash interrupted.
-        if (found && !found.accepted && toWrite) await files.accept(life, oid, signal);
+        const found = await lfsObjects.find(incarnation, oid, signal);
+        // A client does not upload an existing object, so this is the last chance to complete an upload that a crash interrupted.
+        if (found && !found.accepted && toWrite) await lfsObjects.accept(incarnation, oid, signal);
         return found;
       },
-      async keep(oid, content, signal) {
-        await store.put(largeFileKey(life, oid), content, signal);
-        await files.accept(life, oid, signal);
+      async put(oid, content, signal) {
+        await store.put(lfsObjectKey(incarnation, oid), content, signal);
+        await lfsObjects.accept(incarnation, oid, signal);
       },
     };
-    return shelf;
+    return lfsStore;
   };
 }
 
-function directShelf(life: Generation, files: LargeFiles, store: ObjectStore): DirectShelf | undefined {
+function directLfsStore(incarnation: Generation, lfsObjects: LfsObjects, store: ObjectStore): DirectLfsStore | undefined {
   const { direct } = store;
   if (!direct) return undefined;
   return {
@@ -59,15 +59,15 @@ function directShelf(life: Generation, files: LargeFiles, store: ObjectStore): D
     signDownload: (key, expiresInMs) => direct.signDownload(key, expiresInMs),
     async signUpload({ oid, size: sizeBytes }, uploadId, expiresInMs, signal) {
       if (await direct.checksContent(signal)) {
-        return await direct.signUpload(largeFileKey(life, oid), { sizeBytes, sha256: oid }, expiresInMs);
+        return await direct.signUpload(lfsObjectKey(incarnation, oid), { sizeBytes, sha256: oid }, expiresInMs);
       }
-      return await direct.signUpload(largeFileUploadsPrefix(life, oid) + uploadId, { sizeBytes }, expiresInMs);
+      return await direct.signUpload(lfsUploadsPrefix(incarnation, oid) + uploadId, { sizeBytes }, expiresInMs);
     },
-    uploadsPrefix: (oid) => largeFileUploadsPrefix(life, oid),
-    async keepUpload(oid, upload, signal) {
-      const copied = await direct.copy(upload.key, largeFileKey(life, oid), upload.sizeBytes, signal);
+    uploadsPrefix: (oid) => lfsUploadsPrefix(incarnation, oid),
+    async acceptUpload(oid, upload, signal) {
+      const copied = await direct.copy(upload.key, lfsObjectKey(incarnation, oid), upload.sizeBytes, signal);
       if (!copied) throw new CodedError("not_found", "the upload is no longer in the object store; push again", { oid });
-      await files.accept(life, oid, signal);
+      await lfsObjects.accept(incarnation, oid, signal);
     },
   };
 }

@@ -2,43 +2,43 @@ import type { RepositoryName } from "../base/index.ts";
 import type { DirectAccess, ObjectStore, RecordChain, SignedRequest } from "../storage/index.ts";
 import type { Pointer } from "./messages.ts";
 
-/** A large file whose content is in a store. */
-export interface ShelvedFile {
+/** An LFS object whose content is in a store. */
+export interface LfsObjectLocation {
   readonly key: string;
   readonly sizeBytes: number;
 }
 
-/** The place of one repository's large files and locks. A file's name is its object id: the SHA-256 of its content. */
-export interface Shelf {
-  /** 32 hex digits. A repository that is created again gets another one. */
+/** The LFS objects and locks of one repository. An object's id is the SHA-256 of its content. */
+export interface LfsStore {
+  /** 32 hex digits. A recreated repository gets another one. */
   readonly id: string;
   readonly store: ObjectStore;
   readonly locks: RecordChain;
 
-  /** Finds a file that the repository may read. Errors: `store_unavailable`. */
-  find(oid: string, signal: AbortSignal): Promise<ShelvedFile | undefined>;
+  /** Finds an object that the repository may read. Errors: `store_unavailable`. */
+  find(oid: string, signal: AbortSignal): Promise<LfsObjectLocation | undefined>;
 
-  /** Adds a local file whose content was checked. Errors: `store_unavailable`, `limit_exceeded`. */
-  keep(oid: string, content: { readonly file: string; readonly sizeBytes: number }, signal: AbortSignal): Promise<void>;
+  /** Adds a local file whose content was verified. Errors: `store_unavailable`, `limit_exceeded`. */
+  put(oid: string, content: { readonly file: string; readonly sizeBytes: number }, signal: AbortSignal): Promise<void>;
 
-  /** Undefined if clients cannot reach the store themselves. */
-  readonly direct: DirectShelf | undefined;
+  /** Undefined if clients cannot reach the store directly. */
+  readonly direct: DirectLfsStore | undefined;
 }
 
-/** The part of a shelf that clients use without the node. What they upload waits apart until a node has checked it. */
-export interface DirectShelf extends Pick<DirectAccess, "maxBytes" | "signDownload"> {
-  /** Signs an upload. Where the store itself checks the content, the file is in its place at once. */
+/** The part of an LFS store that clients access directly. Their uploads are staged until a node has verified them. */
+export interface DirectLfsStore extends Pick<DirectAccess, "maxBytes" | "signDownload"> {
+  /** Signs an upload. If the store itself verifies the content, the upload goes straight to the object's final key. */
   signUpload(file: Pointer, uploadId: string, expiresInMs: number, signal: AbortSignal): Promise<SignedRequest>;
 
-  /** The keys of all uploads of a file start with this. */
+  /** The key prefix of all uploads of an object. */
   uploadsPrefix(oid: string): string;
 
-  /** Adds the content of a checked upload. Errors: `not_found` if it has vanished, `store_unavailable`. */
-  keepUpload(oid: string, upload: ShelvedFile, signal: AbortSignal): Promise<void>;
+  /** Adds the content of a verified upload. Errors: `not_found` if it has vanished, `store_unavailable`. */
+  acceptUpload(oid: string, upload: LfsObjectLocation, signal: AbortSignal): Promise<void>;
 }
 
 /**
- * Opens the shelf of a repository; undefined if there is no such repository. Errors: `store_unavailable`; with `toWrite` also
+ * Opens the LFS store of a repository; undefined if there is no such repository. Errors: `store_unavailable`; with `toWrite` also
  * `store_refuses_writes`.
  */
-export type OpenShelf = (name: RepositoryName, toWrite: boolean, signal: AbortSignal) => Promise<Shelf | undefined>;
+export type OpenLfsStore = (name: RepositoryName, toWrite: boolean, signal: AbortSignal) => Promise<LfsStore | undefined>;

@@ -1,7 +1,10 @@
 import { createHash } from "node:crypto";
 import { CodedError } from "../base/index.ts";
 
-/** Passes on the whole content of an LFS object. Holds back the last chunk until the digest matches, so that a damaged one never arrives complete. */
+/**
+ * Streams the whole content of an LFS object. Withholds the last chunk until the digest matches, so that a damaged object never arrives
+ * complete.
+ */
 export async function* verifiedContent(body: AsyncIterable<Uint8Array>, oid: string, sizeBytes: number): AsyncGenerator<Uint8Array> {
   const hash = createHash("sha256");
   let received = 0;

@@ -1,15 +1,15 @@
 import { type Clock, networkOf, Semaphore } from "../base/index.ts";
 import type { Counter, Histogram, Labels, Metrics } from "../observability/index.ts";
-import { type LimitCounts, PermitsByKey, type PermitsOptions } from "./permits-by-key.ts";
-import { RateByKey, type RateOptions } from "./rate-by-key.ts";
+import { ConcurrencyLimiter, type ConcurrencyOptions, type LimitCounts } from "./permits-by-key.ts";
+import { RateLimiter, type RateOptions } from "./rate-by-key.ts";
 
 export interface CallLimitsOptions {
-  /** How many calls of a method to one repository may run at once. `method` is a full name such as `gitaly.SmartHTTPService/PostUploadPack`. */
-  readonly concurrency: readonly (PermitsOptions & { readonly method: string })[];
-  /** How often a method may be called for one repository. */
+  /** Concurrency limits per method and repository. `method` is a full name such as `gitaly.SmartHTTPService/PostUploadPack`. */
+  readonly concurrency: readonly (ConcurrencyOptions & { readonly method: string })[];
+  /** Rate limits per method and repository. */
   readonly rates: readonly (RateOptions & { readonly method: string })[];
-  /** How many fetches git may answer at once for one client. A `limit` of 0 means any number. */
-  readonly packObjects: PermitsOptions;
+  /** Concurrency limit on fetches per client. A `limit` of 0 means unlimited. */
+  readonly packObjects: ConcurrencyOptions;
 }
 
 /** No limits but those of the node itself. */
@@ -24,13 +24,16 @@ export interface CallLimitsDeps {
   readonly metrics: Metrics;
 }
 
-/** GitLab fetches by another variant of these RPCs, which its documentation names for such limits. Here both are one. */
-const plain = (method: string) => method.replace(/(?<=UploadPack)WithSidechannel$/, "");
+/**
+ * GitLab fetches through the sidechannel variants of these RPCs, and its documentation names those for limits. Both variants share one
+ * limit.
+ */
+const baseMethod = (method: string) => method.replace(/(?<=UploadPack)WithSidechannel$/, "");
 
 /** Waits until a call to a repository may run. Errors: `limit_exceeded`, the signal's reason. */
 export type AcquirePermit = (relativePath: string, signal: AbortSignal) => Promise<Disposable | undefined>;
 
-/** Callers that may wait at once, at all limits together. */
+/** Maximum number of queued calls across all limits. */
 const maxWaiting = 1024;
 const buckets = [0.001, 0.005, 0.025, 0.1, 0.5, 1, 10, 30, 60, 300, 1500];
 const labelNames = ["system", "grpc_service", "grpc_method"] as const;
@@ -43,7 +46,7 @@ export class CallLimits {
   readonly #dropped: Counter;
   readonly #seconds: Histogram;
   readonly #limiters = new Map<string, AcquirePermit>();
-  readonly #packObjects: PermitsByKey | undefined;
+  readonly #packObjects: ConcurrencyLimiter | undefined;
 
   constructor({ concurrency, rates, packObjects }: CallLimitsOptions, deps: CallLimitsDeps) {
     const { metrics } = deps;
@@ -61,15 +64,15 @@ export class CallLimits {
     metrics.gauge("gitaly_concurrency_limiting_queued", "Calls queued by a concurrency limit.", labelNames, (gauge) => {
       for (const { labels, counts } of this.#counts) gauge.set(counts.queued, labels);
     });
-    for (const method of new Set([...concurrency, ...rates].map((limit) => plain(limit.method)))) {
-      // As in Gitaly, the last entry for a method counts.
-      const isOfMethod = (limit: { readonly method: string }) => plain(limit.method) === method;
+    for (const method of new Set([...concurrency, ...rates].map((limit) => baseMethod(limit.method)))) {
+      // As in Gitaly, the last entry for a method applies.
+      const isOfMethod = (limit: { readonly method: string }) => baseMethod(limit.method) === method;
       this.#limiters.set(method, this.#limiterOf(method, concurrency.findLast(isOfMethod), rates.findLast(isOfMethod)));
     }
     if (packObjects.limit > 0) this.#packObjects = this.#limitPackObjects(packObjects);
   }
 
-  /** Counts calls for the metrics. `onDropped` counts a refused one. */
+  /** Registers a method's counters for the metrics. `onDropped` counts a rejected call. */
   count(system: string, method: string): { readonly counts: LimitCounts; readonly onDropped: (reason: string) => void } {
     const labels = labelsOf(system, method);
     const counts = { running: 0, queued: 0 };
@@ -79,33 +82,34 @@ export class CallLimits {
 
   /** The limits of a method; undefined if it has none. */
   of(method: string): AcquirePermit | undefined {
-    return this.#limiters.get(plain(method));
+    return this.#limiters.get(baseMethod(method));
   }
 
   /**
-   * Waits until git may answer a fetch of the client at `address`. As in Gitaly, programs on the same machine have no limit. Errors:
+   * Acquires a pack-objects permit for a fetch by the client at `address`. As in Gitaly, loopback clients are not limited. Errors:
    * `limit_exceeded`, the signal's reason.
    */
-  async startPacking(address: string | undefined, signal: AbortSignal): Promise<Disposable | undefined> {
+  async acquirePackPermit(address: string | undefined, signal: AbortSignal): Promise<Disposable | undefined> {
     const network = address === undefined ? undefined : networkOf(address);
     if (network === undefined || isLoopback(network)) return undefined;
     return await this.#packObjects?.acquire(network, signal);
   }
 
-  #limiterOf(method: string, concurrency: PermitsOptions | undefined, rateLimit: RateOptions | undefined): AcquirePermit {
+  #limiterOf(method: string, concurrency: ConcurrencyOptions | undefined, rateLimit: RateOptions | undefined): AcquirePermit {
     const { clock } = this.#deps;
     const { counts, onDropped } = this.count("gitaly", method);
     const labels = labelsOf("gitaly", method);
     const onAcquired = (seconds: number) => this.#seconds.observe(seconds, labels);
-    const permits = concurrency && new PermitsByKey(concurrency, { clock, sharedQueue: this.#sharedQueue, counts, onAcquired, onDropped });
-    const rate = rateLimit && new RateByKey(rateLimit, { clock, onDropped: () => onDropped("rate") });
+    const permits =
+      concurrency && new ConcurrencyLimiter(concurrency, { clock, sharedQueue: this.#sharedQueue, counts, onAcquired, onDropped });
+    const rate = rateLimit && new RateLimiter(rateLimit, { clock, onDropped: () => onDropped("rate") });
     return async (relativePath, signal) => {
       rate?.take(relativePath);
       return await permits?.acquire(relativePath, signal);
     };
   }
 
-  #limitPackObjects(options: PermitsOptions): PermitsByKey {
+  #limitPackObjects(options: ConcurrencyOptions): ConcurrencyLimiter {
     const { clock, metrics } = this.#deps;
     const counts = { running: 0, queued: 0 };
     const dropped = metrics.counter("gitaly_pack_objects_dropped_total", "Fetches rejected by the per-client limit.", ["reason"]);
@@ -117,7 +121,7 @@ export class CallLimits {
     );
     metrics.gauge("gitaly_pack_objects_in_progress", "Fetches in flight.", [], (gauge) => gauge.set(counts.running));
     metrics.gauge("gitaly_pack_objects_queued", "Fetches queued by the per-client limit.", [], (gauge) => gauge.set(counts.queued));
-    return new PermitsByKey(options, {
+    return new ConcurrencyLimiter(options, {
       clock,
       sharedQueue: this.#sharedQueue,
       counts,

@@ -1,28 +1,28 @@
 import { type Clock, CodedError, Semaphore, startDeadline } from "../base/index.ts";
 
-export interface PermitsOptions {
-  /** Callers of one key that may hold a permit at once. */
+export interface ConcurrencyOptions {
+  /** Maximum concurrent callers per key. */
   readonly limit: number;
-  /** Callers of one key that may wait. 0: as many as the node lets wait. */
+  /** Maximum queued callers per key. 0: only the node-wide limit applies. */
   readonly maxQueueLength: number;
-  /** How long a caller may wait, in milliseconds. 0: as long as it likes. */
+  /** Maximum time in the queue, in milliseconds. 0: unlimited. */
   readonly maxQueueWaitMs: number;
 }
 
-/** What metrics say about a limit. The numbers are read when somebody asks for them. */
+/** A limiter's gauge values. They are read when metrics are scraped. */
 export interface LimitCounts {
   running: number;
   queued: number;
 }
 
-export interface PermitsDeps {
+export interface ConcurrencyDeps {
   readonly clock: Clock;
-  /** Callers of all limits that wait now. */
+  /** Bounds the queued callers of all limiters together. */
   readonly sharedQueue: Semaphore;
   readonly counts: LimitCounts;
   /** Called with the time that a caller has waited for its permit. */
   readonly onAcquired: (seconds: number) => void;
-  /** Called when a caller is refused, with the reason's name in Gitaly's metrics. */
+  /** Called when a caller is rejected, with the reason's label in Gitaly's metrics. */
   readonly onDropped: (reason: "max_size" | "max_time") => void;
 }
 
@@ -32,13 +32,13 @@ interface KeyLimit {
   callers: number;
 }
 
-/** Limits the callers of each key. A key that nobody uses needs no memory. */
-export class PermitsByKey {
-  readonly #options: PermitsOptions;
-  readonly #deps: PermitsDeps;
+/** Limits concurrent callers per key. An idle key uses no memory. */
+export class ConcurrencyLimiter {
+  readonly #options: ConcurrencyOptions;
+  readonly #deps: ConcurrencyDeps;
   readonly #limits = new Map<string, KeyLimit>();
 
-  constructor(options: PermitsOptions, deps: PermitsDeps) {
+  constructor(options: ConcurrencyOptions, deps: ConcurrencyDeps) {
     this.#options = options;
     this.#deps = deps;
   }
@@ -55,7 +55,7 @@ export class PermitsByKey {
     try {
       permit = keyLimit.permits.tryAcquire() ?? (await this.#wait(keyLimit.permits, key, signal));
     } catch (error) {
-      this.#leave(key, keyLimit);
+      this.#release(key, keyLimit);
       throw error;
     }
     onAcquired((clock.monotonic() - startedMs) / 1000);
@@ -67,7 +67,7 @@ export class PermitsByKey {
         released = true;
         counts.running--;
         permit[Symbol.dispose]();
-        this.#leave(key, keyLimit);
+        this.#release(key, keyLimit);
       },
     };
   }
@@ -95,7 +95,7 @@ export class PermitsByKey {
     return new CodedError("limit_exceeded", message, { busy: true, limit: this.#options.limit, key }, { retryAfterMs: 1000 });
   }
 
-  #leave(key: string, keyLimit: KeyLimit): void {
+  #release(key: string, keyLimit: KeyLimit): void {
     keyLimit.callers--;
     if (keyLimit.callers === 0) this.#limits.delete(key);
   }

@@ -2,23 +2,23 @@ import { LRUCache } from "lru-cache";
 import { type Clock, CodedError } from "../base/index.ts";
 
 export interface RateOptions {
-  /** Calls of one key that may come at once. */
+  /** The capacity of each key's token bucket. */
   readonly burst: number;
-  /** After this time, one more call may come, in milliseconds. */
+  /** The refill interval of one token, in milliseconds. */
   readonly intervalMs: number;
 }
 
 export interface RateDeps {
   readonly clock: Clock;
-  /** Called when a caller is refused. */
+  /** Called when a caller is rejected. */
   readonly onDropped: () => void;
 }
 
-/** Of more keys, the one that was not used for longest is forgotten, and may begin with a full burst. */
+/** Beyond this, the least recently used key is evicted, and starts again with a full bucket. */
 const maxKeys = 10_000;
 
-/** Limits how often each key is used, as a bucket does that gets one token at each interval. */
-export class RateByKey {
+/** A token bucket rate limiter per key. */
+export class RateLimiter {
   readonly #options: RateOptions;
   readonly #deps: RateDeps;
   /** When the bucket of a key is full again. */

@@ -15,15 +15,15 @@ export interface ListenerAddress {
 export interface TlsListenerOptions {
   /** The protocol above TLS, by its ALPN name. */
   readonly protocol: "h2" | "http/1.1";
-  /** Whether clients need a certificate, if the node knows their authorities. */
-  readonly asksClients: boolean;
+  /** Whether to require a client certificate, if the node has client CAs. */
+  readonly requiresClientCert: boolean;
 }
 
 const handshakeTimeoutMs = 10_000;
-/** TCP keep-alive finds clients that vanish while nothing is sent. */
+/** TCP keep-alive detects dead clients on idle connections. */
 const socketOptions = { noDelay: true, keepAlive: true, keepAliveInitialDelay: 60_000 };
-/** Errors of an address that a host name has and this machine lacks, such as `::1` without IPv6. */
-const absent: readonly (string | undefined)[] = ["EADDRNOTAVAIL", "EAFNOSUPPORT"];
+/** Errors for a resolved address that this machine does not have, such as `::1` without IPv6. */
+const addressUnavailableErrnos: readonly (string | undefined)[] = ["EADDRNOTAVAIL", "EAFNOSUPPORT"];
 
 /** Accepts connections at any number of addresses, and hands each one to `serve`: over TLS, after the handshake. */
 export class Acceptor {
@@ -45,23 +45,23 @@ export class Acceptor {
     return this.#listenAt(at, () => createServer(socketOptions, this.#serve));
   }
 
-  /** The same over TLS. New certificates of the node count for new connections. */
-  listenForTls(at: ListenerAddress, tls: NodeTls, { protocol, asksClients }: TlsListenerOptions): Promise<number> {
-    const asks = asksClients && tls.asksClients;
+  /** Like `listen`, over TLS. Reloaded certificates apply to new connections. */
+  listenForTls(at: ListenerAddress, tls: NodeTls, { protocol, requiresClientCert }: TlsListenerOptions): Promise<number> {
+    const requestCert = requiresClientCert && tls.requiresClientCert;
     return this.#listenAt(at, () => {
       const server = createTlsServer(
         {
           ...socketOptions,
-          ...tls.forListener(asks),
+          ...tls.forListener(requestCert),
           ALPNProtocols: [protocol],
           handshakeTimeout: handshakeTimeoutMs,
-          requestCert: asks,
-          rejectUnauthorized: asks,
+          requestCert,
+          rejectUnauthorized: requestCert,
         },
         this.#serve,
       );
       server.on("tlsClientError", (error, { remoteAddress }) => tls.handshakeFailed(error, remoteAddress));
-      tls.onChange(() => server.setSecureContext(tls.forListener(asks)));
+      tls.onChange(() => server.setSecureContext(tls.forListener(requestCert)));
       return server;
     });
   }
@@ -71,7 +71,7 @@ export class Acceptor {
     await this.#open(createServer(this.#serve), { path });
   }
 
-  /** Accepts no more connections. Resolves when those that are open have ended. */
+  /** Stops accepting connections. Resolves when the open ones have closed. */
   async stop(): Promise<void> {
     this.#stopped ??= Promise.all([...this.#servers].map((server) => new Promise((resolve) => server.close(resolve))));
     await this.#stopped;
@@ -86,18 +86,18 @@ export class Acceptor {
 
   async #listenAt({ host, port }: ListenerAddress, create: () => Server): Promise<number> {
     const addresses = isIP(host) === 0 ? (await lookup(host, { all: true })).map(({ address }) => address) : [host];
-    let settled: number | undefined;
+    let boundPort: number | undefined;
     let failure: unknown;
     for (const address of new Set(addresses)) {
       try {
-        settled = await this.#open(create(), { host: address, port: settled ?? port });
+        boundPort = await this.#open(create(), { host: address, port: boundPort ?? port });
       } catch (error) {
-        if (!absent.includes(errnoOf(error))) throw error;
+        if (!addressUnavailableErrnos.includes(errnoOf(error))) throw error;
         failure = error;
       }
     }
-    if (settled === undefined) throw failure;
-    return settled;
+    if (boundPort === undefined) throw failure;
+    return boundPort;
   }
 
   /** Returns the port, which is 0 for a Unix socket. */

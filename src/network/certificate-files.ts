@@ -3,16 +3,16 @@ import { readFile } from "node:fs/promises";
 import { createSecureContext, type SecureVersion } from "node:tls";
 import { CodedError, errnoOf } from "../base/index.ts";
 
-/** Where a node's certificates and keys are. */
+/** Paths of a node's certificates and keys. */
 export interface TlsOptions {
-  /** The node's certificate, followed by those that lead to its authority. Undefined if the node has none. */
+  /** The node's certificate, followed by its intermediate certificates. Undefined if the node has none. */
   readonly certificatePath: string | undefined;
   readonly keyPath: string | undefined;
   /** The key itself, in PEM, instead of `keyPath`. */
   readonly key: string | undefined;
-  /** The authorities of clients. With them, gRPC over TLS takes only clients that have a certificate. */
+  /** The CAs for client certificates. If set, gRPC over TLS requires a client certificate. */
   readonly clientCaPath: string | undefined;
-  /** The authorities of other nodes. Undefined means those that the system trusts. */
+  /** The CAs for verifying other nodes. Undefined means the system's CAs. */
   readonly caPath: string | undefined;
   readonly minVersion: SecureVersion;
 }
@@ -25,7 +25,7 @@ export interface CertificateFiles {
   readonly ca: string | undefined;
 }
 
-/** Reads the files, and refuses what no listener or client could use. Errors: `bad_config`. */
+/** Reads and validates the files. Errors: `bad_config`. */
 export async function loadCertificateFiles(options: TlsOptions): Promise<CertificateFiles> {
   const files = await readCertificateFiles(options);
   checkCertificateFiles(files, options);
@@ -51,13 +51,13 @@ export async function readCertificateFiles(options: TlsOptions): Promise<Certifi
   return { cert, key, clientCa, ca };
 }
 
-/** Refuses what no listener or client could use. Errors: `bad_config`. */
+/** Rejects files that no listener or client could use. Errors: `bad_config`. */
 export function checkCertificateFiles({ cert, key, clientCa, ca }: CertificateFiles, options: TlsOptions): void {
   const check = (key: string, path: string | undefined, use: () => unknown) => {
     try {
       use();
     } catch (error) {
-      // The text comes from OpenSSL and contains nothing of the key.
+      // The message comes from OpenSSL and contains no key material.
       const reason = error instanceof Error ? error.message : String(error);
       throw new CodedError("bad_config", `${key}: the file cannot be used`, { path, reason }, { cause: error });
     }
@@ -71,7 +71,7 @@ export function checkCertificateFiles({ cert, key, clientCa, ca }: CertificateFi
   });
 }
 
-/** The certificates in a text in PEM, at least one. Throws if there is none, or if one is damaged. */
+/** Parses the certificates in a PEM bundle. Throws if there is none, or if one is malformed. */
 export function parseCertificates(text: string): readonly [X509Certificate, ...X509Certificate[]] {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*(?:-----END CERTIFICATE-----)?/g) ?? [];
   const [first, ...others] = blocks.map((block) => new X509Certificate(block));

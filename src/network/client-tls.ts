@@ -1,8 +1,8 @@
-/** How a client meets nodes over TLS. Certificates and keys are text in PEM; the names are those of Node's own TLS options. */
+/** A client's TLS settings. Certificates and keys are PEM strings; the names are those of Node's own TLS options. */
 export interface ClientTls {
-  /** The authorities whose certificates the client trusts. Default: those that the system trusts. */
+  /** The CAs that the client trusts. Default: the system's CAs. */
   readonly ca?: string;
-  /** The client's own certificate, for nodes that ask for one. */
+  /** The client certificate, for nodes that require one. */
   readonly cert?: string;
   /** The key of `cert`. */
   readonly key?: string;

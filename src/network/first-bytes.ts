@@ -3,13 +3,13 @@ import type { Clock } from "../base/index.ts";
 
 export interface FirstBytesOptions {
   readonly count: number;
-  /** The client may take so long to send them. */
+  /** How long the client may take to send them. */
   readonly timeoutMs: number;
 }
 
 /**
- * Calls `onBytes` once with the first bytes that a client sends. They stay in the socket, for whoever reads it next. A client that sends
- * fewer in time is disconnected.
+ * Calls `onBytes` once with the first bytes that a client sends, without consuming them. A client that sends too few before the timeout is
+ * disconnected.
  */
 export function peekFirstBytes(
   socket: Socket,
@@ -21,17 +21,17 @@ export function peekFirstBytes(
   const timer = clock.timer(timeoutMs, () => socket.destroy());
   const stop = () => {
     timer[Symbol.dispose]();
-    socket.off("readable", look).off("close", stop).off("error", ignore);
+    socket.off("readable", onReadable).off("close", stop).off("error", ignore);
   };
-  const look = () => {
+  const onReadable = () => {
     const bytes = socket.read(count) as Buffer | null;
     if (bytes === null) return;
-    // A socket that has ended gives what it has.
+    // After EOF, `read` returns the remaining bytes even if they are fewer.
     if (bytes.length < count) return void socket.destroy();
     socket.unshift(bytes);
     stop();
     onBytes(bytes);
   };
-  // Without a listener, the error of a client that resets the connection would end the process.
-  socket.on("error", ignore).on("close", stop).on("readable", look);
+  // Without an error listener, a connection reset would crash the process.
+  socket.on("error", ignore).on("close", stop).on("readable", onReadable);
 }

@@ -1,7 +1,7 @@
 import type { SecureContextOptions } from "node:tls";
 import { type Clock, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Counter, Logger, Metrics } from "../observability/index.ts";
-import { certificateEnd } from "./certificate-end.ts";
+import { certificateExpiry } from "./certificate-end.ts";
 import {
   type CertificateFiles,
   checkCertificateFiles,
@@ -17,12 +17,12 @@ interface NodeTlsDeps {
   readonly metrics: Metrics;
 }
 
-/** The files are compared with their last content after this time. They are small, and not every file system tells of changes. */
-const lookAgainMs = 1000;
-/** How often the log repeats that the certificate ends. */
-const remindMs = 24 * 3_600_000;
+/** How often the files are polled for changes. They are small, and not every file system supports change notifications. */
+const pollIntervalMs = 1000;
+/** How often the expiry warning is repeated. */
+const expiryWarningIntervalMs = 24 * 3_600_000;
 
-/** A node's certificates: for its listeners, and for its calls to other nodes. Reads the files again when they change. */
+/** A node's certificates, for its listeners and for its calls to other nodes. Reloads the files when they change. */
 export class NodeTls implements Disposable {
   readonly #options: TlsOptions;
   readonly #deps: NodeTlsDeps;
@@ -30,9 +30,9 @@ export class NodeTls implements Disposable {
   readonly #listeners = new Set<() => void>();
   readonly #failedHandshakes: Counter;
   #files: CertificateFiles;
-  /** The files that the log has complained about. */
-  #refused = "";
-  #remindedMs = Number.NEGATIVE_INFINITY;
+  /** The last logged reload error, so that it is not logged again. */
+  #lastReloadError = "";
+  #expiryCheckedAtMs = Number.NEGATIVE_INFINITY;
 
   private constructor(options: TlsOptions, deps: NodeTlsDeps, files: CertificateFiles) {
     this.#options = options;
@@ -44,7 +44,7 @@ export class NodeTls implements Disposable {
     );
     deps.metrics.gauge("gitaly_tls_certificate_end_seconds", "Expiry of the node's certificate, in Unix seconds.", [], (gauge) => {
       const { cert } = this.#files;
-      if (cert !== undefined) gauge.set(certificateEnd(cert, 0).endsMs / 1000);
+      if (cert !== undefined) gauge.set(certificateExpiry(cert, 0).expiresAtMs / 1000);
     });
   }
 
@@ -65,19 +65,19 @@ export class NodeTls implements Disposable {
     };
   };
 
-  /** What a listener shows its clients. With `asksClients`, it also contains the authorities of the clients, if there are any. */
-  forListener(asksClients: boolean): SecureContextOptions {
+  /** The TLS context options of a listener. With `requiresClientCert`, they include the client CAs, if any. */
+  forListener(requiresClientCert: boolean): SecureContextOptions {
     const { cert, key, clientCa } = this.#files;
     const { minVersion } = this.#options;
-    return { cert, key, minVersion, ...(asksClients && clientCa !== undefined ? { ca: clientCa } : {}) };
+    return { cert, key, minVersion, ...(requiresClientCert && clientCa !== undefined ? { ca: clientCa } : {}) };
   }
 
-  /** Whether clients of gRPC need a certificate. */
-  get asksClients(): boolean {
+  /** Whether gRPC clients need a certificate. */
+  get requiresClientCert(): boolean {
     return this.#options.clientCaPath !== undefined;
   }
 
-  /** Notes that a client and a listener of the node did not agree on a connection. */
+  /** Records a failed TLS handshake on one of the node's listeners. */
   handshakeFailed(error: Error, address: string | undefined): void {
     this.#failedHandshakes.add();
     this.#deps.logger.debug("a client did not finish its TLS handshake", { error, "peer.address": address });
@@ -96,39 +96,39 @@ export class NodeTls implements Disposable {
     const { clock, logger } = this.#deps;
     const { signal } = this.#closed;
     while (!signal.aborted) {
-      this.#remind();
-      await clock.sleep(lookAgainMs, signal).catch(() => {});
+      this.#warnIfExpiring();
+      await clock.sleep(pollIntervalMs, signal).catch(() => {});
       if (signal.aborted) return;
-      await this.#look().catch((error: unknown) => {
-        const refused = CodedError.is(error) ? JSON.stringify(error.fields) : String(error);
-        if (refused !== this.#refused) logger.error("the new TLS files cannot be used; the old ones stay in use", { error });
-        this.#refused = refused;
+      await this.#reloadIfChanged().catch((error: unknown) => {
+        const reloadError = CodedError.is(error) ? JSON.stringify(error.fields) : String(error);
+        if (reloadError !== this.#lastReloadError) logger.error("the new TLS files cannot be used; the old ones stay in use", { error });
+        this.#lastReloadError = reloadError;
       });
     }
   }
 
-  async #look(): Promise<void> {
+  async #reloadIfChanged(): Promise<void> {
     const files = await readCertificateFiles(this.#options);
     const names = (Object.keys(files) as (keyof CertificateFiles)[]).filter((name) => files[name] !== this.#files[name]);
     if (names.length > 0) {
       checkCertificateFiles(files, this.#options);
       this.#files = files;
-      this.#remindedMs = Number.NEGATIVE_INFINITY;
+      this.#expiryCheckedAtMs = Number.NEGATIVE_INFINITY;
       for (const listener of this.#listeners) listener();
       const { cert } = files;
-      const end = cert === undefined ? {} : { certificate: certificateEnd(cert, this.#deps.clock.now()).text };
-      this.#deps.logger.info("reloaded the TLS files", { changed: names, ...end });
+      const expiry = cert === undefined ? {} : { certificate: certificateExpiry(cert, this.#deps.clock.now()).text };
+      this.#deps.logger.info("reloaded the TLS files", { changed: names, ...expiry });
     }
-    this.#refused = "";
+    this.#lastReloadError = "";
   }
 
-  /** Says once a day that the certificate ends soon. */
-  #remind(): void {
+  /** Warns once a day if the certificate expires soon. */
+  #warnIfExpiring(): void {
     const { clock, logger } = this.#deps;
     const { cert } = this.#files;
-    if (cert === undefined || clock.monotonic() - this.#remindedMs < remindMs) return;
-    this.#remindedMs = clock.monotonic();
-    const { soon, text } = certificateEnd(cert, clock.now());
-    if (soon) logger.warn("the node needs a new certificate", { certificate: text, path: this.#options.certificatePath });
+    if (cert === undefined || clock.monotonic() - this.#expiryCheckedAtMs < expiryWarningIntervalMs) return;
+    this.#expiryCheckedAtMs = clock.monotonic();
+    const { expiresSoon, text } = certificateExpiry(cert, clock.now());
+    if (expiresSoon) logger.warn("the node needs a new certificate", { certificate: text, path: this.#options.certificatePath });
   }
 }

@@ -1,27 +1,24 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { ClientTls } from "./client-tls.ts";
-import { systemAuthorities } from "./system-authorities.ts";
+import { systemCas } from "./system-authorities.ts";
 
-interface Kept {
+interface CachedContext {
   readonly ca: string | undefined;
   readonly cert: string | undefined;
   readonly key: string | undefined;
   readonly context: SecureContext;
 }
 
-/** The newest contexts. A process rarely has more than three: for nodes, for webhooks and for GitLab. */
-const kept: Kept[] = [];
-const maxKept = 8;
+/** The most recent contexts. A process rarely has more than three: for nodes, for webhooks and for GitLab. */
+const cache: CachedContext[] = [];
+const maxCached = 8;
 
-/**
- * The authorities and the certificate of a client, in the form that connections need. Equal ones share an object, since making it takes tens of
- * milliseconds with all authorities of a system.
- */
-export function secureContextOf({ ca = systemAuthorities(), cert, key }: ClientTls): SecureContext {
-  const known = kept.find((one) => one.ca === ca && one.cert === cert && one.key === key);
-  if (known) return known.context;
+/** The secure context for a client's CAs and certificate. Cached, since creating one with all system CAs takes tens of milliseconds. */
+export function secureContextOf({ ca = systemCas(), cert, key }: ClientTls): SecureContext {
+  const cached = cache.find((entry) => entry.ca === ca && entry.cert === cert && entry.key === key);
+  if (cached) return cached.context;
   const context = createSecureContext({ ...(ca === undefined ? {} : { ca }), ...(cert === undefined ? {} : { cert, key }) });
-  kept.unshift({ ca, cert, key, context });
-  kept.length = Math.min(kept.length, maxKept);
+  cache.unshift({ ca, cert, key, context });
+  cache.length = Math.min(cache.length, maxCached);
   return context;
 }

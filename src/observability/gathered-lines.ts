@@ -1,37 +1,37 @@
-/** The gatherers that hold lines. */
-const holding = new Set<GatheredLines>();
-let watchesExit = false;
+/** The buffers with unflushed lines. */
+const unflushed = new Set<LineBuffer>();
+let hasExitHandler = false;
 
-const maxHeldLength = 64 * 1024;
+const maxBufferedLength = 64 * 1024;
 
-/** Holds lines until the event loop's turn ends, and passes them on together: one write for all calls that end in a turn. */
-export class GatheredLines {
-  readonly #pass: (lines: string) => void;
+/** Buffers lines until the end of the event loop iteration, so that all calls that finish in it share one write. */
+export class LineBuffer {
+  readonly #sink: (lines: string) => void;
   #lines = "";
 
-  constructor(pass: (lines: string) => void) {
-    this.#pass = pass;
-    if (watchesExit) return;
-    watchesExit = true;
+  constructor(sink: (lines: string) => void) {
+    this.#sink = sink;
+    if (hasExitHandler) return;
+    hasExitHandler = true;
     process.on("exit", () => {
-      for (const lines of holding) lines.flush();
+      for (const lines of unflushed) lines.flush();
     });
   }
 
   write(line: string): void {
     if (this.#lines === "") {
-      holding.add(this);
+      unflushed.add(this);
       setImmediate(() => this.flush());
     }
     this.#lines += line;
-    if (this.#lines.length > maxHeldLength) this.flush();
+    if (this.#lines.length > maxBufferedLength) this.flush();
   }
 
   flush(): void {
     const lines = this.#lines;
     if (lines === "") return;
     this.#lines = "";
-    holding.delete(this);
-    this.#pass(lines);
+    unflushed.delete(this);
+    this.#sink(lines);
   }
 }

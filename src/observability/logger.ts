@@ -1,5 +1,5 @@
 import pino from "pino";
-import { GatheredLines } from "./gathered-lines.ts";
+import { LineBuffer } from "./gathered-lines.ts";
 
 export type LogLevel = "debug" | "info" | "warn" | "error";
 export type LogFields = Readonly<Record<string, unknown>>;
@@ -15,30 +15,30 @@ export interface Logger {
 }
 
 /**
- * Writes JSON lines through pino to the file `destination`, or to stderr if that is undefined. Warnings and errors are written at once,
- * other lines before the event loop's next turn.
+ * Writes JSON lines through pino to the file `destination`, or to stderr if that is undefined. Warnings and errors are flushed immediately,
+ * other lines before the next event loop iteration.
  */
 export function createLogger(options: { level: LogLevel; destination?: string; fields?: LogFields }): Logger {
   const target =
     options.destination === undefined
       ? pino.destination({ fd: 2, sync: true })
       : pino.destination({ dest: options.destination, mkdir: true, sync: true });
-  const lines = new GatheredLines((text) => void target.write(text));
+  const lines = new LineBuffer((text) => void target.write(text));
   const flush = () => lines.flush();
   return adapt(pino({ level: options.level, base: options.fields ?? {}, serializers: { error: serializeError } }, lines), flush);
 }
 
 function adapt(logger: pino.Logger, flush: () => void): Logger {
   const at = (level: LogLevel) => (message: string, fields?: LogFields) => logger[level](fields ?? {}, message);
-  const atOnce = (level: LogLevel) => (message: string, fields?: LogFields) => {
+  const withFlush = (level: LogLevel) => (message: string, fields?: LogFields) => {
     logger[level](fields ?? {}, message);
     flush();
   };
   return {
     debug: at("debug"),
     info: at("info"),
-    warn: atOnce("warn"),
-    error: atOnce("error"),
+    warn: withFlush("warn"),
+    error: withFlush("error"),
     child: (fields) => adapt(logger.child(fields), flush),
   };
 }

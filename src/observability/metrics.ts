@@ -1,5 +1,5 @@
 import { Counter as PromCounter, Gauge as PromGauge, Histogram as PromHistogram, Registry } from "prom-client";
-import { Sums } from "./sums.ts";
+import { CounterBuffer } from "./sums.ts";
 
 export type Labels = Readonly<Record<string, string | number>>;
 
@@ -16,10 +16,7 @@ export interface Histogram {
   observe(value: number, labels?: Labels): void;
 }
 
-/**
- * Defines metrics. Each part defines its own, beside its code. A second call with the same name returns the same
- * metric.
- */
+/** Defines metrics. Each component defines its own, beside its code. A second call with the same name returns the same metric. */
 export interface Metrics {
   counter(name: string, help: string, labelNames?: readonly string[]): Counter;
   /** `collect` is called before each scrape and may set the gauge. */
@@ -28,7 +25,7 @@ export interface Metrics {
   histogram(name: string, help: string, labelNames: readonly string[], buckets: readonly number[]): Histogram;
 }
 
-/** Metrics that can be read as a Prometheus text page. */
+/** Metrics that can be exposed in the Prometheus text format. */
 export interface MetricsRegistry extends Metrics {
   readonly contentType: string;
   expose(): Promise<string>;
@@ -50,7 +47,7 @@ export function createMetrics(): MetricsRegistry {
     expose: () => registry.metrics(),
     counter: (name, help, labelNames = []) =>
       once(name, () => {
-        const sums = new Sums(labelNames, (labels, amount) => metric.inc(labels, amount));
+        const sums = new CounterBuffer(labelNames, (labels, amount) => metric.inc(labels, amount));
         const metric = new PromCounter({ name, help, labelNames: [...labelNames], registers: [registry], collect: () => sums.flush() });
         return { add: (amount, labels) => sums.add(amount, labels) };
       }),

@@ -2,13 +2,13 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { Span as ApiSpan, Context, SpanOptions } from "@opentelemetry/api";
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import type { Logger } from "./logger.ts";
-import { reportedExporter } from "./reported-exporter.ts";
+import { loggingExporter } from "./reported-exporter.ts";
 import type { Span, SpanFields, TracedCall, Tracer } from "./tracer.ts";
 
 export interface TracingOptions {
-  /** Where traces are sent: the base URL of a receiver of OTLP over HTTP. */
+  /** The base URL of an OTLP/HTTP collector. */
   readonly endpoint: string;
-  /** The part of new traces that is recorded, from 0 to 1. */
+  /** The fraction of new traces that is sampled, from 0 to 1. */
   readonly sampleRatio: number;
 }
 
@@ -19,14 +19,14 @@ export interface TracingDeps {
 }
 
 const maxValueLength = 256;
-/** Spans wait in memory until they are sent. Further ones are dropped. */
-const maxWaitingSpans = 4096;
-/** How long closing waits until the last spans are sent. */
-const closeMs = 2000;
-const traceparentForm = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
+/** Maximum number of spans queued for export. Further ones are dropped. */
+const maxQueuedSpans = 4096;
+/** How long closing waits for the last spans to be exported. */
+const closeTimeoutMs = 2000;
+const traceparentPattern = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 
 /**
- * Sends traces of the node `node` in the background. Loads OpenTelemetry's packages, which a node without traces does without. Errors:
+ * Exports the traces of `node` in the background. Loads the OpenTelemetry packages, which a node without tracing does not need. Errors:
  * `bad_config` if they are missing.
  */
 export async function openTracer(node: string, options: TracingOptions, deps: TracingDeps): Promise<Tracer & AsyncDisposable> {
@@ -55,7 +55,7 @@ class OpenTelemetryTracer implements Tracer, AsyncDisposable {
   readonly #provider: InstanceType<Packages["sdk"]["TracerProvider"]>;
   readonly #tracer: ReturnType<InstanceType<Packages["sdk"]["TracerProvider"]>["getTracer"]>;
   readonly #current = new AsyncLocalStorage<ApiSpan>();
-  /** The id of the trace that begins now. */
+  /** The id of the trace that is being started. */
   #traceId: string | undefined;
 
   constructor(node: string, { endpoint, sampleRatio }: TracingOptions, deps: TracingDeps & { readonly packages: Packages }) {
@@ -73,7 +73,7 @@ class OpenTelemetryTracer implements Tracer, AsyncDisposable {
       },
       spanLimits: { attributeValueLengthLimit: maxValueLength },
       spanProcessors: [
-        new sdk.BatchSpanProcessor({ exporter: reportedExporter(exporter, endpoint, deps.logger), maxQueueSize: maxWaitingSpans }),
+        new sdk.BatchSpanProcessor({ exporter: loggingExporter(exporter, endpoint, deps.logger), maxQueueSize: maxQueuedSpans }),
       ],
     });
     this.#tracer = this.#provider.getTracer("gitaly");
@@ -81,7 +81,7 @@ class OpenTelemetryTracer implements Tracer, AsyncDisposable {
 
   async serve<T>({ name, fields, traceparent, traceId }: TracedCall, work: (span: Span) => Promise<T>): Promise<T> {
     const { ROOT_CONTEXT, SpanKind, trace } = this.#packages.api;
-    const [, parentTrace, spanId = "", flags = ""] = traceparentForm.exec(traceparent ?? "") ?? [];
+    const [, parentTrace, spanId = "", flags = ""] = traceparentPattern.exec(traceparent ?? "") ?? [];
     const from = { traceId: parentTrace ?? "", spanId, traceFlags: Number.parseInt(flags, 16), isRemote: true };
     const context = parentTrace === undefined ? ROOT_CONTEXT : trace.setSpanContext(ROOT_CONTEXT, from);
     this.#traceId = traceId !== undefined && /^(?!0+$)[0-9a-f]{32}$/.test(traceId) ? traceId : undefined;
@@ -110,12 +110,12 @@ class OpenTelemetryTracer implements Tracer, AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     const stop = new AbortController();
     const closed = this.#provider.shutdown().catch(() => {});
-    await Promise.race([closed, this.#clock.sleep(closeMs, stop.signal).catch(() => {})]);
+    await Promise.race([closed, this.#clock.sleep(closeTimeoutMs, stop.signal).catch(() => {})]);
     stop.abort();
     this.#current.disable();
   }
 
-  /** Undefined if the current span has ended: what still runs then does not belong to the call any more. */
+  /** Undefined if the current span has ended: work that outlives it no longer belongs to the call. */
   #child(name: string, fields?: SpanFields): ApiSpan | undefined {
     const parent = this.#current.getStore();
     if (!parent?.isRecording()) return undefined;
@@ -162,7 +162,7 @@ class RecordedSpan implements Span {
     if (this.#ended) return;
     this.#ended = true;
     if (error !== undefined) {
-      // Messages may have what a hook or a client wrote.
+      // The message is omitted, since it may contain text from a hook or a client.
       this.#span.setAttribute("error.type", kindOf(error));
       this.#span.setStatus({ code: this.#packages.api.SpanStatusCode.ERROR });
     }
@@ -173,6 +173,6 @@ class RecordedSpan implements Span {
 function kindOf(error: unknown): string {
   if (CodedError.is(error)) return error.code;
   if (error instanceof Error) return error.name;
-  // A status of HTTP.
+  // An HTTP status code.
   return typeof error === "number" ? String(error) : "unknown";
 }

@@ -1,17 +1,17 @@
 import type { ReadableSpan, SpanExporter } from "@opentelemetry/sdk-trace";
 import type { Logger } from "./logger.ts";
 
-/** Logs when the receiver stops taking spans, and when it takes them again. */
-export function reportedExporter(exporter: SpanExporter, endpoint: string, logger: Logger): SpanExporter {
-  let isLost = false;
+/** Logs when the collector stops accepting spans, and when it recovers. */
+export function loggingExporter(exporter: SpanExporter, endpoint: string, logger: Logger): SpanExporter {
+  let isFailing = false;
   return {
     export: (spans: ReadableSpan[], done) =>
       exporter.export(spans, (result) => {
         const failed = result.code !== 0;
-        if (failed && !isLost) logger.warn("traces are lost: the collector does not accept them", { endpoint, error: result.error });
-        if (!failed && isLost) logger.info("the collector accepts traces again", { endpoint });
-        isLost = failed;
-        // OpenTelemetry would report each failure on its own.
+        if (failed && !isFailing) logger.warn("traces are lost: the collector does not accept them", { endpoint, error: result.error });
+        if (!failed && isFailing) logger.info("the collector accepts traces again", { endpoint });
+        isFailing = failed;
+        // Otherwise OpenTelemetry would report every failure itself.
         done({ code: 0 });
       }),
     shutdown: () => exporter.shutdown(),

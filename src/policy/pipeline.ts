@@ -1,4 +1,4 @@
-import type { Operation, Visitor } from "../access/index.ts";
+import type { Operation, Principal } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import { attribute, type Caller, CodedError, type KnownRepository, newRequester, type RepositoryName } from "../base/index.ts";
 import type { CallLimits } from "../limits/index.ts";
@@ -15,9 +15,9 @@ export interface IncomingRequest extends Pick<RequestContext, "signal" | "maxSta
   /** Git sends none until it is asked for them, so their absence is no failed authentication. */
   readonly hasCredentials: boolean;
   /** Returns what that proves about the sender. Errors: `unauthenticated`, `permission_denied`, `node_unavailable` if nobody can decide. */
-  authorize(operation: Operation): Partial<Visitor> | Promise<Partial<Visitor>>;
+  authorize(operation: Operation): Partial<Principal> | Promise<Partial<Principal>>;
   /** Redirects or relays the request to an owner. False if this node serves it. A name is unresolved if its lookup failed. */
-  forward(repository: RepositoryName, principal: Partial<Visitor>, isResolved: boolean): Promise<boolean>;
+  forward(repository: RepositoryName, principal: Partial<Principal>, isResolved: boolean): Promise<boolean>;
   /** Waits for one of the listener's own permits. Errors: `limit_exceeded`. */
   acquirePermit(): Disposable | undefined | Promise<Disposable | undefined>;
   /** Tells the client the age of a stale response. */
@@ -60,7 +60,7 @@ export class Pipeline {
       this.#deps.audit?.write({ access, caller, repository: repository && { ...repository, id }, ...(error !== undefined && { error }) });
     };
 
-    let principal: Partial<Visitor> = {};
+    let principal: Partial<Principal> = {};
     let lookupError: unknown;
     try {
       if (names.length > 1) {

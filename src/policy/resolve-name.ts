@@ -1,4 +1,4 @@
-import type { Operation, Visitor } from "../access/index.ts";
+import type { Operation, Principal } from "../access/index.ts";
 import { CodedError, errnoOf, type KnownRepository, type RepositoryName } from "../base/index.ts";
 
 /** The repositories that an address of git or of a page can mean, in order: as in stock git, the exact name, then with `.git` appended. */
@@ -15,12 +15,12 @@ export function lfsNames(name: RepositoryName): readonly RepositoryName[] {
 
 /** A name, with the result of its authorization. */
 export type Resolved = { readonly name: RepositoryName; readonly lookupError?: unknown } & (
-  | { readonly principal: Partial<Visitor> }
+  | { readonly principal: Partial<Principal> }
   | { readonly refusal: unknown }
 );
 
 export interface ResolveSteps {
-  authorize(operation: Operation): Promise<Partial<Visitor>>;
+  authorize(operation: Operation): Promise<Partial<Principal>>;
   /** With an id, whether the repository of that name has it. */
   exists(name: KnownRepository): Promise<boolean>;
 }

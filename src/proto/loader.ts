@@ -57,7 +57,7 @@ export function servicesIn(namespace: protobuf.NamespaceBase): protobuf.Service[
 }
 
 function loadProtos(): protobuf.Root {
-  // protobufjs has these messages, but does not offer them to files that import them.
+  // protobufjs bundles these messages, but does not resolve imports of them.
   const descriptor = createRequire(import.meta.url)("protobufjs/google/protobuf/descriptor.json");
   protobuf.common("descriptor", descriptor.nested.google.nested.protobuf.nested);
   const root = new protobuf.Root();
@@ -93,6 +93,6 @@ function encoder(type: protobuf.Type): (message: object) => Buffer {
 }
 
 function decoder(type: protobuf.Type): (bytes: Uint8Array) => object {
-  // Fields of bytes become Buffers only if the message is one.
+  // `bytes` fields are decoded as Buffers only if the input is a Buffer.
   return (bytes) => type.toObject(type.decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)), conversion);
 }

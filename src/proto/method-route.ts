@@ -5,17 +5,17 @@ import { protoRoot, servicesIn } from "./loader.ts";
 export interface MethodRoute {
   /** "read" for accessors and for queries about the node; "write" for everything else. */
   readonly kind: "read" | "write";
-  /** True if the node that receives the call answers it, whoever owns the repository. */
+  /** True if the node that receives the call serves it, regardless of who owns the repository. */
   readonly intercepted: boolean;
   /** The field names that lead from the request message to the target repository; undefined if the method has none. */
   readonly target: readonly string[] | undefined;
-  /** The repository that counts instead if the target is in another server's storage. Default: such a target is invalid. */
+  /** The repository to route by if the target is in another server's storage. Default: such a target is invalid. */
   readonly fallback?: readonly string[];
 }
 
-/** Where the .proto files do not say which repository counts. */
-const otherTargets: Readonly<Record<string, readonly string[]>> = {
-  // A fork is made by a node that has the source, since it reads much there and writes little.
+/** Target repositories that the .proto files do not declare, or that override theirs. */
+const targetOverrides: Readonly<Record<string, readonly string[]>> = {
+  // A fork runs on a node that has the source, since it reads much and writes little.
   "gitaly.RepositoryService/CreateFork": ["sourceRepository"],
   "gitaly.ConflictsService/ResolveConflicts": ["header", "repository"],
 };
@@ -51,12 +51,12 @@ function readRoutes(): ReadonlyMap<string, MethodRoute> {
 function routeOf(service: protobuf.Service, method: protobuf.Method): MethodRoute {
   const request = method.resolvedRequestType;
   const declared = request ? pathToTarget(request, []) : undefined;
-  const other = otherTargets[`${service.fullName.slice(1)}/${method.name}`];
-  const target = other ?? declared;
+  const override = targetOverrides[`${service.fullName.slice(1)}/${method.name}`];
+  const target = override ?? declared;
   const operation = optionOf(method, "op_type.op");
   const reads = operation === "ACCESSOR" || (operation === undefined && target === undefined);
   const kind = reads ? "read" : "write";
-  return { kind, intercepted: optionOf(service, "intercepted") === true, target, ...(other && declared && { fallback: declared }) };
+  return { kind, intercepted: optionOf(service, "intercepted") === true, target, ...(override && declared && { fallback: declared }) };
 }
 
 /** Reads an option. The .proto file may write its name with the package or, inside that package, without it. */
@@ -66,16 +66,16 @@ function optionOf(object: protobuf.ReflectionObject, name: string): unknown {
   return object.options?.[`(${extension})${tail}`] ?? object.options?.[`(gitaly.${extension})${tail}`];
 }
 
-function pathToTarget(type: protobuf.Type, above: readonly protobuf.Type[]): string[] | undefined {
-  if (above.includes(type)) return undefined;
+function pathToTarget(type: protobuf.Type, ancestors: readonly protobuf.Type[]): string[] | undefined {
+  if (ancestors.includes(type)) return undefined;
   for (const field of type.fieldsArray) {
     if (optionOf(field, "target_repository") !== true) continue;
     return field.resolvedType?.name === "ObjectPool" ? [field.name, "repository"] : [field.name];
   }
   for (const field of type.fieldsArray) {
     if (field.repeated || !(field.resolvedType instanceof protobuf.Type)) continue;
-    const below = pathToTarget(field.resolvedType, [...above, type]);
-    if (below) return [field.name, ...below];
+    const subpath = pathToTarget(field.resolvedType, [...ancestors, type]);
+    if (subpath) return [field.name, ...subpath];
   }
   return undefined;
 }

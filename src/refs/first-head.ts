@@ -1,17 +1,17 @@
 import type { ByteString } from "../base/index.ts";
 import type { RefView } from "./ref-table.ts";
 
-const branches = "refs/heads/";
+const branchPrefix = "refs/heads/";
 
-/** The HEAD of a new repository, unless somebody chooses another. */
+/** The default HEAD of a new repository. */
 export const defaultHead: ByteString = "refs/heads/main";
 
 /**
- * The HEAD that a push gives to a repository which had no branch and whose HEAD nobody chose: `main`, else `master`, else the first
- * branch in byte order. Undefined if there is no branch.
+ * The HEAD that a push sets in a repository that had no branch and no explicit HEAD: `main`, else `master`, else the first branch in byte
+ * order. Undefined if there is no branch.
  */
-export function firstHead(refs: RefView): ByteString | undefined {
+export function initialHead(refs: RefView): ByteString | undefined {
   for (const name of [defaultHead, "refs/heads/master"]) if (refs.get(name)) return name;
-  for (const { name } of refs.withPrefix(branches)) return name;
+  for (const { name } of refs.withPrefix(branchPrefix)) return name;
   return undefined;
 }

@@ -3,8 +3,8 @@ import type { RefEntry, RefSnapshot, RefView } from "./ref-table.ts";
 
 export type IsHidden = (ref: ByteString) => boolean;
 
-/** Understands values as `transfer.hideRefs` has them. The last one that fits a ref decides. Undefined if there are none. */
-export function hidingRule(values: readonly ByteString[]): IsHidden | undefined {
+/** Builds a matcher from `transfer.hideRefs` values. The last value that matches a ref wins. Undefined if there are none. */
+export function hiddenRefMatcher(values: readonly ByteString[]): IsHidden | undefined {
   if (values.length === 0) return undefined;
   const rules = values.toReversed().map((value) => {
     const [, negated, prefix = ""] = /^(!?)\^?(.*?)\/*$/s.exec(value) ?? [];
@@ -13,25 +13,25 @@ export function hidingRule(values: readonly ByteString[]): IsHidden | undefined 
   return (ref) => rules.find(({ prefix }) => ref === prefix || ref.startsWith(`${prefix}/`))?.hides ?? false;
 }
 
-/** Whoever caches by the refs object finds the same one for the same values. */
-const shown = new WeakMap<RefView, Map<string, RefView>>();
+/** Memoized views, so that caches keyed by the refs object get the same object for the same values. */
+const viewCache = new WeakMap<RefView, Map<string, RefView>>();
 
 /** The refs that `values` leave visible. */
 export function visibleRefs(refs: RefView, values: readonly ByteString[]): RefView {
-  const isHidden = hidingRule(values);
+  const isHidden = hiddenRefMatcher(values);
   if (!isHidden) return refs;
-  const known = shown.get(refs) ?? new Map<string, RefView>();
-  shown.set(refs, known);
+  const views = viewCache.get(refs) ?? new Map<string, RefView>();
+  viewCache.set(refs, views);
   const key = values.join("\n");
-  const visible = known.get(key) ?? new VisibleRefs(refs, isHidden);
-  // Clients choose values too.
-  if (known.size < maxKnown) known.set(key, visible);
+  const visible = views.get(key) ?? new VisibleRefs(refs, isHidden);
+  // Bounded, because clients can choose the values.
+  if (views.size < maxCachedViews) views.set(key, visible);
   return visible;
 }
 
-const maxKnown = 8;
+const maxCachedViews = 8;
 
-/** The same snapshot, in which some refs are not listed. */
+/** The snapshot with hidden refs left out of listings. */
 export function withoutHidden(snapshot: RefSnapshot, values: readonly ByteString[] = []): RefSnapshot {
   if (values.length === 0) return snapshot;
   const { objectFormat, head, symbolicRefs, refs } = snapshot;
@@ -53,7 +53,7 @@ class VisibleRefs implements RefView {
     return size;
   }
 
-  /** Also answers for hidden refs: as in git, HEAD is shown although its branch is not. */
+  /** Also finds hidden refs: as in git, HEAD is advertised even if its branch is hidden. */
   get(name: ByteString): RefEntry | undefined {
     return this.#refs.get(name);
   }

@@ -1,5 +1,5 @@
-export { defaultHead, firstHead } from "./first-head.ts";
-export { hidingRule, type IsHidden, visibleRefs, withoutHidden } from "./hidden-refs.ts";
+export { defaultHead, initialHead } from "./first-head.ts";
+export { hiddenRefMatcher, type IsHidden, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export type { LocalPack } from "./local-pack.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
@@ -11,5 +11,5 @@ export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";
 export type { RefEntry, RefSnapshot, RefTable, RefView, SymbolicRefs } from "./ref-table.ts";
 export type { RefResult, RefUpdate } from "./ref-update.ts";
 export { checkRevision, resolveRevision } from "./revision.ts";
-export { mayLeadTo, planSymbolicRef } from "./symbolic-ref-plan.ts";
+export { mayPointAt, planSymbolicRef } from "./symbolic-ref-plan.ts";
 export { checkSameTargets, followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";

@@ -5,8 +5,8 @@ export interface LocalPack {
   readonly reverseIndexFile?: string;
   readonly bitmapFile?: string;
   readonly objectCount: number;
-  /** Whether every object that the pack's objects name is known to exist. */
+  /** Whether every object referenced by the pack's objects is known to exist. */
   readonly linksExist?: boolean;
-  /** What the first two files contain, if this process has it in memory. */
+  /** The contents of the pack and index files, if they are in memory. */
   readonly content?: { readonly pack: Uint8Array; readonly index: Uint8Array };
 }

@@ -27,28 +27,29 @@ export function* mergeUpdates(
   const { symbolicRefs } = overlay;
   const { updates, report } = followSymbolicRefs(push.updates, symbolicRefs);
   const disconnected = new Set([...push.disconnected].map((ref) => symbolicRefs.get(ref) ?? ref));
-  const named = new Map<ByteString, number>();
+  const updateCounts = new Map<ByteString, number>();
   for (const { ref } of updates) {
-    named.set(ref, (named.get(ref) ?? 0) + 1);
+    updateCounts.set(ref, (updateCounts.get(ref) ?? 0) + 1);
     yield 1;
   }
   const reasons = new Map<RefUpdate, Rejection>();
   const undo: (() => void)[] = [];
   /** Returns the work that it took, which grows with the name. */
-  const consider = (update: RefUpdate) => {
+  const tryApply = (update: RefUpdate) => {
     const reason =
-      (named.get(update.ref) ?? 0) > 1
+      (updateCounts.get(update.ref) ?? 0) > 1
         ? otherRejection("multiple updates for this ref in one push")
-        : refusal(overlay, format, update, disconnected);
+        : rejectionReason(overlay, format, update, disconnected);
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
     return 2 + (update.ref.length >> 3);
   };
-  // Deletions come first, because they make room for refs that the same push creates. A symbolic ref goes while its target has its value.
+  // Deletions come first, because they resolve directory/file conflicts with refs that the same push creates. A symbolic ref is deleted
+  // before its target changes.
   const deletions = updates.filter(({ newOid }) => newOid === zero);
-  for (const update of deletions) if (symbolicRefs.has(update.ref)) yield consider(update);
-  for (const update of deletions) if (!symbolicRefs.has(update.ref)) yield consider(update);
-  for (const update of updates) if (update.newOid !== zero) yield consider(update);
+  for (const update of deletions) if (symbolicRefs.has(update.ref)) yield tryApply(update);
+  for (const update of deletions) if (!symbolicRefs.has(update.ref)) yield tryApply(update);
+  for (const update of updates) if (update.newOid !== zero) yield tryApply(update);
   if (push.atomic && reasons.size > 0) {
     for (const revert of undo.splice(0).reverse()) {
       revert();
@@ -68,7 +69,7 @@ export function* mergeUpdates(
  * client names, even if it has the new value already. Otherwise two clients that create the same ref would both get
  * `ok`.
  */
-function refusal(
+function rejectionReason(
   overlay: RefOverlay,
   format: ObjectFormat,
   update: RefUpdate,

@@ -25,7 +25,7 @@ export class PackedRefTable implements RefTable {
   readonly #oidLength: number;
   #deletions: number | undefined;
 
-  /** Only for this file's functions. Others call `parseRefTable`. */
+  /** Internal to this file. Other modules call `parseRefTable`. */
   constructor(bytes: Buffer, starts: Uint32Array, hexLength: number) {
     this.size = starts.length;
     this.byteSize = bytes.length + starts.byteLength;
@@ -169,7 +169,7 @@ export function parseRefTable(bytes: Uint8Array, format: ObjectFormat): PackedRe
   return new PackedRefTable(text, Uint32Array.from(starts), hexLength);
 }
 
-/** The first line of the text, which says that its refs are sorted and peeled. */
+/** The header line, which declares the refs sorted and peeled. */
 export const packedRefsHeader: Uint8Array = header;
 
 /** Builds a table from parts of packed-refs text that are already in order. */

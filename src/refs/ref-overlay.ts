@@ -18,7 +18,7 @@ export class RefOverlay {
     this.#symbolicRefs = symbolicRefs;
   }
 
-  /** Those that are not deleted. */
+  /** The symbolic refs that are not deleted. */
   get symbolicRefs(): SymbolicRefs {
     return this.#symbolicRefs;
   }
@@ -43,7 +43,7 @@ export class RefOverlay {
     };
   }
 
-  /** Returns a ref that cannot exist together with `ref`, because the name of one is a directory of the other. */
+  /** Returns a ref that has a directory/file conflict with `ref`. */
   conflictWith(ref: ByteString): ByteString | undefined {
     const below = `${ref}/`;
     for (const name of this.#symbolicRefs.keys())
@@ -60,7 +60,7 @@ export class RefOverlay {
     return after !== below && after?.startsWith(below) ? after.slice(0, -1) : undefined;
   }
 
-  /** The differences from the table. */
+  /** The net changes against the table. */
   *changes(): Steps<RefUpdate[]> {
     const changes: RefUpdate[] = [];
     for (const change of this.#changes.values()) {
@@ -72,9 +72,9 @@ export class RefOverlay {
 
   #replace(ref: ByteString, before: RefUpdate | undefined, after: RefUpdate | undefined): void {
     const exists = (update: RefUpdate | undefined) => (update !== undefined && update.newOid !== this.#zero ? 1 : 0);
-    const step = exists(after) - exists(before);
-    if (step > 0) this.#existing.add(`${ref}/`);
-    else if (step < 0) this.#existing.delete(`${ref}/`);
+    const delta = exists(after) - exists(before);
+    if (delta > 0) this.#existing.add(`${ref}/`);
+    else if (delta < 0) this.#existing.delete(`${ref}/`);
     if (after) this.#changes.set(ref, after);
     else this.#changes.delete(ref);
   }

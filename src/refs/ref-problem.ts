@@ -1,20 +1,20 @@
 import type { CodedError } from "../base/index.ts";
 
-/** Why a ref cannot get its new value. */
+/** Why a ref update was rejected. */
 export type RefProblem =
-  /** It exists, but the writer wants to create it. */
+  /** The ref to create already exists. */
   | "exists"
-  /** It has another value than the writer knows. */
+  /** The ref does not have the expected old value. */
   | "elsewhere"
-  /** Another program changes it. */
+  /** Another process holds the ref's lock. */
   | "locked"
-  /** Its name is a directory of another ref, or the other way round. */
+  /** A directory/file conflict with another ref. */
   | "name conflict"
   | "bad name"
   | "missing object"
-  /** A branch can only lead to a commit. */
+  /** A branch must point at a commit. */
   | "no commit"
-  /** Git refuses a new object. */
+  /** Git rejects a new object. */
   | "bad object"
   | "other";
 

@@ -15,8 +15,8 @@ export interface RefChange {
 }
 
 /**
- * Ref tables on top of each other. An entry of a newer table replaces those of older ones, and an all-zero id deletes the ref. A stack never
- * changes. An update makes a new one that shares all tables but the newest, so it costs only what the newest table is long.
+ * A stack of ref tables. An entry of a newer table shadows those of older ones, and an all-zero id is a tombstone. A stack is immutable. An
+ * update creates a new one that shares all tables but the newest, so its cost is proportional to the newest table's size.
  */
 export class RefStack implements RefTable {
   readonly size: number;
@@ -47,7 +47,7 @@ export class RefStack implements RefTable {
 
   /** As `push`, for a table of any size. */
   *pushSteps(table: PackedRefTable): Steps<RefStack> {
-    return new RefStack(table, this, this.size + (yield* this.#growth(table.withPrefix(""))), this.#format);
+    return new RefStack(table, this, this.size + (yield* this.#sizeDelta(table.withPrefix(""))), this.#format);
   }
 
   get(name: ByteString): RefEntry | undefined {
@@ -63,7 +63,7 @@ export class RefStack implements RefTable {
   }
 
   packedRefs(): readonly Uint8Array[] {
-    // Pushes replace only the newest table, so what the older ones come to is computed once for many of them.
+    // Pushes replace only the newest table, so the older ones are flattened once for many pushes.
     if (!this.older || this.newest.size === 0) return (this.older ?? this).#flatten().packedRefs();
     return [packedRefsHeader, ...runSteps(splice(this.older.#flatten(), this.newest.withPrefix(""), () => false))];
   }
@@ -78,14 +78,14 @@ export class RefStack implements RefTable {
     if (updates.length === 0) return this;
     const entries = yield* toEntries(updates);
     const older = this.older;
-    // A ref that only the newest table has needs no entry that deletes it.
+    // A ref that only the newest table has needs no tombstone.
     const text = yield* splice(this.newest, entries, (name) => older?.get(name) !== undefined);
     const table = joinRefTable(text, this.#format);
-    return new RefStack(table, older, this.size + (yield* this.#growth(entries)), this.#format);
+    return new RefStack(table, older, this.size + (yield* this.#sizeDelta(entries)), this.#format);
   }
 
   /** The same refs, with the `count` newest tables merged into one. */
-  fold(count: number): RefStack {
+  compact(count: number): RefStack {
     const tables = [...this.#tables()].slice(0, count).reverse();
     let below: RefStack | undefined = this;
     for (let i = 0; i < count && below; i++) below = below.older;
@@ -138,8 +138,8 @@ export class RefStack implements RefTable {
     return this.newest.size === 0 ? this.older.#entries(prefix) : overlay(this.older.#entries(prefix), own);
   }
 
-  /** How many refs more there are after these changes. */
-  *#growth(changes: Iterable<RefEntry>): Steps<number> {
+  /** The change in the number of refs after these changes. */
+  *#sizeDelta(changes: Iterable<RefEntry>): Steps<number> {
     let growth = 0;
     for (const { name, oid } of changes) {
       growth += (isZeroOid(oid) ? 0 : 1) - (this.get(name) ? 1 : 0);
@@ -149,10 +149,7 @@ export class RefStack implements RefTable {
   }
 }
 
-/**
- * Merges neighbours of a stack, oldest first, into one table. With `atBottom`, no older table is left, so the merged one needs no entries
- * that delete refs.
- */
+/** Merges adjacent tables of a stack, oldest first, into one. With `atBottom`, no older table is left, so tombstones are dropped. */
 function mergeRefTables(tables: readonly PackedRefTable[], atBottom: boolean, format: ObjectFormat): PackedRefTable {
   // From the newest, so that the largest is copied once.
   const merged = tables.reduceRight((newer, older) => mergeTwo(older, newer, format), emptyRefTable(format));
@@ -195,7 +192,7 @@ function workOf(name: ByteString): number {
   return 1 + (name.length >> 5);
 }
 
-/** The entries of both, in order. Of two with the same name, the newer one counts. */
+/** The entries of both, in order. Of two with the same name, the newer one wins. */
 function* overlay(older: Iterable<RefEntry>, newer: Iterable<RefEntry>): Generator<RefEntry> {
   const rest = newer[Symbol.iterator]();
   let next = rest.next();
@@ -206,11 +203,11 @@ function* overlay(older: Iterable<RefEntry>, newer: Iterable<RefEntry>): Generat
   for (; !next.done; next = rest.next()) yield next.value;
 }
 
-/** The text of a table after `changes`, which are in order, without the header. An all-zero id stays as an entry where `keeps` says so. */
+/** The text of a table after the sorted `changes`, without the header. A tombstone stays only if `keepsTombstone` returns true. */
 function* splice(
   table: PackedRefTable,
   changes: Iterable<RefEntry>,
-  keeps: (deleted: ByteString) => boolean,
+  keepsTombstone: (deleted: ByteString) => boolean,
 ): Steps<readonly Uint8Array[]> {
   const parts: Uint8Array[] = [];
   let copied = 0;
@@ -224,7 +221,7 @@ function* splice(
     if (copied < at || text.length > maxTextBytes) addText();
     if (copied < at) parts.push(table.slice(copied, at));
     copied = table.hasAt(at, change.name) ? at + 1 : at;
-    if (!isZeroOid(change.oid) || keeps(change.name)) text += formatRef(change);
+    if (!isZeroOid(change.oid) || keepsTombstone(change.name)) text += formatRef(change);
     yield workOf(change.name);
   }
   addText();

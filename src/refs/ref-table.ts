@@ -8,7 +8,7 @@ export interface RefEntry {
   readonly peeled?: string;
 }
 
-/** All refs of a repository at one moment, sorted by name byte by byte. Immutable. HEAD is not among them. */
+/** An immutable snapshot of all refs of a repository except HEAD, sorted bytewise by name. */
 export interface RefView {
   readonly size: number;
   get(name: ByteString): RefEntry | undefined;
@@ -16,7 +16,7 @@ export interface RefView {
   withPrefix(prefix: ByteString): Iterable<RefEntry>;
 }
 
-/** A ref view that is kept as packed-refs text. */
+/** A ref view backed by packed-refs text. */
 export interface RefTable extends RefView {
   /** Memory that the table takes. */
   readonly byteSize: number;
@@ -24,18 +24,15 @@ export interface RefTable extends RefView {
   packedRefs(): readonly Uint8Array[];
 }
 
-/**
- * The ref to which each symbolic ref leads, by the name of the symbolic ref. That ref need not exist, and is not symbolic itself. HEAD is not
- * among them.
- */
+/** Maps each symbolic ref except HEAD to its target. The target need not exist, and is not symbolic itself. */
 export type SymbolicRefs = ReadonlyMap<ByteString, ByteString>;
 
-/** What a revision is looked up in. */
+/** The state against which revisions are resolved. */
 export interface RefSnapshot {
   readonly objectFormat: ObjectFormat;
-  /** The full name of the ref that HEAD names, born or not; "HEAD" where it is detached, and `refs.get` then answers its object. */
+  /** The full name of HEAD's target, which may be unborn; "HEAD" if it is detached, and `refs.get` then returns its object. */
   readonly head: ByteString;
-  /** Symbolic refs are among them, with the values of their targets. */
+  /** Includes symbolic refs, with the values of their targets. */
   readonly refs: RefView;
   readonly symbolicRefs: SymbolicRefs;
 }

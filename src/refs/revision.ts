@@ -5,8 +5,8 @@ import type { RefSnapshot, RefView } from "./ref-table.ts";
 const maxBytes = 4096;
 const suffixPattern = /(?:\^[0-9]{0,6}|~[0-9]{0,6}|\^\{(?:commit|tree|blob|tag|object)?\})+$/;
 
-/** The places in which git looks for a short name, in this order. */
-const places = ["", "refs/", "refs/tags/", "refs/heads/", "refs/remotes/"] as const;
+/** The prefixes with which git tries a short ref name, in this order. */
+const refPrefixes = ["", "refs/", "refs/tags/", "refs/heads/", "refs/remotes/"] as const;
 
 /**
  * Refuses revisions that git could take for an option, or that name more than one object. Errors: `invalid_argument`.
@@ -44,7 +44,7 @@ export function resolveRevision(view: RefSnapshot, revision: ByteString): Resolv
   checkRevision(revision);
   const suffix = suffixPattern.exec(revision)?.[0] ?? "";
   const base = revision.slice(0, revision.length - suffix.length);
-  const id = wholeId(view, base);
+  const id = fullOid(view, base);
   // A full object id never names a ref, even if a ref has that name.
   if (id !== undefined) return { oid: id, suffix, fromRef: false };
   const named = base === "HEAD" || base === "@" ? view.refs.get(view.head)?.oid : findRef(view.refs, base);
@@ -54,13 +54,13 @@ export function resolveRevision(view: RefSnapshot, revision: ByteString): Resolv
     : undefined;
 }
 
-function wholeId({ objectFormat }: RefSnapshot, base: ByteString): string | undefined {
+function fullOid({ objectFormat }: RefSnapshot, base: ByteString): string | undefined {
   return base.length === oidLength(objectFormat) && /^[0-9a-f]+$/i.test(base) ? base.toLowerCase() : undefined;
 }
 
 function findRef(refs: RefView, name: ByteString): string | undefined {
-  for (const place of places) {
-    const found = refs.get(place + name);
+  for (const prefix of refPrefixes) {
+    const found = refs.get(prefix + name);
     if (found) return found.oid;
   }
   return refs.get(`refs/remotes/${name}/HEAD`)?.oid;

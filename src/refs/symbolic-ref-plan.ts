@@ -4,20 +4,20 @@ import { isRefName } from "./ref-name.ts";
 import { RefOverlay } from "./ref-overlay.ts";
 import type { RefEntry, RefSnapshot, SymbolicRefs } from "./ref-table.ts";
 
-/** What it takes to make or remove a symbolic ref. */
+/** The changes that set or delete a symbolic ref. */
 export interface SymbolicRefPlan {
-  /** The symbolic refs from then on, in order. */
+  /** The resulting symbolic refs, sorted. */
   readonly symbolicRefs: SymbolicRefs;
-  /** HEAD from then on: it follows a branch that becomes symbolic. */
+  /** The resulting HEAD: it follows a branch that becomes symbolic. */
   readonly head: ByteString;
-  /** The ref whose place the symbolic ref takes. */
+  /** The regular ref that the symbolic ref replaces. */
   readonly replaced: RefEntry | undefined;
 }
 
 /**
- * Plans to let the symbolic ref `name` lead to `target`, or to remove it without a target. One that would lead to another symbolic ref leads
- * to the target of that. Undefined if there is nothing to change. Errors: `invalid_argument`, `not_found`; `failed_precondition` if the name
- * belongs to a ref with another value than the target, or cannot exist beside another ref.
+ * Plans to point the symbolic ref `name` at `target`, or to delete it if there is no target. A symbolic target is resolved first. Undefined
+ * if there is nothing to change. Errors: `invalid_argument`, `not_found`; `failed_precondition` if the name belongs to a ref whose value
+ * differs from the target's, or has a directory/file conflict with another ref.
  */
 export function planSymbolicRef(before: RefSnapshot, name: ByteString, target: ByteString | undefined): SymbolicRefPlan | undefined {
   const { symbolicRefs, head } = before;
@@ -25,17 +25,17 @@ export function planSymbolicRef(before: RefSnapshot, name: ByteString, target: B
     if (!symbolicRefs.has(name)) throw new CodedError("not_found", "the repository has no such symbolic ref", { ref: name });
     return { symbolicRefs: new Map([...symbolicRefs].filter(([other]) => other !== name)), head, replaced: undefined };
   }
-  const end = symbolicRefs.get(target) ?? target;
-  checkNames(name, end);
-  if (symbolicRefs.get(name) === end) return undefined;
-  const replaced = symbolicRefs.has(name) ? undefined : refToReplace(before, name, end);
-  const follow = (ref: ByteString) => (ref === name ? end : ref);
-  const next = new Map([...symbolicRefs].map(([other, ref]) => [other, follow(ref)])).set(name, end);
+  const resolved = symbolicRefs.get(target) ?? target;
+  checkNames(name, resolved);
+  if (symbolicRefs.get(name) === resolved) return undefined;
+  const replaced = symbolicRefs.has(name) ? undefined : refToReplace(before, name, resolved);
+  const follow = (ref: ByteString) => (ref === name ? resolved : ref);
+  const next = new Map([...symbolicRefs].map(([other, ref]) => [other, follow(ref)])).set(name, resolved);
   return { symbolicRefs: new Map([...next].sort(([a], [b]) => (a < b ? -1 : 1))), head: follow(head), replaced };
 }
 
-/** Whether one ref may lead to the other. A branch leads only to a branch, since it must name a commit. */
-export function mayLeadTo(name: ByteString, target: ByteString): boolean {
+/** Whether `name` may point at `target`. A branch may only point at a branch, since it must resolve to a commit. */
+export function mayPointAt(name: ByteString, target: ByteString): boolean {
   return isRefName(name) && isRefName(target) && name !== target && (isBranch(target) || !isBranch(name));
 }
 
@@ -43,24 +43,24 @@ function isBranch(ref: ByteString): boolean {
   return ref.startsWith("refs/heads/");
 }
 
-function checkNames(name: ByteString, end: ByteString): void {
-  if (mayLeadTo(name, end)) return;
+function checkNames(name: ByteString, target: ByteString): void {
+  if (mayPointAt(name, target)) return;
   const reason =
-    name === end
+    name === target
       ? "a symbolic ref cannot point to itself"
-      : isRefName(name) && isRefName(end)
+      : isRefName(name) && isRefName(target)
         ? "a branch can only point to another branch"
         : "a symbolic ref and its target need names that git accepts, below refs/";
-  throw new CodedError("invalid_argument", reason, { ref: name, target: end });
+  throw new CodedError("invalid_argument", reason, { ref: name, target });
 }
 
-/** A ref gives way to a symbolic one only if that loses nothing. */
-function refToReplace({ refs, symbolicRefs, objectFormat }: RefSnapshot, name: ByteString, end: ByteString): RefEntry | undefined {
+/** A symbolic ref replaces a regular one only if nothing is lost. */
+function refToReplace({ refs, symbolicRefs, objectFormat }: RefSnapshot, name: ByteString, target: ByteString): RefEntry | undefined {
   const replaced = refs.get(name);
   if (replaced) {
-    if (replaced.oid === refs.get(end)?.oid) return replaced;
+    if (replaced.oid === refs.get(target)?.oid) return replaced;
     const message = "the ref exists and differs from the target: push to the target what it lacks, then delete the ref";
-    throw new CodedError("failed_precondition", message, { ref: name, target: end });
+    throw new CodedError("failed_precondition", message, { ref: name, target });
   }
   const conflict = new RefOverlay(refs, zeroOid(objectFormat), symbolicRefs).conflictWith(name);
   if (conflict === undefined) return undefined;

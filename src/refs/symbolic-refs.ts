@@ -4,7 +4,7 @@ import type { RefStack } from "./ref-stack.ts";
 import type { SymbolicRefs } from "./ref-table.ts";
 import type { RefResult, RefUpdate } from "./ref-update.ts";
 
-/** A repository in an object store may have this many symbolic refs, since each of its records names them all. */
+/** Maximum symbolic refs of a repository in an object store, since each of its records lists them all. */
 export const maxSymbolicRefs = 100;
 
 /** For repositories without symbolic refs. */
@@ -20,15 +20,15 @@ export function resolveSymbolicRefs(refs: RefStack, symbolicRefs: SymbolicRefs):
   return refs.update(updates);
 }
 
-/** The updates of a push as they concern the refs themselves. */
+/** The updates of a push with symbolic refs dereferenced. */
 export interface FollowedUpdates {
   /** An update of a symbolic ref is one of its target, and equal updates of one target are one. */
   readonly updates: readonly RefUpdate[];
-  /** Turns the results of `updates` into those of the push, under the names that the client used. */
+  /** Maps the results of `updates` back to the ref names that the client used. */
   readonly report: (results: readonly RefResult[]) => readonly RefResult[];
 }
 
-/** Finds out which refs a push changes. Deleting a symbolic ref removes only that, and leaves its target alone. */
+/** Dereferences the symbolic refs in a push's updates. Deleting a symbolic ref does not affect its target. */
 export function followSymbolicRefs(updates: readonly RefUpdate[], symbolicRefs: SymbolicRefs): FollowedUpdates {
   if (symbolicRefs.size === 0 || !updates.some(({ ref }) => symbolicRefs.has(ref))) return { updates, report: (results) => results };
   const targets = new Set(symbolicRefs.values());

@@ -33,7 +33,7 @@ interface Change {
   readonly details?: AuditEvent["details"];
 }
 
-/** Repositories whose changes are in the audit log, whoever asks for them and in whatever way. */
+/** Records every change to the repositories in the audit log, whatever its entry point. */
 export class AuditedRepositories implements Repositories {
   readonly generations: Generations | undefined;
   readonly customHooks: CustomHooks;
@@ -182,7 +182,7 @@ export class AuditedRepositories implements Repositories {
     return result;
   }
 
-  /** Repositories on a plain disk have no id. */
+  /** Standalone repositories have no id. */
   async #idOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
     if (!this.generations) return undefined;
     try {

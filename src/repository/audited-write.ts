@@ -32,16 +32,16 @@ export class AuditedWrite implements RepositoryWrite {
     signal: AbortSignal,
     options: PushOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    let isNoted = false;
+    let isAudited = false;
     const onReport = (report: PushReport) => {
-      isNoted = true;
-      this.#note(report);
+      isAudited = true;
+      this.#auditReport(report);
       options.onReport?.(report);
     };
     try {
       yield* this.#write.receivePack(body, signal, { ...options, onReport });
     } catch (error) {
-      if (!isNoted) this.#audit.write({ ...this.#event, error });
+      if (!isAudited) this.#audit.write({ ...this.#event, error });
       throw error;
     }
   }
@@ -68,11 +68,11 @@ export class AuditedWrite implements RepositoryWrite {
   }
 
   async #noted(changes: readonly RefUpdate[], writing: Promise<readonly RefResult[]>): Promise<readonly RefResult[]> {
-    this.#note(await reportOf(changes, writing));
+    this.#auditReport(await reportOf(changes, writing));
     return await writing;
   }
 
-  #note({ changes, reasons, error }: PushReport): void {
+  #auditReport({ changes, reasons, error }: PushReport): void {
     const refs = changes.map(({ ref, oldOid, newOid }, index) => ({ ref, old: oldOid, new: newOid, reason: reasons[index] }));
     this.#audit.write({ ...this.#event, refs, ...(error === undefined ? {} : { error }) });
   }

@@ -13,11 +13,10 @@ interface BundleRequest {
 const branches = "refs/heads/";
 
 /**
- * Gives the refs of a repository the values that a git bundle has for them, whatever they were; the other refs stay. That is a push, with its
- * limits, hooks and all checks but those of metadata, and it moves all refs or none, up to 100,000 at a time.
- * With `updatesHead`, HEAD names the branch that it names in the bundle, if that can be
- * told. Errors: those of `Repositories.write`, `invalid_argument` if this is no bundle, `failed_precondition` if the repository lacks what the
- * bundle builds on or refuses a ref, `outcome_unknown`.
+ * Force-updates the refs that a git bundle contains; the other refs stay. This is a push, with its limits, hooks and all checks except
+ * those of metadata, and it is atomic for up to 100,000 refs at a time. With `updatesHead`, HEAD is set to the bundle's HEAD branch, if
+ * that can be determined. Errors: those of `Repositories.write`, `invalid_argument` if this is no bundle, `failed_precondition` if the
+ * repository lacks a prerequisite or refuses a ref, `outcome_unknown`.
  */
 export async function fetchBundle(
   repositories: Repositories,
@@ -83,8 +82,8 @@ async function checkPrerequisites(base: RepositoryVersion, oids: readonly string
 function headOf({ refs }: BundleHeader, others?: RefView): ByteString | undefined {
   const oid = refs.get("HEAD");
   if (oid === undefined) return undefined;
-  const isIt = (name: ByteString) => name.startsWith(branches) && (refs.get(name) ?? others?.get(name)?.oid) === oid;
-  for (const name of [defaultHead, "refs/heads/master", ...refs.keys()]) if (isIt(name)) return name;
-  for (const { name } of others?.withPrefix(branches) ?? []) if (isIt(name)) return name;
+  const matchesHead = (name: ByteString) => name.startsWith(branches) && (refs.get(name) ?? others?.get(name)?.oid) === oid;
+  for (const name of [defaultHead, "refs/heads/master", ...refs.keys()]) if (matchesHead(name)) return name;
+  for (const { name } of others?.withPrefix(branches) ?? []) if (matchesHead(name)) return name;
   return undefined;
 }

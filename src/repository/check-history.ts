@@ -5,7 +5,7 @@ import type { RepositoryVersion } from "./repositories.ts";
 /** A walk over new history stops at these tips, and at the old values of the refs. */
 const maxKnownTips = 200;
 
-/** An object that no ref reached until now may have lost a part of its history. Errors: `failed_precondition` in that case. */
+/** Checks connectivity: a previously unreachable object may have lost part of its history. Errors: `failed_precondition` in that case. */
 export async function checkHistory(
   base: RepositoryVersion,
   updates: readonly Pick<RefUpdate, "oldOid" | "newOid">[],

@@ -1,6 +1,6 @@
 import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { undefinedIfGone } from "./standalone/file-stamp.ts";
+import { undefinedIfNotFound } from "./standalone/file-stamp.ts";
 
 export interface FoundFile {
   /** Relative to the directory that was searched. */
@@ -12,10 +12,10 @@ export interface FoundFile {
 /** All files below `dir`, which may be missing or change meanwhile. Symbolic links are not followed. */
 export async function filesBelow(dir: string, signal: AbortSignal, prefix = ""): Promise<readonly FoundFile[]> {
   signal.throwIfAborted();
-  const names = (await readdir(dir).catch(undefinedIfGone)) ?? [];
+  const names = (await readdir(dir).catch(undefinedIfNotFound)) ?? [];
   const found = await Promise.all(
     names.map(async (name) => {
-      const stats = await lstat(join(dir, name)).catch(undefinedIfGone);
+      const stats = await lstat(join(dir, name)).catch(undefinedIfNotFound);
       if (stats?.isDirectory()) return await filesBelow(join(dir, name), signal, `${prefix}${name}/`);
       return stats ? [{ path: prefix + name, sizeBytes: stats.size, modifiedMs: stats.mtimeMs }] : [];
     }),

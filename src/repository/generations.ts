@@ -14,7 +14,7 @@ export interface RepositoryChange {
   readonly repoId: string | undefined;
   /** For example "push", "create" or "compact"; "" if an older version wrote it; "damaged" if its record is damaged or lost. */
   readonly kind: string;
-  /** The user who asked for it, as far as the node knew. */
+  /** The user who requested it, as far as the node knew. */
   readonly actor: string;
   readonly node: string;
   readonly writtenAtMs: number;
@@ -31,7 +31,7 @@ export interface PlacementChange {
 
 /** What a check found. */
 export interface CheckResult {
-  /** Each is one line for people. Empty if the repository is sound. */
+  /** One human-readable line each. Empty if the repository is intact. */
   readonly problems: readonly string[];
   /** What was repaired in the store, one line each. */
   readonly repairs: readonly string[];
@@ -41,7 +41,7 @@ export interface CheckResult {
   readonly artifacts: number;
 }
 
-/** What the node that runs a check wants of each node. */
+/** The request that the node running a check sends to each node. */
 export interface CopiesRequest {
   /** The names of artifacts of the newest generation that are lost or damaged in the store. */
   readonly artifacts: readonly string[];
@@ -58,7 +58,7 @@ export interface GarbageResult {
   readonly deletedBytes: number;
   /** Files that may still become part of a push, or that belong to a recent generation. */
   readonly heldBackFiles: number;
-  /** Files that stay because nothing shows whether their repository exists or has ended. */
+  /** Files that stay because nothing shows whether their repository exists or was removed. */
   readonly unaccountedFiles: number;
 }
 
@@ -91,9 +91,9 @@ export interface Generations {
   history(name: RepositoryName, from: number | undefined, limit: number, signal: AbortSignal): Promise<readonly RepositoryChange[]>;
 
   /**
-   * Gives the repository the refs and HEAD of an earlier generation, in a new one, whose number it returns. Creates the repository anew if it was
-   * removed. Errors: `repository_not_found`; `not_found` if there is no such generation, or if it is no longer kept; `failed_precondition` if
-   * another repository has taken its place that cannot hold its content.
+   * Gives the repository the refs and HEAD of an earlier generation, in a new one, whose number it returns. Recreates the repository if it
+   * was removed. Errors: `repository_not_found`; `not_found` if there is no such generation, or if it is no longer retained;
+   * `failed_precondition` if another repository has replaced it that cannot hold its content.
    */
   restore(name: RepositoryName, generation: number, signal: AbortSignal, caller?: Caller): Promise<number>;
 
@@ -116,7 +116,7 @@ export interface Generations {
   checkCopies(name: RepositoryName, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult>;
 
   /**
-   * Deletes what neither the repository nor its forks need. With `atOnce`, a push that is running may have to be repeated. Errors:
+   * Deletes what neither the repository nor its forks need. With `forceStop`, a push that is running may have to be repeated. Errors:
    * `repository_not_found`, `store_refuses_writes`.
    */
   collect(name: RepositoryName, options: { readonly atOnce: boolean }, signal: AbortSignal, caller?: Caller): Promise<GarbageResult>;

@@ -2,7 +2,7 @@
  * Yields the items of `source` and calls `release` once: when they end, fail or are abandoned, or when `signal` aborts
  * between two reads. This is no generator, because a generator that was never started skips its `finally`.
  */
-export function held<T>(source: AsyncIterable<T>, signal: AbortSignal, release: () => PromiseLike<void>): AsyncIterableIterator<T> {
+export function withRelease<T>(source: AsyncIterable<T>, signal: AbortSignal, release: () => PromiseLike<void>): AsyncIterableIterator<T> {
   const iterator = source[Symbol.asyncIterator]();
   let waiting = 0;
   let closed: Promise<void> | undefined;

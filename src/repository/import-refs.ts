@@ -30,13 +30,13 @@ export async function importRefs(
   signal: AbortSignal,
   batchSize: number = maxPushChanges,
 ): Promise<void> {
-  const kept = updates.filter(({ newOid }) => !isZeroOid(newOid));
+  const nonDeletions = updates.filter(({ newOid }) => !isZeroOid(newOid));
   const deletions = updates.filter(({ newOid }) => isZeroOid(newOid));
-  const isInTheWay = collidesWith(kept);
-  const clearing = batchesOf(deletions.filter(isInTheWay), batchSize);
-  const moving = batchesOf([...kept, ...deletions.filter((update) => !isInTheWay(update))], batchSize);
+  const collides = collidesWith(nonDeletions);
+  const clearing = batchesOf(deletions.filter(collides), batchSize);
+  const moving = batchesOf([...nonDeletions, ...deletions.filter((update) => !collides(update))], batchSize);
   const isAtomic = clearing.length + moving.length <= 1;
-  if (!isAtomic && objects !== "stored" && kept.length > 0) await storeObjects(target, kept, objects(kept), signal);
+  if (!isAtomic && objects !== "stored" && nonDeletions.length > 0) await storeObjects(target, nonDeletions, objects(nonDeletions), signal);
   const rest = isAtomic || objects === "stored" ? objects : undefined;
   let committed = 0;
   try {

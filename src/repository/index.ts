@@ -6,14 +6,14 @@ export {
   type ClusteredRepositoriesDeps,
   type ClusteredRepositoriesOptions,
 } from "./clustered/clustered-repositories.ts";
-export { ClusteredUpkeep, type ClusteredUpkeepDeps } from "./clustered/clustered-upkeep.ts";
+export { ClusteredHousekeeping, type ClusteredHousekeepingDeps } from "./clustered/clustered-upkeep.ts";
 export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/shared-fetches.ts";
 export { LinkedPacks } from "./clustered/linked-packs.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { createRepositorySource } from "./clustered/repository-source.ts";
-export type { NoticeCluster } from "./clustered/stored-notices.ts";
-export { type Conversations, createConversations, type FetchRequest } from "./conversations.ts";
+export type { OutboxCluster } from "./clustered/stored-notices.ts";
+export { createGitSessions, type FetchRequest, type GitSessions } from "./conversations.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
@@ -43,6 +43,6 @@ export {
   type StandaloneRepositoriesDeps,
   type StandaloneRepositoriesOptions,
 } from "./standalone/standalone-repositories.ts";
-export type { PackFacts, RepackOptions, RepositoryUpkeep, StoredVersion } from "./upkeep.ts";
+export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./upkeep.ts";
 export { writeRef } from "./write-ref.ts";
 export { type WantedRef, writeRefs } from "./write-refs.ts";

@@ -1,9 +1,9 @@
-import { checkRepositoryId, type KnownRepository, type Late, type RequestedRepository } from "../base/index.ts";
+import { checkRepositoryId, type KnownRepository, type LateInit, type RequestedRepository } from "../base/index.ts";
 import type { RequestContext } from "../policy/index.ts";
 import type { OpenOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 interface OpenDeps {
-  readonly repositories: Pick<Late<Repositories>, "value">;
+  readonly repositories: Pick<LateInit<Repositories>, "value">;
 }
 
 /** The context of a request. Callers inside the node need only a signal. */

@@ -7,7 +7,7 @@ import type { RepositoryWrite } from "./repositories.ts";
 export interface PushRefOptions {
   /** A pack with more objects that the repository may lack. Default: there are no more. */
   readonly others?: AsyncIterable<Uint8Array> | undefined;
-  /** What is known of the objects without a look. Default: nothing. */
+  /** What is known of the objects without checking them. Default: nothing. */
   readonly known?: KnownObjects | undefined;
   /** Whether hooks run, GitLab's among them. Default true. */
   readonly runsHooks?: boolean;
@@ -16,8 +16,9 @@ export interface PushRefOptions {
 }
 
 /**
- * Moves a ref for a user who does not push: with the checks, limits and hooks of a push, but HEAD stays as it is, and its branch may go. `objects`
- * are those that the repository may lack. Errors: those of `RepositoryWrite.commit`, `HooksRefused`, `RefRefused`, `outcome_unknown`.
+ * Updates a ref on a user's behalf, with the checks, limits and hooks of a push, but HEAD is unchanged and its branch may be deleted.
+ * `objects` are those that the repository may lack. Errors: those of `RepositoryWrite.commit`, `HooksRefused`, `RefRefused`,
+ * `outcome_unknown`.
  */
 export async function pushRef(
   write: RepositoryWrite,

@@ -1,5 +1,5 @@
 import { CodedError } from "../base/index.ts";
-import { mayHaveMoved } from "../git/index.ts";
+import { outcomeUnknownError } from "../git/index.ts";
 import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refNameExcess } from "../refs/index.ts";
 
 /** A ref cannot get its new value. */
@@ -23,7 +23,7 @@ export class RefRefused extends CodedError {
 
 /** Throws unless all updates of an atomic write succeeded. Errors: `RefRefused`, a rejection's own such as `HooksRefused`, `outcome_unknown`. */
 export function checkMoved(updates: readonly RefUpdate[], results: readonly RefResult[]): void {
-  if (results.some(({ status }) => status === "unknown")) throw mayHaveMoved();
+  if (results.some(({ status }) => status === "unknown")) throw outcomeUnknownError();
   for (const [index, result] of results.entries()) {
     if (result.status !== "rejected" || result.problem === "atomic") continue;
     throw result.error ?? new RefRefused(result.problem, updates[index] as RefUpdate, { reason: result.reason });

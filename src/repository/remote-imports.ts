@@ -21,7 +21,7 @@ export async function fetchRemote(
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   await using session = await target.openRemote(remote, await version.read(async (view) => view, signal), signal);
   const updates = (await session.fetch(options, signal)).filter(({ ref }) => isRefName(ref) && !version.symbolicRefs.has(ref));
-  await importRefs(target, updates, (kept) => session.pack(kept, signal), signal);
+  await importRefs(target, updates, (nonDeletions) => session.pack(nonDeletions, signal), signal);
   return updates;
 }
 
@@ -46,7 +46,7 @@ export async function createFromRemote(
   const refspecs = mirror ? ["refs/*:refs/*"] : ["refs/heads/*:refs/heads/*", "refs/tags/*:refs/tags/*"];
   // An empty remote does not disclose its object format, and git fails if it is the other one.
   const fetched = refs.size === 0 && !mirror ? [] : await session.fetch({ refspecs, force: true, prune: false, tags: false }, signal);
-  // Without the remote's word, HEAD is the first branch that has its commit.
+  // If the remote does not advertise HEAD's target, use the first branch at its commit.
   const head = targets.get("HEAD") ?? [...refs].find(([ref, oid]) => ref.startsWith("refs/heads/") && oid === refs.get("HEAD"))?.[0];
   const headChosen = head !== undefined && isRefName(head);
   const updates = fetched.filter(({ ref }) => isRefName(ref));

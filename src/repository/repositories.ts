@@ -8,10 +8,10 @@ import type {
   KnownObjects,
   ObjectDraft,
   ObjectInfo,
-  ObjectWish,
   ProgramOutput,
   PushReport,
-  ReadingCommand,
+  ReadCommand,
+  ReadObjectOptions,
   RepositoryView,
   ServerPush,
   UploadPackOptions,
@@ -22,7 +22,7 @@ import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
 import type { RepositoryLayout } from "./repository-layout.ts";
 
-/** The facts that a listing shows about a repository. A repository on a plain disk has generation 0. */
+/** What a listing shows about a repository. A standalone repository has generation 0. */
 export type RepositoryInfo = CatalogEntry;
 
 /** Selects repositories of one storage. */
@@ -36,12 +36,12 @@ export interface RepositoryQuery extends CatalogQuery {
  */
 export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   /**
-   * How long ago this version was last seen to be the newest, in milliseconds, if the object store does not answer; else undefined. Only
+   * How long ago this version was last seen to be the newest, in milliseconds, if the object store is unavailable; else undefined. Only
    * versions that are opened for reads can be stale.
    */
   readonly staleMs?: number | undefined;
 
-  /** The repository's id. Undefined on a plain disk. */
+  /** The repository's id. Undefined in standalone mode. */
   readonly repoId?: string;
 
   info(signal: AbortSignal): Promise<RepositoryInfo>;
@@ -52,25 +52,27 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   config(signal: AbortSignal): Promise<ByteString>;
 
   /**
-   * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`,
-   * `~n`, `^{}` suffixes. `wish` peels it, or names a path below it. Returns undefined if there is no such object.
-   * Errors: `invalid_argument`, `limit_exceeded` if it has more than 64 MiB, `corrupt`.
+   * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`, `~n`, `^{}` suffixes.
+   * `options` peel it, or name a path below it. Returns undefined if there is no such object. Errors: `invalid_argument`, `limit_exceeded`
+   * if it has more than 64 MiB, `corrupt`.
    */
-  readObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined>;
+  readObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined>;
 
-  /** Reads many commits or trees at once. Undefined for a revision that names none, and for very large ones: `readObject` knows more about both. */
+  /**
+   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
+   */
   readMany(revisions: readonly ByteString[], as: "commit" | "tree", signal: AbortSignal): Promise<readonly (GitObject | undefined)[]>;
 
-  /** The same object without its content, of any size. */
-  describeObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined>;
+  /** Like `readObject`, but without the content or a size limit. */
+  describeObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<ObjectInfo | undefined>;
 
   /**
    * Runs a git command on the version and yields its output. The command ends when the caller stops reading. Errors: `git_failed`,
    * `limit_exceeded`.
    */
-  output(command: ReadingCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
+  output(command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
 
-  /** Makes a place for new objects that belong to no repository yet. */
+  /** Creates a temporary directory for new objects that belong to no repository yet. */
   createDraft(): Promise<ObjectDraft>;
 
   /**
@@ -79,10 +81,10 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
    */
   read<T>(work: (view: RepositoryView) => Promise<T>, signal: AbortSignal): Promise<T>;
 
-  /** Has git check every object and reference. Resolves with its complaints, one in each line; "" if the version is sound. Errors: `git_failed`. */
-  complaints(signal: AbortSignal): Promise<ByteString>;
+  /** Runs `git fsck`. Resolves with its findings, one per line; "" if there are none. Errors: `git_failed`. */
+  fsck(signal: AbortSignal): Promise<ByteString>;
 
-  /** What a server says first: its refs and what it can do. */
+  /** The ref and capability advertisement. */
   advertise(service: GitService, gitProtocol: string, options?: Omit<AdvertiseOptions, "fetchFeatures">): Iterable<Uint8Array>;
 
   /** Serves one stateless request of `git-upload-pack`. */
@@ -91,12 +93,12 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   /** Serves a fetch of protocol version 0 or 1 over a connection that stays open, after `advertise`. */
   negotiatedFetch(stdin: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<ProgramOutput>;
 
-  /** Answers `git archive --remote`. */
+  /** Serves `git archive --remote`. */
   uploadArchive(request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput>;
 }
 
 export interface PushOptions {
-  /** The client waits for its answer without ending the stream, as over SSH. Default false. */
+  /** The client waits for the response without ending the stream, as over SSH. Default false. */
   readonly staysOpen?: boolean | undefined;
   /** Refs that the client may not change, as values of `transfer.hideRefs`. Default: what the repository's configuration says. */
   readonly hideRefs?: readonly ByteString[] | undefined;
@@ -104,11 +106,14 @@ export interface PushOptions {
   readonly onReport?: (report: PushReport) => void;
   /** Whether hooks run, GitLab's among them. Default true. */
   readonly runsHooks?: boolean;
-  /** Default true. Otherwise a program changes the repository for a user: hooks run, but what is forbidden to pushes is allowed, and HEAD stays. */
+  /**
+   * Default true. If false, the server changes the repository on a user's behalf: hooks run, but push restrictions do not apply, and HEAD
+   * is unchanged.
+   */
   readonly isPush?: boolean;
   /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
   readonly isImport?: boolean;
-  /** What is known of the objects without a look. Default: nothing. */
+  /** What is known of the objects without checking them. Default: nothing. */
   readonly known?: KnownObjects | undefined;
 }
 
@@ -168,7 +173,7 @@ export interface ForkOptions {
   readonly expiresAtMs?: number;
 }
 
-/** A place for repositories, as operators see it. */
+/** The status of a storage, as operators see it. */
 export interface StorageStatus {
   readonly name: string;
   readonly readable: boolean;
@@ -179,7 +184,7 @@ export interface StorageStatus {
   readonly directory: string;
 }
 
-/** A check of something that the repositories depend on. */
+/** A health check of a dependency of the repositories. */
 export interface RepositoryCheck {
   readonly name: string;
   readonly ok: boolean;
@@ -197,10 +202,7 @@ export interface OpenOptions {
   readonly quarantine?: QuarantineName | undefined;
 }
 
-/**
- * The only way to the repositories of a node, in an object store or on a plain disk. A change is made for its `caller`, whom the
- * audit log names.
- */
+/** The only way to the repositories of a node, clustered or standalone. A change is made for its `caller`, whom the audit log names. */
 export interface Repositories {
   readonly storages: readonly StorageStatus[];
 
@@ -213,7 +215,7 @@ export interface Repositories {
    */
   open(name: RepositoryName, signal: AbortSignal, options?: OpenOptions): Promise<RepositoryVersion>;
 
-  /** Earlier generations of the repositories. Undefined if they are on a plain disk, which keeps none. */
+  /** Earlier generations of the repositories. Undefined in standalone mode, which keeps none. */
   readonly generations: Generations | undefined;
 
   readonly customHooks: CustomHooks;
@@ -260,8 +262,8 @@ export interface Repositories {
   ): Promise<void>;
 
   /**
-   * Makes a repository smaller and faster: with `all` by packing everything anew, else as far as that is worth it, which may happen later.
-   * Errors: `repository_not_found`, `store_refuses_writes`, `git_failed`, `limit_exceeded`.
+   * Runs housekeeping: with `all` a full repack, else only what is worthwhile, which may happen later. Errors: `repository_not_found`,
+   * `store_refuses_writes`, `git_failed`, `limit_exceeded`.
    */
   optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void>;
 

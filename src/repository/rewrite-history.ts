@@ -25,7 +25,7 @@ export async function rewriteHistory(
   };
   // A new ref would keep what was to be removed.
   await checkUnchanged();
-  await importRefs(target, updates, (kept) => filtered.pack(kept, signal), signal, Number.POSITIVE_INFINITY).catch(
+  await importRefs(target, updates, (nonDeletions) => filtered.pack(nonDeletions, signal), signal, Number.POSITIVE_INFINITY).catch(
     async (error: unknown) => {
       if (CodedError.is(error, "failed_precondition")) await checkUnchanged();
       throw error;

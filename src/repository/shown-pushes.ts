@@ -1,7 +1,7 @@
 import { basename } from "node:path";
 import { CodedError, type QuarantineName, quarantinePath, type RepositoryName } from "../base/index.ts";
 import type { RepositoryView } from "../git/index.ts";
-import type { ShownObjects } from "../hooks/index.ts";
+import type { ExposedObjects } from "../hooks/index.ts";
 
 /** The objects of a push that a request may read. */
 export interface PushObjects {
@@ -10,23 +10,23 @@ export interface PushObjects {
   readonly isAlone: boolean;
 }
 
-/** The pushes about which hooks are asked now. Whoever is asked can read their objects, which are not in the repository yet. */
-export class ShownPushes {
+/** The quarantines of pushes whose hooks are running. Hooks can read their objects, which are not in the repository yet. */
+export class QuarantineRegistry {
   /** The directory of each push, by its repository and by the name that requests have for it. */
   readonly #directories = new Map<string, string>();
 
-  /** Shows the objects in `objectDir`, whose last part nobody can guess, until the result is disposed. `node` is this member's name. */
-  show(repository: RepositoryName, objectDir: string, node = ""): ShownObjects {
+  /** Exposes the objects in `objectDir`, whose base name is unguessable, until the result is disposed. `node` is this member's name. */
+  register(repository: RepositoryName, objectDir: string, node = ""): ExposedObjects {
     const path = quarantinePath(basename(objectDir), node);
     const key = keyOf(repository, path);
     this.#directories.set(key, objectDir);
     return { path, [Symbol.dispose]: () => void this.#directories.delete(key) };
   }
 
-  /** Finds what a request names. Only names that `show` has given out lead anywhere. Errors: `failed_precondition`. */
-  find(repository: RepositoryName, { path, isAlone }: QuarantineName): PushObjects {
+  /** Finds the quarantine that a request names. Only names from `register` resolve. Errors: `failed_precondition`. */
+  find(repository: RepositoryName, { path, isQuarantineOnly }: QuarantineName): PushObjects {
     const objectDir = this.#directories.get(keyOf(repository, path));
-    if (objectDir !== undefined) return { objectDir, isAlone };
+    if (objectDir !== undefined) return { objectDir, isAlone: isQuarantineOnly };
     throw new CodedError("failed_precondition", "no push is checked here whose objects have this git_object_directory");
   }
 }

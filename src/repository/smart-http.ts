@@ -1,7 +1,7 @@
-import { type ByteString, type CodedError, type KnownRepository, type Late, onePerTurn } from "../base/index.ts";
+import { type ByteString, type CodedError, type KnownRepository, type LateInit, onePerTurn } from "../base/index.ts";
 import type { GitService } from "../git/index.ts";
 import type { CallLimits } from "../limits/index.ts";
-import { held } from "./held.ts";
+import { withRelease } from "./held.ts";
 import { type OpenContext, openForRead, openForWrite } from "./open-for-caller.ts";
 import type { Repositories } from "./repositories.ts";
 
@@ -13,7 +13,7 @@ export interface SmartHttpRequest extends OpenContext {
   readonly hideRefs?: readonly ByteString[] | undefined;
   /** See `UploadPackOptions.onlyListed`. */
   readonly onlyListed?: boolean | undefined;
-  /** Called with `git_failed` if git fails at a fetch. The answer explains that to the client if it can. */
+  /** Called with `git_failed` if git fails at a fetch. The response reports that to the client if it can. */
   readonly onFailure?: (error: CodedError) => void;
 }
 
@@ -30,31 +30,31 @@ export interface SmartHttp {
 }
 
 export interface SmartHttpDeps {
-  /** Default: a client may ask for any number of fetches at once. */
+  /** Default: no limit on a client's concurrent fetches. */
   readonly limits?: CallLimits;
 }
 
-export function createSmartHttp(repositories: Late<Repositories>, { limits }: SmartHttpDeps = {}): SmartHttp {
+export function createSmartHttp(repositories: LateInit<Repositories>, { limits }: SmartHttpDeps = {}): SmartHttp {
   const deps = { repositories };
   return {
     async infoRefs(service, request) {
       const { gitProtocol, signal, hideRefs } = request;
       const version = await openForRead(deps, request.name, request, { toWrite: service === "git-receive-pack" });
-      return held(onePerTurn(version.advertise(service, knownProtocol(gitProtocol), { hideRefs })), signal, () =>
+      return withRelease(onePerTurn(version.advertise(service, knownProtocol(gitProtocol), { hideRefs })), signal, () =>
         version[Symbol.asyncDispose](),
       );
     },
     async uploadPack(request, body) {
       const { gitProtocol, signal, caller, onFailure, hideRefs, onlyListed } = request;
       const version = await openForRead(deps, request.name, request);
-      const startPacking = limits && ((packing: AbortSignal) => limits.startPacking(caller?.address, packing));
-      const wishes = { hideRefs, onlyListed, ...(startPacking && { startPacking }) };
-      const options = { gitProtocol: knownProtocol(gitProtocol), signal, onFailure, ...wishes };
-      return held(version.uploadPack(body, options), signal, () => version[Symbol.asyncDispose]());
+      const startPacking = limits && ((packing: AbortSignal) => limits.acquirePackPermit(caller?.address, packing));
+      const fetchOptions = { hideRefs, onlyListed, ...(startPacking && { startPacking }) };
+      const options = { gitProtocol: knownProtocol(gitProtocol), signal, onFailure, ...fetchOptions };
+      return withRelease(version.uploadPack(body, options), signal, () => version[Symbol.asyncDispose]());
     },
     async receivePack(request, body) {
       const write = await openForWrite(deps, request.name, request);
-      return held(write.receivePack(body, request.signal, { hideRefs: request.hideRefs }), request.signal, () =>
+      return withRelease(write.receivePack(body, request.signal, { hideRefs: request.hideRefs }), request.signal, () =>
         write[Symbol.asyncDispose](),
       );
     },

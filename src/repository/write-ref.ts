@@ -4,48 +4,48 @@ import { checkHistory } from "./check-history.ts";
 import { checkNewName } from "./ref-refused.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
-/** A new value for one ref, which nobody pushes. Revisions of zeros stand for "no ref". */
-export interface RefWish {
+/** A new value for one ref, outside a push. Revisions of zeros stand for "no ref". */
+export interface WriteRefOptions {
   readonly ref: ByteString;
   readonly newRevision: ByteString;
   /** The value that the ref must have. Undefined: any. */
   readonly oldRevision: ByteString | undefined;
 }
 
-/** Others may move the ref this often before the write gives up. */
+/** The number of lost races after which the write fails. */
 const maxRaces = 10;
 
 /**
- * Moves a ref without a push: no hooks run, and the rules for pushes do not count. Errors: those of `Repositories.write`, `invalid_argument`,
- * `not_found` with the field `revision` if the repository has no such object, `failed_precondition` if that lacks a part of its history,
- * `conflict` if the ref has another value than the caller names or is locked, `outcome_unknown`.
+ * Moves a ref without a push: no hooks run, and the rules for pushes do not apply. Errors: those of `Repositories.write`,
+ * `invalid_argument`, `not_found` with the field `revision` if the repository has no such object, `failed_precondition` if that lacks a
+ * part of its history, `conflict` if the ref has another value than the caller names or is locked, `outcome_unknown`.
  */
 export async function writeRef(
   repositories: Repositories,
   name: RepositoryName,
-  wish: RefWish,
+  options: WriteRefOptions,
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
   let lastOldOid: string | undefined;
   for (let races = 0; ; races++) {
     await using write = await repositories.write(name, signal, caller);
-    const update = await updateFor(write.base, wish, signal);
+    const update = await updateFor(write.base, options, signal);
     if (isZeroOid(update.oldOid) && isZeroOid(update.newOid)) return;
     checkNewName(update);
     const [result] = await write.commit({ commands: [update], atomic: true, pack: undefined, isPush: false }, signal);
     if (result?.status === "ok") return;
-    const fields = { ref: wish.ref, reason: result?.reason };
+    const fields = { ref: options.ref, reason: result?.reason };
     if (result?.status !== "rejected") throw new CodedError("outcome_unknown", "the ref may or may not have moved", fields);
-    // A caller who names no old value does not care who was faster.
-    const lostRace = wish.oldRevision === undefined && update.oldOid !== lastOldOid;
+    // Without an expected old value, a lost race is retried.
+    const lostRace = options.oldRevision === undefined && update.oldOid !== lastOldOid;
     if (!lostRace || races === maxRaces) throw new CodedError("conflict", `the ref cannot be written: ${result.reason}`, fields);
     lastOldOid = update.oldOid;
   }
 }
 
-async function updateFor(base: RepositoryVersion, wish: RefWish, signal: AbortSignal): Promise<RefUpdate> {
-  const { ref, newRevision, oldRevision } = wish;
+async function updateFor(base: RepositoryVersion, options: WriteRefOptions, signal: AbortSignal): Promise<RefUpdate> {
+  const { ref, newRevision, oldRevision } = options;
   const zero = zeroOid(base.objectFormat);
   const find = async (revision: ByteString, role: "new" | "old") => {
     if (revision === zero) return { oid: zero, type: undefined };

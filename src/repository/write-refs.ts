@@ -13,7 +13,7 @@ export interface WantedRef {
   readonly oldOid: string | undefined;
 }
 
-/** Others may move the refs this often before the write gives up. */
+/** The number of lost races after which the write fails. */
 const maxRaces = 10;
 
 /**
@@ -63,7 +63,7 @@ async function updatesFor(base: RepositoryVersion, wanted: Iterable<WantedRef>, 
   });
 }
 
-/** Looks at each new object once. Returns those to which annotated tags lead. */
+/** Looks up each new object once. Returns the peeled objects of annotated tags. */
 async function peel(base: RepositoryVersion, updates: readonly RefUpdate[], signal: AbortSignal): Promise<ReadonlyMap<string, string>> {
   const types = new Map<string, string>();
   const peeled = new Map<string, string>();

@@ -1,15 +1,15 @@
 import type { Ring, Site } from "./ring.ts";
 
-/** How likely the sites of one zone are to be cheaper than a given cost. */
-interface ZoneChances {
+/** The probabilities that the sites of one zone are cheaper than a given cost. */
+interface ZoneProbabilities {
   readonly size: number;
   readonly bySite: readonly number[];
-  /** How likely 0, 1, 2, … of them are cheaper. */
+  /** The probability that exactly 0, 1, 2, … of them are cheaper. */
   readonly byCount: readonly number[];
 }
 
 /**
- * The part of all keys that each site owns, from 0 to 1, if the keys have no placement of their own. It follows from the weights and zones, by
+ * The fraction of all keys that each site owns, from 0 to 1, for keys with the default placement. It follows from the weights and zones, by
  * the rules of `placedOwners`.
  */
 export function ownerShares({ sites, replicas }: Pick<Ring, "sites" | "replicas">): ReadonlyMap<string, number> {
@@ -28,47 +28,56 @@ export function ownerShares({ sites, replicas }: Pick<Ring, "sites" | "replicas"
   // The share is an integral over the costs that a site has for different keys. On a logarithmic scale, few steps suffice.
   const step = Math.max(0.2, 1 / Math.sqrt(replicas + 1));
   for (let cost = 1e-4 / sumOf(weights); cost < highestCost; cost *= Math.exp(step)) {
-    const chances = new Map([...zones].map(([zone, inZone]) => [zone, chancesAt(cost, inZone, replicas)]));
+    const probabilities = new Map([...zones].map(([zone, inZone]) => [zone, probabilitiesAt(cost, inZone, replicas)]));
     for (const kind of kinds.values()) {
       const { zone = "", weight } = kind.site;
       const density = step * weight * cost * Math.exp(-weight * cost);
-      if (density > 1e-9) kind.share += density * chanceToOwn(zone, zones.get(zone)?.indexOf(weight) ?? 0, chances, replicas);
+      if (density > 1e-9)
+        kind.share += density * ownershipProbability(zone, zones.get(zone)?.indexOf(weight) ?? 0, probabilities, replicas);
     }
   }
   return new Map(sites.map((site) => [site.name, Math.min(1, kinds.get(kindOf(site))?.share ?? 0)]));
 }
 
-function chancesAt(cost: number, weights: readonly number[], replicas: number): ZoneChances {
+function probabilitiesAt(cost: number, weights: readonly number[], replicas: number): ZoneProbabilities {
   const bySite = weights.map((weight) => 1 - Math.exp(-weight * cost));
-  return { size: weights.length, bySite, byCount: countChances(bySite, replicas) };
+  return { size: weights.length, bySite, byCount: countDistribution(bySite, replicas) };
 }
 
-/** How likely the site at `index` of a zone is to own a key, if it has the cost for which the chances are. */
-function chanceToOwn(zone: string, index: number, chances: ReadonlyMap<string, ZoneChances>, replicas: number): number {
-  const neighbours = countChances(chances.get(zone)?.bySite ?? [], replicas, index);
-  const others = [...chances].filter(([name]) => name !== zone).map(([, other]) => other);
-  let chance = 0;
-  // A site with n cheaper ones in its zone has its turn after n sites of every zone.
-  for (let turn = 0; turn < replicas; turn++) {
-    const taken = turn + sumOf(others.map(({ size }) => Math.min(size, turn)));
+/** The probability that the site at `index` of a zone owns a key, given the cost for which `probabilities` were computed. */
+function ownershipProbability(
+  zone: string,
+  index: number,
+  probabilities: ReadonlyMap<string, ZoneProbabilities>,
+  replicas: number,
+): number {
+  const neighbours = countDistribution(probabilities.get(zone)?.bySite ?? [], replicas, index);
+  const others = [...probabilities].filter(([name]) => name !== zone).map(([, other]) => other);
+  let probability = 0;
+  // A site with n cheaper ones in its zone is picked in round n, after n sites of every zone.
+  for (let round = 0; round < replicas; round++) {
+    const taken = round + sumOf(others.map(({ size }) => Math.min(size, round)));
     if (taken >= replicas) break;
-    const cheaperInTurn = others.map(({ byCount }) => 1 - sumOf(byCount.slice(0, turn + 1)));
-    chance += (neighbours[turn] ?? 0) * sumOf(countChances(cheaperInTurn, replicas - taken));
+    const cheaperInRound = others.map(({ byCount }) => 1 - sumOf(byCount.slice(0, round + 1)));
+    probability += (neighbours[round] ?? 0) * sumOf(countDistribution(cheaperInRound, replicas - taken));
   }
-  return chance;
+  return probability;
 }
 
-/** How likely 0, 1, 2, … of independent events are to happen, up to `limit` entries. `without` is the index of an event to leave out. */
-function countChances(chances: readonly number[], limit: number, without = -1): number[] {
+/**
+ * The probability that exactly 0, 1, 2, … of the independent events occur, up to `limit` entries. `without` is the index of an event to
+ * omit.
+ */
+function countDistribution(probabilities: readonly number[], limit: number, without = -1): number[] {
   const counts = new Array<number>(limit).fill(0);
   counts[0] = 1;
-  for (let i = 0; i < chances.length; i++) {
+  for (let i = 0; i < probabilities.length; i++) {
     if (i === without) continue;
-    const chance = chances[i] as number;
+    const probability = probabilities[i] as number;
     for (let count = limit - 1; count > 0; count--) {
-      counts[count] = (counts[count] as number) * (1 - chance) + (counts[count - 1] as number) * chance;
+      counts[count] = (counts[count] as number) * (1 - probability) + (counts[count - 1] as number) * probability;
     }
-    counts[0] = (counts[0] as number) * (1 - chance);
+    counts[0] = (counts[0] as number) * (1 - probability);
   }
   return counts;
 }

@@ -2,14 +2,14 @@ import type { Placement, RepositoryName } from "../base/index.ts";
 import type { Ring, ScoredSite } from "../ring/index.ts";
 import { ownersOf, ringKey } from "./owners-of.ts";
 
-/** The owners of a repository with the figures behind their order. For display. */
+/** The owners of a repository with the scores that determine their order. For display. */
 export interface ExplainedOwners {
   readonly keyHash: bigint;
   /** In order of preference. */
   readonly owners: readonly ScoredSite[];
-  /** Number of nodes that are to own it. There may be fewer. */
+  /** The desired number of owners. There may be fewer. */
   readonly replicas: number;
-  /** The same while few calls read it at once. */
+  /** The desired number of owners while the repository is not hot. */
   readonly usualReplicas: number;
 }
 

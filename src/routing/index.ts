@@ -1,4 +1,4 @@
-export { callPlacement, type PlacementWish } from "./call-placement.ts";
+export { type CallPlacementOptions, callPlacement } from "./call-placement.ts";
 export type { Decision, Intent, RoutingOptions } from "./decide.ts";
 export { decide } from "./decide.ts";
 export { type ExplainedOwners, explainOwners } from "./explain-owners.ts";

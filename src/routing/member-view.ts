@@ -25,13 +25,13 @@ export interface MemberInfo {
   readonly weight: number;
   readonly zone: string;
   readonly version: string;
-  /** How busy it is, from 0 to 100, in coarse steps. Undefined if its version does not say. */
+  /** Its load from 0 to 100, in coarse steps. Undefined if its version does not report it. */
   readonly loadPercent: number | undefined;
-  /** Why the member owns no repositories, or fewer than its announced weight asks for; else "". */
+  /** Why the member owns no repositories, or fewer than its announced weight implies; else "". */
   readonly note: string;
   /** Whether other hosts are not meant to reach its HTTP listener. */
   readonly httpOnLoopback?: boolean | undefined;
-  /** Whether it implements the requests that test the paths between nodes. */
+  /** Whether it supports the reachability probes between nodes. */
   readonly supportsProbe?: boolean | undefined;
   /** The cluster-wide settings in which a live member differs from this node. */
   readonly conflicts?: readonly SettingConflict[] | undefined;
@@ -44,7 +44,7 @@ export interface SettingConflict {
   readonly ours: string;
 }
 
-/** A member's note and its conflicts, for people. */
+/** A member's note and its conflicts, formatted for display. */
 export function fullNote({ note, conflicts = [] }: MemberInfo): string {
   const texts = conflicts.map(({ setting, theirs, ours }) => `${setting} differs: ${theirs}, here ${ours}`);
   return (note === "" ? texts : [note, ...texts]).join("; ");
@@ -55,6 +55,6 @@ export interface MemberView {
   readonly self: string;
   /** Sorted by name, this node included. */
   readonly members: readonly MemberInfo[];
-  /** Ring of the members that own repositories: those that are ready, also while they are suspects. */
+  /** Ring of the members that own repositories: the ready ones, even while they are suspect. */
   readonly ring: Ring;
 }

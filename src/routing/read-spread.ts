@@ -7,33 +7,33 @@ export interface ReadSpreadDeps {
   readonly random: Random;
 }
 
-/** Half of what a node was given counts no more after this time. */
+/** Half-life of a node's read count. */
 const halfLifeMs = 10_000;
-/** Names of nodes that are long gone are forgotten above this number. */
-const maxNames = 1000;
+/** The counts are cleared at this many nodes, to drop those that are long gone. */
+const maxNodes = 1000;
 
-interface Given {
+interface ReadCount {
   readonly reads: number;
   readonly atMs: number;
 }
 
-/** Spreads the reads that this node sends elsewhere over the owners of their repositories. */
+/** Balances the reads that this node redirects or relays across the owners of their repositories. */
 export class ReadSpread {
   readonly #deps: ReadSpreadDeps;
-  readonly #given = new Map<string, Given>();
+  readonly #readCounts = new Map<string, ReadCount>();
 
   constructor(deps: ReadSpreadDeps) {
     this.#deps = deps;
   }
 
   /**
-   * Puts the owner first that should take the next read, and counts that read for it. Reads are spread by weight, and a node that is full gets a
-   * third of what an idle one gets.
+   * Puts the owner that should take the next read first, and counts that read for it. Reads are spread by weight, and a fully loaded node
+   * gets a third of an idle one's share.
    */
   order(owners: readonly MemberInfo[], zone: string): readonly MemberInfo[] {
     const nowMs = this.#deps.clock.monotonic();
     const readsOf = (name: string) => {
-      const { reads, atMs } = this.#given.get(name) ?? { reads: 0, atMs: nowMs };
+      const { reads, atMs } = this.#readCounts.get(name) ?? { reads: 0, atMs: nowMs };
       return reads * 2 ** ((atMs - nowMs) / halfLifeMs);
     };
     const ordered = readerFirst(
@@ -44,8 +44,8 @@ export class ReadSpread {
     );
     const [first] = ordered;
     if (first && owners.length > 1) {
-      if (this.#given.size >= maxNames) this.#given.clear();
-      this.#given.set(first.name, { reads: readsOf(first.name) + 1, atMs: nowMs });
+      if (this.#readCounts.size >= maxNodes) this.#readCounts.clear();
+      this.#readCounts.set(first.name, { reads: readsOf(first.name) + 1, atMs: nowMs });
     }
     return ordered;
   }

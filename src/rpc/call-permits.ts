@@ -3,9 +3,9 @@ import type { CallLimits } from "../limits/index.ts";
 import type { RpcMethod, ServerCall } from "./server-call.ts";
 
 export interface LimitOptions {
-  /** Calls about repositories that may run at once. Default 1024. */
+  /** Maximum number of concurrent repository calls. Default 1024. */
   readonly maxConcurrentCalls: number;
-  /** Calls that may wait for a permit. The server refuses more. Default 1024. */
+  /** Maximum number of calls that wait for a permit. Further calls are rejected. Default 1024. */
   readonly maxQueuedCalls: number;
 }
 

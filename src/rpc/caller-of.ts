@@ -4,18 +4,18 @@ import { metadataText, type ServerCall } from "./server-call.ts";
 
 const maxLength = 200;
 
-/** Who calls. GitLab's programs name the person for whom they call, with the address, in the metadata. */
+/** The caller of an RPC. GitLab's clients pass the end user and the user's address in the metadata. */
 export function callerOf({ method, metadata, peer, correlationId }: ServerCall): Caller {
-  const told = (key: string) => metadataText(metadata, key)?.slice(0, maxLength) || undefined;
-  const userId = told("user_id");
+  const metadataValue = (key: string) => metadataText(metadata, key)?.slice(0, maxLength) || undefined;
+  const userId = metadataValue("user_id");
   // GitLab gives the bare number here.
   const glId = userId?.replace(/^\d+$/, "user-$&");
-  const remoteIp = told("remote_ip");
-  const address = hostOf(remoteIp ?? told("gitaly-relayed") ?? peer);
+  const remoteIp = metadataValue("remote_ip");
+  const address = hostOf(remoteIp ?? metadataValue("gitaly-relayed") ?? peer);
   // gRPC sends binary metadata in base64, with or without padding, and joins repeated values with commas.
   const context = metadataText(metadata, "gitaly-client-context-bin")?.split(",")[0];
   return {
-    user: told("username") ?? glId ?? "",
+    user: metadataValue("username") ?? glId ?? "",
     address,
     action: method.name,
     correlationId,
@@ -54,7 +54,7 @@ export function sshUserOf({ metadata }: ServerCall): string | undefined {
     const name = decodeURIComponent(text);
     if (name !== "" && name.length <= maxLength) return name;
   } catch {
-    // The error below says it.
+    // Falls through to the error below.
   }
   throw new CodedError("invalid_argument", "gitaly-ssh-user is not a percent-encoded name");
 }

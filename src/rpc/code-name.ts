@@ -4,15 +4,15 @@ const special: Partial<Record<status, string>> = { [status.OK]: "OK", [status.CA
 const names = new Map(
   Object.values(status)
     .filter((code) => typeof code === "number")
-    .map((code) => [code, special[code] ?? inWords(status[code])]),
+    .map((code) => [code, special[code] ?? toPascalCase(status[code])]),
 );
 
-/** Spells a status code as the logs and metrics of gRPC servers do, for example `NotFound`. */
+/** Formats a status code as gRPC servers do in logs and metrics, for example `NotFound`. */
 export function codeName(code: status): string {
   return names.get(code) ?? "Unknown";
 }
 
-function inWords(constant: string): string {
+function toPascalCase(constant: string): string {
   return constant
     .split("_")
     .map((word) => word.charAt(0) + word.slice(1).toLowerCase())

@@ -8,7 +8,7 @@ import type { Pipeline } from "../policy/index.ts";
 import { readDescriptorSet, serviceDefinitions } from "../proto/index.ts";
 import type { MemberView, ReadSpread } from "../routing/index.ts";
 import { callPermits } from "./call-permits.ts";
-import { defaultTimeoutOf, timeoutOf } from "./deadline.ts";
+import { defaultTimeoutOf, parseGrpcTimeout } from "./deadline.ts";
 import { statusTrailers } from "./errors.ts";
 import type { ServiceMap } from "./handler.ts";
 import { healthService } from "./health-service.ts";
@@ -32,11 +32,11 @@ import { defaultRpcOptions, type RpcOptions } from "./rpc-options.ts";
 import { type CallRuntime, RunningCall, type ServedMethod } from "./running-call.ts";
 import type { Interceptor } from "./server-call.ts";
 import { servedMethods } from "./service-adapter.ts";
-import { sortConnections } from "./sidechannel/sort-connections.ts";
+import { demuxConnections } from "./sidechannel/sort-connections.ts";
 import { Connections, type OnCall } from "./wire/connections.ts";
 
 export interface RpcDeps {
-  /** Decides who may call. Undefined if everyone may. */
+  /** Authenticates calls. Undefined if authentication is disabled. */
   readonly access: GrpcAccess | undefined;
   readonly limits: CallLimits;
   readonly pipeline: Pipeline;
@@ -54,13 +54,13 @@ export interface RpcDeps {
   readonly placementOf: (relativePath: string) => Placement;
   /** Chooses the owners that reads are sent to. Default: the first one. */
   readonly spread?: ReadSpread | undefined;
-  /** This node's certificates for relayed calls. Default: it trusts what the system trusts. */
+  /** This node's certificates for relayed calls. Default: the system's CAs. */
   readonly tls?: (() => ClientTls) | undefined;
   readonly nodeName: string;
   /** The storages that requests may name. */
   readonly storageNames: readonly string[];
   readonly state: () => NodeState;
-  /** Follows calls. Undefined while nobody wants traces. */
+  /** Traces calls. Undefined if tracing is disabled. */
   readonly tracer?: Tracer | undefined;
 }
 
@@ -68,11 +68,11 @@ export interface RpcDeps {
 export interface RpcServer extends AsyncDisposable {
   /** Accepts connections at an address. Can be called for several. Errors: those of the platform, such as `EADDRINUSE`. */
   listen(address: ListenerAddress): Promise<ListenerAddress>;
-  /** Accepts connections over TLS, from clients with a certificate if the node knows the authorities of clients. Errors: those of `listen`. */
+  /** Accepts TLS connections, and requires a client certificate if client CAs are configured. Errors: those of `listen`. */
   listenForTls(address: ListenerAddress, tls: NodeTls): Promise<ListenerAddress>;
   /** Accepts connections on a Unix socket. Nothing may exist at `path`. Errors: those of `listen`. */
   listenOnSocket(path: string): Promise<void>;
-  /** Running calls that must end before a drain does. Those that only tell how the node is do not count. */
+  /** Running calls that a drain waits for. Status calls are excluded. */
   readonly runningCalls: number;
   /** Running calls that change a repository. */
   readonly runningWrites: number;
@@ -84,13 +84,13 @@ export interface RpcServer extends AsyncDisposable {
 
 /** After a stop signal, the server waits this long for handlers, then closes without them. */
 const handlerGraceMs = 2000;
-/** The server gives the last statuses this long to reach their clients. */
-const lastStatusMs = 200;
+/** How long the final statuses get to reach their clients. */
+const statusFlushMs = 200;
 /** After the last call, a drain waits this long for clients to close their connections. */
-const goodbyeMs = 3000;
+const closeGraceMs = 3000;
 
-/** Strangers may ask for the node's health. Their question contains at most the name of a service. */
-const maxOpenBytes = 1024;
+/** Request size limit of the unauthenticated health service. Its requests contain at most a service name. */
+const maxUnauthenticatedBytes = 1024;
 
 /** Builds the gRPC server with its interceptors, health and reflection. Call `listen` to start it. */
 export async function createRpcServer(options: Partial<RpcOptions>, deps: RpcDeps): Promise<RpcServer> {
@@ -104,7 +104,7 @@ class GrpcServer implements RpcServer {
   readonly #methods: ReadonlyMap<string, ServedMethod>;
   readonly #relay: Relay;
   readonly #running = new Set<RunningCall>();
-  #idle = () => {};
+  #onIdle = () => {};
   #closed: Promise<void> | undefined;
 
   constructor(options: RpcOptions, deps: RpcDeps) {
@@ -119,18 +119,18 @@ class GrpcServer implements RpcServer {
       logger: deps.logger,
       memory: deps.memory ?? new MemoryBudget(),
       running: this.#running,
-      onIdle: () => this.#idle(),
+      onIdle: () => this.#onIdle(),
     };
     this.#connections = new Connections(options, deps.clock, this.#onCall(options, deps, runtime));
     const accept = this.#connections.accept.bind(this.#connections);
-    this.#acceptor = new Acceptor(sortConnections(options, deps.clock, accept));
+    this.#acceptor = new Acceptor(demuxConnections(options, deps.clock, accept));
   }
 
-  /** Starts each call when its headers have arrived, so that callers that may not call cannot fill the memory with messages. */
+  /** Starts each call as soon as its headers arrive, so that unauthenticated callers cannot fill the memory with messages. */
   #onCall(options: RpcOptions, { access, nodeName: node }: RpcDeps, runtime: CallRuntime): OnCall {
     return (stream, headers, connection) => {
       const { ":path": path = "", "content-type": contentType = "", "grpc-timeout": timeout } = headers;
-      // An answer to HEAD has no body, so nothing would hold back the handler of a long one.
+      // A response to HEAD has no body, so no backpressure would slow the handler of a long response.
       if (headers[":method"] !== "POST") return stream.respond({ ":status": 405 }, { endStream: true });
       if (!contentType.startsWith("application/grpc")) return stream.respond({ ":status": 415 }, { endStream: true });
       const served = this.#methods.get(path);
@@ -141,11 +141,11 @@ class GrpcServer implements RpcServer {
       }
       const { service } = served.method;
       const defaultMs = defaultTimeoutOf(served.method, options);
-      const timeoutMs = timeout === undefined ? defaultMs : timeoutOf(String(timeout));
-      let refusal = access?.isOpen(service) === false ? access.refusalOf(headers.authorization) : undefined;
+      const timeoutMs = timeout === undefined ? defaultMs : parseGrpcTimeout(String(timeout));
+      let refusal = access?.isPublic(service) === false ? access.refusalOf(headers.authorization) : undefined;
       if (timeoutMs === undefined) refusal ??= new CodedError("invalid_argument", "metadata grpc-timeout is not a time");
-      // A call without an end that arrives during a drain would hold it up until its deadline.
-      if (this.#closed !== undefined && isEndless(served)) refusal ??= stopping();
+      // An endless call that arrives during a drain would block the drain until the call's deadline.
+      if (this.#closed !== undefined && isEndless(served)) refusal ??= stoppingError();
       new RunningCall(served, { stream, headers, connection, refusal, timeoutMs: timeoutMs ?? defaultMs }, runtime);
     };
   }
@@ -155,7 +155,7 @@ class GrpcServer implements RpcServer {
   }
 
   async listenForTls(address: ListenerAddress, tls: NodeTls): Promise<ListenerAddress> {
-    return { host: address.host, port: await this.#acceptor.listenForTls(address, tls, { protocol: "h2", asksClients: true }) };
+    return { host: address.host, port: await this.#acceptor.listenForTls(address, tls, { protocol: "h2", requiresClientCert: true }) };
   }
 
   async listenOnSocket(path: string): Promise<void> {
@@ -176,48 +176,48 @@ class GrpcServer implements RpcServer {
   }
 
   async #close(signal: AbortSignal): Promise<void> {
-    const reason = stopping();
+    const reason = stoppingError();
     for (const call of this.#running) if (isEndless(call)) call.stop(reason);
     const drained = Promise.all([this.#acceptor.stop(), this.#connections.close()]);
     const stopWaiting = new AbortController();
-    await abortable(Promise.race([drained, this.#callsOver(stopWaiting.signal)]), signal).catch(async () => {
+    await abortable(Promise.race([drained, this.#waitUntilIdle(stopWaiting.signal)]), signal).catch(async () => {
       if (this.#running.size === 0) return;
       for (const call of this.#running) call.stop(reason);
       // The status says whether a write may have been applied; a lost connection would not.
-      await this.#handlersDone();
-      await Promise.race([drained, this.#clock.sleep(lastStatusMs, stopWaiting.signal)]);
+      await this.#waitForHandlers();
+      await Promise.race([drained, this.#clock.sleep(statusFlushMs, stopWaiting.signal)]);
     });
     stopWaiting.abort();
-    this.#cutOff();
+    this.#forceClose();
     await drained;
-    await this.#handlersDone();
+    await this.#waitForHandlers();
   }
 
-  #cutOff(): void {
+  #forceClose(): void {
     this.#connections.destroy();
     this.#relay[Symbol.dispose]();
-    // After GOAWAY, Node does not close a connection until its client answers, and a silent client never does.
+    // After GOAWAY, Node does not close a connection until its client responds, and an unresponsive client never does.
     void this.#acceptor.destroy();
   }
 
-  /** Resolves when no call has run for `goodbyeMs`, and all clients have their answers. */
-  async #callsOver(signal: AbortSignal): Promise<void> {
+  /** Resolves when no call has run for `closeGraceMs` and all responses are delivered. */
+  async #waitUntilIdle(signal: AbortSignal): Promise<void> {
     do {
       if (this.#running.size > 0) {
         await new Promise<void>((resolve) => {
-          this.#idle = resolve;
+          this.#onIdle = resolve;
         });
       }
-      await this.#clock.sleep(goodbyeMs, signal);
+      await this.#clock.sleep(closeGraceMs, signal);
     } while (this.#running.size > 0 || this.#connections.isBusy);
   }
 
   /** Waits for handlers that still clean up after their calls have ended for the clients. */
-  async #handlersDone(): Promise<void> {
+  async #waitForHandlers(): Promise<void> {
     if (this.#running.size === 0) return;
     const stopWaiting = new AbortController();
     const idle = new Promise<void>((resolve) => {
-      this.#idle = resolve;
+      this.#onIdle = resolve;
     });
     await Promise.race([idle, this.#clock.sleep(handlerGraceMs, stopWaiting.signal).catch(() => {})]);
     stopWaiting.abort();
@@ -226,9 +226,9 @@ class GrpcServer implements RpcServer {
   async destroy(): Promise<void> {
     const closing = this.close(AbortSignal.abort());
     // If a drain was running already, `close` has ignored the aborted signal.
-    const reason = stopping();
+    const reason = stoppingError();
     for (const call of this.#running) call.stop(reason);
-    this.#cutOff();
+    this.#forceClose();
     await closing;
   }
 
@@ -237,16 +237,19 @@ class GrpcServer implements RpcServer {
   }
 }
 
-/** Health watches and the like would never let a drain end. What asks for a drain follows it to its end. */
+/**
+ * Health watches and similar streams would block a drain forever. The call that requests the drain is exempt: it follows the drain to its
+ * end.
+ */
 function isEndless({ method: { route, type } }: Pick<RunningCall, "method">): boolean {
   return route.target === undefined && type !== "unary" && route.kind === "read";
 }
 
-function stopping(): CodedError {
+function stoppingError(): CodedError {
   return new CodedError("node_unavailable", "the node is stopping");
 }
 
-/** What the server answers, by path. */
+/** The served methods, by path. */
 function methodsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): ReadonlyMap<string, ServedMethod> {
   const names: string[] = [];
   const reflection = reflectionService(new DescriptorIndex(readDescriptorSet()), () => names);
@@ -261,7 +264,7 @@ function methodsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): ReadonlyMa
   const served = names.flatMap((name) => {
     const definition = serviceDefinitions[name];
     if (!definition) throw new TypeError(`no service ${name} in the .proto files`);
-    const maxBytes = deps.access?.isOpen(name) ? maxOpenBytes : options.maxReceiveBytes;
+    const maxBytes = deps.access?.isPublic(name) ? maxUnauthenticatedBytes : options.maxReceiveBytes;
     return [...servedMethods(name, definition, all[name] ?? {}, interceptors, maxBytes)];
   });
   return new Map(served);

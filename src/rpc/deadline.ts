@@ -14,15 +14,15 @@ const copyingMethods: ReadonlySet<string> = new Set(
   ),
 );
 
-/** The milliseconds that a call gets if its client sets no deadline. */
+/** The timeout in milliseconds of a call whose client sets no deadline. */
 export function defaultTimeoutOf({ name, type }: Pick<RpcMethod, "name" | "type">, options: DeadlineOptions): number {
   return type === "unary" && !copyingMethods.has(name) ? options.unaryDeadlineMs : options.streamDeadlineMs;
 }
 
 const unitMs: Readonly<Record<string, number>> = { H: 3_600_000, M: 60_000, S: 1000, m: 1, u: 1e-3, n: 1e-6 };
 
-/** The milliseconds that a client gives its call in the header `grpc-timeout`; undefined if that is not a time. */
-export function timeoutOf(text: string): number | undefined {
+/** Parses the `grpc-timeout` header into milliseconds; undefined if it is malformed. */
+export function parseGrpcTimeout(text: string): number | undefined {
   const [, digits = "", unit = ""] = /^(\d{1,8})([HMSmun])$/.exec(text) ?? [];
   const ms = unitMs[unit];
   return ms && Number(digits) * ms;

@@ -30,7 +30,7 @@ const statusOf: Readonly<Record<Code, status>> = {
   data_dir_in_use: status.FAILED_PRECONDITION,
   cluster_mismatch: status.FAILED_PRECONDITION,
   conflict: status.ABORTED,
-  // Clients repeat calls that end with UNAVAILABLE by themselves.
+  // Not UNAVAILABLE, which clients retry automatically.
   outcome_unknown: status.ABORTED,
   corrupt: status.DATA_LOSS,
   artifact_missing: status.DATA_LOSS,
@@ -48,10 +48,8 @@ const statusOf: Readonly<Record<Code, status>> = {
   internal: status.INTERNAL,
 };
 
-/**
- * Codes that may only say where an error passed. The client gets a more precise code from the chain of causes instead.
- */
-const weak: ReadonlySet<Code> = new Set(["internal", "invalid_argument", "failed_precondition", "git_failed", "protocol_error"]);
+/** Generic codes that may only wrap another error. The client gets a more specific code from the cause chain instead. */
+const genericCodes: ReadonlySet<Code> = new Set(["internal", "invalid_argument", "failed_precondition", "git_failed", "protocol_error"]);
 
 const maxMessageBytes = 1024;
 /** Keeps the base64 form below 8 KiB. Clients refuse trailers that are much longer. */
@@ -83,7 +81,7 @@ export class RelayedStatus extends Error {
   }
 }
 
-/** An error that carries one of Gitaly's messages about what is wrong, for programs to read. */
+/** An error that carries one of Gitaly's structured error details. */
 export class DetailedError extends CodedError {
   readonly detail: { readonly type: string; readonly message: object };
 
@@ -94,18 +92,18 @@ export class DetailedError extends CodedError {
   }
 }
 
-/** Turns an error into the status that ends its call. The client sees no text of unknown errors. */
+/** Converts an error to the status that ends its call. Messages of unknown errors are hidden from the client. */
 export function callStatusOf(error: unknown, correlationId: string): CallStatus {
   if (error instanceof RedirectStatus) {
     const details = [{ type: "gitaly_gossip.v1.RedirectError", bytes: encodeRedirect(error.redirect) }];
-    return { code: status.FAILED_PRECONDITION, message: clipped(error.message), details };
+    return { code: status.FAILED_PRECONDITION, message: sanitizeMessage(error.message), details };
   }
-  if (error instanceof RelayedStatus) return { code: error.code, message: clipped(error.message, true), details: [] };
+  if (error instanceof RelayedStatus) return { code: error.code, message: sanitizeMessage(error.message, true), details: [] };
   const coded = decisiveError(error);
   if (!coded) return { code: status.INTERNAL, message: `internal error, correlation id ${correlationId}`, details: [] };
   const code = statusOf[coded.code];
-  // Such an error may have what a hook writes, as it is.
-  const message = clipped(coded.message, coded instanceof DetailedError);
+  // A detailed error may contain a hook's verbatim output, so its line breaks are preserved.
+  const message = sanitizeMessage(coded.message, coded instanceof DetailedError);
   if (coded instanceof DetailedError) {
     const { type, message: content } = coded.detail;
     return { code, message, details: [{ type, bytes: messageCodec<object, object>(type).encode(content) }] };
@@ -122,16 +120,16 @@ export function callStatusOf(error: unknown, correlationId: string): CallStatus 
   return { code, message, details: [] };
 }
 
-/** Encodes as many owners as leave room for the rest of the status. The first one always fits. */
+/** Encodes as many owners as fit beside the rest of the status. The first one always fits. */
 function encodeRedirect({ owners = [], ...rest }: RedirectError): Uint8Array {
-  const room = maxDetailsBytes - maxMessageBytes - 256;
+  const budget = maxDetailsBytes - maxMessageBytes - 256;
   for (let count = owners.length; ; count--) {
     const bytes = redirectCodec.encode({ ...rest, owners: owners.slice(0, count) });
-    if (bytes.length <= room || count <= 1) return bytes;
+    if (bytes.length <= budget || count <= 1) return bytes;
   }
 }
 
-/** The trailers that tell a client how its call has ended. */
+/** The trailers that carry a call's status. */
 export function statusTrailers({ code, message, details }: CallStatus): OutgoingHttpHeaders {
   const trailers = { "grpc-status": code, "grpc-message": encodeURI(message) };
   if (details.length === 0) return trailers;
@@ -148,11 +146,11 @@ export function decisiveError(error: unknown): CodedError | undefined {
   }
   // Both have the same status, and the outer error explains why git failed.
   if (chain.at(-1)?.code === "git_failed" && chain.at(-2)?.code === "failed_precondition") chain.pop();
-  return chain.find(({ code }) => code === "outcome_unknown") ?? chain.find(({ code }) => !weak.has(code)) ?? chain.at(-1);
+  return chain.find(({ code }) => code === "outcome_unknown") ?? chain.find(({ code }) => !genericCodes.has(code)) ?? chain.at(-1);
 }
 
-/** Makes the message well-formed, puts it on one line unless it keeps its lines, and cuts it to fit a percent-encoded header. */
-function clipped(message: string, keepsLines = false): string {
+/** Makes the message well-formed, joins its lines unless `keepsLines` is set, and truncates it to fit a percent-encoded header. */
+function sanitizeMessage(message: string, keepsLines = false): string {
   const line = message.toWellFormed().replaceAll(keepsLines ? /[^\P{Cc}\n]+/gu : /\p{Cc}+/gu, " ");
   if (Buffer.byteLength(line) <= maxMessageBytes) return line;
   return `${Buffer.from(line)

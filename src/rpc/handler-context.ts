@@ -62,7 +62,7 @@ export class HandlerContext implements CallContext {
   }
 
   setTrailer(key: string, value: string): void {
-    // Header values are printable ASCII. The platform throws on any other character.
+    // Header values must be printable ASCII. Node throws on any other character.
     this.#call.trailer[key] = value.toWellFormed().replaceAll(/[^\x20-\x7e]+/g, encodeURIComponent);
   }
 }

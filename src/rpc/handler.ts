@@ -2,7 +2,7 @@ import type { Logger } from "../observability/index.ts";
 import type { RequestContext } from "../policy/index.ts";
 import type { Sidechannel } from "./sidechannel/sidechannel.ts";
 
-/** The stream beside a call. */
+/** A call's sidechannel, as handlers see it. */
 export type CallSidechannel = Pick<Sidechannel, keyof Sidechannel>;
 
 /** What a handler can read and set besides its call's messages. */
@@ -13,16 +13,13 @@ export interface CallContext extends RequestContext {
   /** HOST:PORT of the client, or the path of a Unix socket. */
   readonly peer: string;
   readonly logger: Logger;
-  /**
-   * `gitaly-consistency`: unchecked tokens with which the caller sees its own writes; undefined if the caller uses
-   * none.
-   */
+  /** `gitaly-consistency`: unverified read-your-writes tokens; undefined if not set. */
   readonly consistency: readonly string[] | undefined;
   /** The value of a request metadata key, in base64 if the key is binary. */
   metadata(key: string): string | undefined;
   /**
-   * Opens the stream that the client expects beside this call. Errors: `internal` if it expects none, `node_unavailable` if it does
-   * not take it.
+   * Opens the sidechannel that the client expects for this call. Errors: `internal` if it expects none, `node_unavailable` if it does not
+   * accept it.
    */
   openSidechannel(): Promise<CallSidechannel>;
   /** Adds a key to the response's trailing metadata. */

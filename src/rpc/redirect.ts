@@ -19,11 +19,11 @@ export interface RedirectDeps {
   /** Chooses the owners that reads are sent to. Default: the first one. */
   readonly spread?: ReadSpread | undefined;
   readonly metrics: Metrics;
-  /** Streams a call through the first of the owners that takes it. Returns false if none did. */
+  /** Relays a call to the first owner that accepts it. Returns false if none did. */
   readonly relayToOwners: (call: ServerCall, owners: readonly MemberInfo[]) => Promise<boolean>;
 }
 
-/** The most owners in a redirect, so that it fits into the response's trailers. */
+/** Maximum number of owners in a redirect, so that it fits into the response's trailers. */
 const maxOwners = 16;
 
 /** Redirects or relays calls to the owners of their repository. */
@@ -32,9 +32,9 @@ export function redirect(options: RoutingOptions, deps: RedirectDeps): Router {
   return ({ route: { kind } }) => {
     return async (call, repository) => {
       const aware = metadataText(call.metadata, "gitaly-redirect") === "follow";
-      const hops = numberIn(call, "gitaly-redirect-hops", 0) ?? 0;
-      const replicas = numberIn(call, "gitaly-replicas", 1);
-      const knownOwners = numberIn(call, "gitaly-known-owners", 1);
+      const hops = metadataNumber(call, "gitaly-redirect-hops", 0) ?? 0;
+      const replicas = metadataNumber(call, "gitaly-replicas", 1);
+      const knownOwners = metadataNumber(call, "gitaly-known-owners", 1);
       const view = deps.view();
       const callerZone = metadataText(call.metadata, "gitaly-zone");
       // A zone without nodes says nothing about where to serve the call.
@@ -71,11 +71,10 @@ function statusFor(decision: Exclude<Decision, { kind: "local" }>, view: MemberV
   return new RedirectStatus(`this node does not own the repository; ask ${names.join(" or ")}`, redirectError);
 }
 
-function numberIn(call: ServerCall, key: string, least: number): number | undefined {
+function metadataNumber(call: ServerCall, key: string, min: number): number | undefined {
   const text = metadataText(call.metadata, key);
   if (text === undefined) return undefined;
   const value = /^\d{1,4}$/.test(text) ? Number(text) : -1;
-  if (value < least)
-    throw new CodedError("invalid_argument", `metadata ${key} is not a number from ${least}`, { value: text.slice(0, 40) });
+  if (value < min) throw new CodedError("invalid_argument", `metadata ${key} is not a number from ${min}`, { value: text.slice(0, 40) });
   return value;
 }

@@ -19,7 +19,7 @@ import { type EncodedMessage, MessageReader } from "./wire/message-reader.ts";
 const maxBytesAtOnce = 16 * 1024;
 
 /** The request of a method that takes only one. Dispose it when the call ends. */
-export class OneRequest implements Disposable {
+export class UnaryRequest implements Disposable {
   readonly #format: RequestFormat;
   readonly #memory: MemoryReservation;
   /** Undefined once the rest of the stream is thrown away. */
@@ -29,7 +29,7 @@ export class OneRequest implements Disposable {
   #request: object | undefined;
   #failure: unknown;
 
-  /** Calls `onReady` when `first` has an answer. That never happens if the client goes away before. */
+  /** Calls `onReady` once `first` has a result. That never happens if the client disconnects earlier. */
   constructor(stream: ServerHttp2Stream, format: RequestFormat, budget: MemoryBudget, onReady: () => void) {
     this.#memory = budget.reserve();
     this.#format = format;
@@ -58,7 +58,7 @@ export class OneRequest implements Disposable {
       this.#memory.grow(chunk.length);
       this.#reader.push(chunk);
       this.#message ??= this.#reader.next();
-      if (this.#message && this.#reader.hasRest) throw new CodedError("protocol_error", "the method takes one request message only");
+      if (this.#message && this.#reader.hasRemainder) throw new CodedError("protocol_error", "the method takes one request message only");
     } catch (error) {
       this.#fail(error);
     }
@@ -67,16 +67,16 @@ export class OneRequest implements Disposable {
   #decode(): void {
     if (!this.#reader) return;
     if (!this.#message) this.#fail(new CodedError("protocol_error", "the call has no whole request message"));
-    else if (!this.#message.isCompressed) this.#take(this.#message.bytes);
+    else if (!this.#message.isCompressed) this.#accept(this.#message.bytes);
     else {
       decompressRequest(this.#message.bytes, this.#format, this.#memory).then(
-        (plain) => this.#take(plain),
+        (plain) => this.#accept(plain),
         (error: unknown) => this.#fail(error),
       );
     }
   }
 
-  #take(bytes: Buffer): void {
+  #accept(bytes: Buffer): void {
     const steps = decodeRequest(bytes, this.#format, this.#memory);
     if (bytes.length > maxBytesAtOnce) {
       runInSlices(steps).then(
@@ -183,6 +183,6 @@ export class RequestStream implements Disposable {
         this.#memory.grow(reader.restBytes);
       }
     }
-    if (reader.hasRest) throw new CodedError("protocol_error", "the call ends within a request message");
+    if (reader.hasRemainder) throw new CodedError("protocol_error", "the call ends within a request message");
   }
 }

@@ -3,17 +3,17 @@ import type { LimitOptions } from "./call-permits.ts";
 import type { DeadlineOptions } from "./deadline.ts";
 
 export interface RpcOptions extends RoutingOptions, LimitOptions, DeadlineOptions {
-  /** Milliseconds that a client may take before it says anything on a new connection. Default 10 seconds. */
+  /** Milliseconds that a client may take to send its first bytes on a new connection. Default 10 seconds. */
   readonly firstBytesMs: number;
   /** Milliseconds that a client may take to send the first message of a request stream. Default 1 minute. */
   readonly firstMessageMs: number;
-  /** The most open calls on one connection. Default 1000. */
+  /** Maximum number of open calls per connection. Default 1000. */
   readonly maxStreamsPerConnection: number;
   /** The largest request message, in bytes. Default 4 MiB, as in every gRPC library. */
   readonly maxReceiveBytes: number;
   /** Bytes that a client may upload before the server acknowledges them, per connection and per call. Default 4 MiB. */
   readonly windowBytes: number;
-  /** The server probes a connection at this interval, and cuts it if it does not answer within 20 s. Default 5 minutes. */
+  /** The server pings a connection at this interval, and closes it if there is no response within 20 s. Default 5 minutes. */
   readonly keepaliveMs: number;
 }
 

@@ -5,7 +5,7 @@ import { callStatusOf, decisiveError, statusTrailers } from "./errors.ts";
 import type { CallContext, Handler } from "./handler.ts";
 import { HandlerContext } from "./handler-context.ts";
 import type { RelayedCall } from "./relay/relayed-call.ts";
-import { OneRequest, RequestStream } from "./requests.ts";
+import { RequestStream, UnaryRequest } from "./requests.ts";
 import { Response } from "./response.ts";
 import type { CallStep, RpcMethod, ServerCall } from "./server-call.ts";
 import type { Backchannel } from "./sidechannel/backchannel.ts";
@@ -24,7 +24,7 @@ export interface CallRuntime {
   onIdle(): void;
 }
 
-/** A method with all that happens to its calls. */
+/** A method with its interceptor chain and codecs. */
 export interface ServedMethod {
   readonly method: RpcMethod;
   readonly steps: CallStep;
@@ -37,16 +37,16 @@ export interface ServedMethod {
 }
 
 /** A call whose headers have arrived. */
-export interface ArrivedCall {
+export interface IncomingCall {
   readonly stream: ServerHttp2Stream;
   readonly headers: IncomingHttpHeaders;
   readonly connection: Connection;
-  /** Why the call is refused, whatever its messages are. */
+  /** Why the call is rejected, regardless of its messages. */
   readonly refusal: CodedError | undefined;
   readonly timeoutMs: number;
 }
 
-/** A call that takes longer is slow: its client hears that a handler has it, and the deadline gets a timer of its own. */
+/** A call that takes longer is slow: its response header is sent early, and its deadline gets its own timer. */
 const slowMs = 20;
 
 /** One call from its start to its end. */
@@ -68,19 +68,19 @@ export class RunningCall implements ServerCall {
   readonly #served: ServedMethod;
   readonly #runtime: CallRuntime;
   readonly #abort = sharedAbortController();
-  /** Undefined if the call is refused: what its client sends is thrown away. */
-  readonly #requests: OneRequest | RequestStream | undefined;
+  /** Undefined if the call is rejected: its request data is discarded. */
+  readonly #requests: UnaryRequest | RequestStream | undefined;
   readonly #response: Response;
   readonly #deadlineAtMs: number;
   #timer: Disposable;
-  /** The answer of a method that has only one. It is sent together with the status. */
-  #answer: Uint8Array | undefined;
+  /** The response of a unary or client-streaming method. It is sent together with the status. */
+  #unaryResponse: Uint8Array | undefined;
   #isSlow = false;
   #isHandled = false;
-  #progress: "arriving" | "running" | "over" = "arriving";
+  #state: "arriving" | "running" | "over" = "arriving";
 
-  /** Begins a call, which runs by itself. */
-  constructor(served: ServedMethod, { stream, headers, connection, refusal, timeoutMs }: ArrivedCall, runtime: CallRuntime) {
+  /** Starts the call, which then runs on its own. */
+  constructor(served: ServedMethod, { stream, headers, connection, refusal, timeoutMs }: IncomingCall, runtime: CallRuntime) {
     const { clock } = runtime;
     this.#served = served;
     this.#runtime = runtime;
@@ -92,13 +92,13 @@ export class RunningCall implements ServerCall {
     this.#response = new Response(stream);
     this.#deadlineAtMs = clock.monotonic() + timeoutMs;
     runtime.running.add(this);
-    stream.once("close", () => this.#clientGone());
-    // Most calls end before this timer, and timers of one length cost little.
-    this.#timer = clock.timer(Math.min(slowMs, timeoutMs), () => this.#becomeSlow());
+    stream.once("close", () => this.#onStreamClosed());
+    // Most calls end before this timer fires, and timers of equal duration are cheap.
+    this.#timer = clock.timer(Math.min(slowMs, timeoutMs), () => this.#markSlow());
     const { decode, countFields } = served;
     const format = { decode, countFields, encoding: headers["grpc-encoding"] as string | undefined, maxBytes: served.maxReceiveBytes };
     const takesStream = this.method.type === "client_stream" || this.method.type === "bidi_stream";
-    if (!refusal && !takesStream) this.#requests = new OneRequest(stream, format, runtime.memory, () => void this.#run());
+    if (!refusal && !takesStream) this.#requests = new UnaryRequest(stream, format, runtime.memory, () => void this.#run());
     else {
       if (!refusal) this.#requests = new RequestStream(stream, format, runtime, this.signal);
       void this.#run();
@@ -114,9 +114,9 @@ export class RunningCall implements ServerCall {
     return this.#requests?.first();
   }
 
-  /** Ends the call with an error, unless it is over. */
+  /** Aborts the call with an error, unless it has ended. */
   stop(reason: CodedError): void {
-    if (this.#progress === "over") return;
+    if (this.#state === "over") return;
     this.#abort.abort(reason);
     void this.#run();
   }
@@ -127,24 +127,24 @@ export class RunningCall implements ServerCall {
     const stream = this.#requests instanceof RequestStream ? this.#requests : undefined;
     const request = stream ? this.#counted(stream.all()) : await this.first();
     this.#isHandled = true;
-    // The header tells the client that a handler has the call, so the client may send what it cannot send twice. Where the request is
-    // complete, the header waits for the response, with which it costs less.
+    // The header tells the client that a handler has started, so the client may send data that it cannot replay. If the request is
+    // complete, it is cheaper to send the header with the response.
     if (this.#isSlow || stream) this.#response.begin(this.header);
     try {
       if (!stream) this.received++;
       const context = new HandlerContext(this, this.#runtime.logger);
       const reply = (handler as (request: unknown, context: CallContext) => Promise<object> | AsyncIterable<object>)(request, context);
       if (this.method.type === "unary" || this.method.type === "client_stream") {
-        this.#answer = this.#served.encode(await (reply as Promise<object>));
+        this.#unaryResponse = this.#served.encode(await (reply as Promise<object>));
         this.sent++;
       } else await this.#sendAll(reply as AsyncIterable<object>);
     } catch (error) {
-      throw this.signal.aborted ? interrupted(this.method, this.signal.reason, error) : error;
+      throw this.signal.aborted ? interruptionError(this.method, this.signal.reason, error) : error;
     }
     this.signal.throwIfAborted();
   }
 
-  /** The call as another member gets it. Until that member has accepted it, a handler or a further member can still have it. */
+  /** The call in the form that is relayed. Until a member has accepted it, it can still go to a local handler or another member. */
   async toRelay(): Promise<Omit<RelayedCall, "metadata">> {
     const { signal } = this;
     const first = this.#served.encodeRequest((await this.first()) as object);
@@ -169,15 +169,15 @@ export class RunningCall implements ServerCall {
   }
 
   async #run(): Promise<void> {
-    if (this.#progress !== "arriving") return;
-    this.#progress = "running";
+    if (this.#state !== "arriving") return;
+    this.#state = "running";
     try {
       await this.#served.steps(this);
-      this.#progress = "over";
+      this.#state = "over";
       this.#response.begin(this.header);
-      this.#response.end(this.trailer, this.#answer);
+      this.#response.end(this.trailer, this.#unaryResponse);
     } catch (error) {
-      this.#progress = "over";
+      this.#state = "over";
       if (this.#isHandled) this.#response.begin(this.header);
       // The trailers repeat the header. They show the client that the node ended the call, and that the connection was not lost.
       this.#response.fail({ ...this.trailer, ...this.header, ...statusTrailers(callStatusOf(error, this.correlationId)) });
@@ -205,19 +205,19 @@ export class RunningCall implements ServerCall {
     }
   }
 
-  #becomeSlow(): void {
+  #markSlow(): void {
     this.#isSlow = true;
     if (this.#isHandled) this.#response.begin(this.header);
     const { clock } = this.#runtime;
     const leftMs = Math.max(0, this.#deadlineAtMs - clock.monotonic());
-    this.#timer = clock.timer(leftMs, () => this.stop(deadlinePassed()));
+    this.#timer = clock.timer(leftMs, () => this.stop(deadlineExceeded()));
   }
 
-  #clientGone(): void {
-    if (this.#progress === "over") return;
+  #onStreamClosed(): void {
+    if (this.#state === "over") return;
     // Clients end a call themselves when its deadline passes. Timers may fire a few milliseconds early.
     const isLate = this.#runtime.clock.monotonic() >= this.#deadlineAtMs - 5;
-    this.stop(isLate ? deadlinePassed() : new CodedError("cancelled", "the client cancelled the call or went away"));
+    this.stop(isLate ? deadlineExceeded() : new CodedError("cancelled", "the client cancelled the call or went away"));
   }
 }
 
@@ -225,12 +225,12 @@ export class RunningCall implements ServerCall {
  * The error of a call that was aborted while its handler ran. If the node stopped during a write, the outcome is
  * unknown.
  */
-export function interrupted(method: RpcMethod, reason: unknown, error: unknown): unknown {
+export function interruptionError(method: RpcMethod, reason: unknown, error: unknown): unknown {
   if (decisiveError(error)?.code === "outcome_unknown") return error;
   if (method.route.kind === "read" || !CodedError.is(reason, "node_unavailable")) return reason;
   return new CodedError("outcome_unknown", "the node stopped while it worked on the call; fetch and compare", {}, { cause: error });
 }
 
-function deadlinePassed(): CodedError {
+function deadlineExceeded(): CodedError {
   return new CodedError("deadline_exceeded", "deadline passed");
 }

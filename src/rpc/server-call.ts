@@ -4,7 +4,7 @@ import type { RequestContext } from "../policy/index.ts";
 import type { MethodRoute } from "../proto/index.ts";
 import type { Backchannel } from "./sidechannel/backchannel.ts";
 
-/** The facts about a method that hold for all its calls. */
+/** Static metadata of a method. */
 export interface RpcMethod {
   /** Full name, for example `gitaly.RefService/ListRefs`. */
   readonly name: string;
@@ -14,16 +14,16 @@ export interface RpcMethod {
   readonly route: MethodRoute;
 }
 
-/** One call as the interceptors see it. Interceptors pass their findings to later ones through its fields. */
+/** One call as the interceptors see it. Interceptors pass their results to later ones through its fields. */
 export interface ServerCall {
   readonly method: RpcMethod;
   /** Request metadata. */
   readonly metadata: IncomingHttpHeaders;
   /** HOST:PORT of the client. */
   readonly peer: string;
-  /** Undefined if the client has opened a plain connection. */
+  /** Undefined unless the client has opened a multiplexed connection. */
   readonly backchannel?: Backchannel | undefined;
-  /** Why the caller may not call. Undefined if it may. */
+  /** Why the call is rejected. Undefined if it is admitted. */
   readonly refusal?: CodedError | undefined;
   /** Aborts when the client cancels, the deadline passes, or the server stops. */
   readonly signal: AbortSignal;
@@ -39,25 +39,25 @@ export interface ServerCall {
   /** Set once the call has passed the pipeline. */
   context?: RequestContext | undefined;
   correlationId: string;
-  /** The greatest age of the answer that the caller accepts, if it sets one. */
+  /** The maximum age of the data that the caller accepts, if set. */
   maxStalenessMs: number | undefined;
   received: number;
   sent: number;
 }
 
 /**
- * A step in the work on a call: an interceptor with all that follows it, or the handler. It may throw or reject; the error ends the call with
- * its status.
+ * A step of the interceptor chain: an interceptor with all that follows it, or the handler. If it throws or rejects, the call ends with the
+ * error's status.
  */
 export type CallStep = (call: ServerCall) => Promise<void>;
 
-/** Puts a step before `next`. Called once for each method, so that calls do not repeat what depends only on the method. */
+/** Wraps `next` in a step. Called once per method, so that per-method setup is not repeated for each call. */
 export type Interceptor = (method: RpcMethod, next: CallStep) => CallStep;
 
 /** The routing step of a method. It relays a call and resolves with true, throws a redirect, or resolves with false if this node serves the call. */
 export type Router = (method: RpcMethod) => (call: ServerCall, repository: RepositoryName) => Promise<boolean>;
 
-/** The value of a request metadata key; undefined if the key is absent. The platform joins repeated values with commas. */
+/** The value of a request metadata key; undefined if the key is absent. Node joins repeated values with commas. */
 export function metadataText(metadata: IncomingHttpHeaders, key: string): string | undefined {
   const value = metadata[key];
   return typeof value === "string" ? value : undefined;

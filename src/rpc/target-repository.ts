@@ -17,7 +17,7 @@ export function targetRepository(
   if (storageName === "") throw new CodedError("invalid_argument", "storage name not set");
   checkStorageName(storageName, storageNames);
   const name = { storageName, relativePath: checkRelativePath(relativePath) };
-  return path === "" ? name : { ...name, quarantine: { path, isAlone: gitAlternateObjectDirectories.length === 0 } };
+  return path === "" ? name : { ...name, quarantine: { path, isQuarantineOnly: gitAlternateObjectDirectories.length === 0 } };
 }
 
 /** Checks the repository by which a call is routed and limited. Errors: those of `targetRepository`. */

@@ -7,7 +7,7 @@ import { createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import { CloseStack } from "./close-stack.ts";
-import { type AskPeersDeps, askAddress, cannotJoin, maxAddressesPerTarget, resolveTarget } from "./joining/ask-peers.ts";
+import { cannotJoin, maxAddressesPerTarget, type QueryPeersDeps, queryAddress, resolveTarget } from "./joining/ask-peers.ts";
 import { type BoundSchemes, checkNotOnLoopback, isOwnAddress } from "./joining/join-seed.ts";
 import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 import { peerCalls } from "./joining/peer-calls.ts";
@@ -32,14 +32,14 @@ interface CheckMembershipDeps {
   readonly metrics: Metrics;
 }
 
-/** The listeners of a node that does not run, held only for the check. */
-interface StandIn {
+/** Stub listeners for a node that is not running, held only for the check. */
+interface StubNode {
   readonly own: OwnEndpoints;
   readonly bound: BoundSchemes;
   readonly network: PeerNetwork;
 }
 
-/** What was found out about one node behind a join address. */
+/** The result of checking one node behind a join address. */
 interface Finding {
   readonly problems: readonly string[];
   readonly note?: string;
@@ -57,16 +57,16 @@ export async function checkMembership(config: Config, deps: CheckMembershipDeps,
   const targets = joinTargets(config, undefined);
   const closing = new CloseStack(deps.logger);
   try {
-    const standIn = await openStandIn({ config, name, targets, credentials }, { ...deps, ...calls, closing }).catch((error: unknown) => {
+    const stub = await openStubNode({ config, name, targets, credentials }, { ...deps, ...calls, closing }).catch((error: unknown) => {
       if (CodedError.is(error) && "listener" in error.fields) return error;
       throw error;
     });
-    if (CodedError.is(standIn)) return await askRunningNode(config, credentials, standIn, signal);
-    const inbound = new InboundTest({ ...deps, ...standIn });
-    const findings = (await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...standIn, inbound }, signal)))).flat();
+    if (CodedError.is(stub)) return await queryRunningNode(config, credentials, stub, signal);
+    const inbound = new InboundTest({ ...deps, ...stub });
+    const findings = (await Promise.all(targets.map((target) => checkTarget(target, { ...calls, ...stub, inbound }, signal)))).flat();
     const problems = [...new Set(findings.flatMap((finding) => finding.problems))];
     if (problems.length > 0) throw new CodedError("failed_precondition", joinProblems(problems));
-    const { grpcAddress, httpUrl, gossipAddress } = standIn.own.current;
+    const { grpcAddress, httpUrl, gossipAddress } = stub.own.current;
     const notes = findings.length === 0 ? ["no other node to join"] : new Set(findings.flatMap(({ note }) => note ?? []));
     const addresses = `advertises gRPC ${grpcAddress}, HTTP ${httpUrl || "on loopback"}, gossip ${gossipAddress}`;
     const hasDefaults = [config.grpc, config.http, config.gossip].some((address) => address?.explicit === false);
@@ -76,24 +76,24 @@ export async function checkMembership(config: Config, deps: CheckMembershipDeps,
   }
 }
 
-async function openStandIn(
+async function openStubNode(
   options: { config: Config; name: string; targets: readonly JoinAddress[]; credentials: PeerCredentials },
-  deps: CheckMembershipDeps & Pick<AskPeersDeps, "resolve"> & { readonly closing: CloseStack },
-): Promise<StandIn> {
+  deps: CheckMembershipDeps & Pick<QueryPeersDeps, "resolve"> & { readonly closing: CloseStack },
+): Promise<StubNode> {
   const { config, name, targets, credentials } = options;
   const avoidPorts = reservedPorts(config, targets);
   const listen = (listener: string, wanted: ListenAddress) =>
-    listenOnFree(listener, standInAddress(wanted), avoidPorts, (host, port) => acceptConnections(host, port, deps.closing));
+    listenOnFree(listener, stubAddress(wanted), avoidPorts, (host, port) => acceptConnections(host, port, deps.closing));
   const grpc = config.grpc && (await listen("grpc", config.grpc));
   const grpcs = config.grpcOverTls && (await listen("grpcs", config.grpcOverTls));
   const http = await listen("http", config.http);
   const https = config.https && (await listen("https", config.https));
   const advertisement = new Advertisement(config, { grpc, grpcs, http, https }, new OwnHost(undefined));
-  // With a cluster id of its own, the stand-in never becomes a member.
+  // With its own cluster id, the stub never becomes a member.
   const clusterId = randomHex(deps.random, 16);
   const guard = createClusterGuard({ clusterId: () => clusterId, requireId: true }, clusterIdCodec);
   const gossip = await openGossip(
-    { name, config, wanted: standInAddress(config.gossip), avoidPorts, meta: new Uint8Array() },
+    { name, config, wanted: stubAddress(config.gossip), avoidPorts, meta: new Uint8Array() },
     { ...deps, guard, ownHost: advertisement.host },
   );
   deps.closing.use("gossip", gossip.member, (member) => member.destroy());
@@ -104,8 +104,8 @@ async function openStandIn(
   };
 }
 
-/** A default address is on loopback, where any port does, and a node that starts meanwhile should find its port free. */
-function standInAddress(configured: ListenAddress): ListenAddress {
+/** A default address is on loopback, where any port will do, and a node that starts meanwhile should find its port free. */
+function stubAddress(configured: ListenAddress): ListenAddress {
   return configured.explicit ? configured : { ...configured, port: 0 };
 }
 
@@ -120,15 +120,15 @@ async function acceptConnections(host: string, port: number, closing: CloseStack
 
 async function checkTarget(
   target: JoinAddress,
-  deps: AskPeersDeps & StandIn & { readonly inbound: InboundTest },
+  deps: QueryPeersDeps & StubNode & { readonly inbound: InboundTest },
   signal: AbortSignal,
 ): Promise<readonly Finding[]> {
   const { own, bound, inbound } = deps;
   const failed = (error: unknown): Finding => ({ problems: [cannotJoin(target, error)] });
-  const checkAddress = async (address: Parameters<typeof askAddress>[1]): Promise<Finding> => {
-    const answer = await askAddress(target, address, deps, signal);
-    checkNotOnLoopback(answer, own);
-    const { node, endpoints, via } = answer;
+  const checkAddress = async (address: Parameters<typeof queryAddress>[1]): Promise<Finding> => {
+    const response = await queryAddress(target, address, deps, signal);
+    checkNotOnLoopback(response, own);
+    const { node, endpoints, via } = response;
     const [{ results }, dialed] = await Promise.all([
       testPaths(endpoints, {}, deps, signal),
       endpoints.supportsProbe ? inbound.run(via, parsePeerAddress(endpoints.gossipAddress).host, signal) : undefined,
@@ -150,11 +150,19 @@ async function checkTarget(
   }
 }
 
-/** `taken` is the error for a configured port that is in use, perhaps by the node itself. */
-async function askRunningNode(config: Config, { token, tls }: PeerCredentials, taken: CodedError, signal: AbortSignal): Promise<string> {
+/** `portInUse` is the error for a configured port that is in use, perhaps by the node itself. */
+async function queryRunningNode(
+  config: Config,
+  { token, tls }: PeerCredentials,
+  portInUse: CodedError,
+  signal: AbortSignal,
+): Promise<string> {
   await using client = new GitalyClient({ addresses: localGrpcUrl(config), tls, ...(token === undefined ? {} : { token }) });
   const { node, checks } = await client.cluster.status({}, { signal }).catch(() => {
-    throw new CodedError("failed_precondition", `${String(taken.fields["address"])} is in use, but not by a node with this configuration`);
+    throw new CodedError(
+      "failed_precondition",
+      `${String(portInUse.fields["address"])} is in use, but not by a node with this configuration`,
+    );
   });
   const { ok = true, message = "it has an older version, so its ports were not tested" } =
     checks.find(({ name }) => name === "membership" || name === "start") ?? {};

@@ -4,7 +4,7 @@ import { CodedError, errnoOf } from "../base/index.ts";
 import type { StorageDirectory } from "../config/index.ts";
 
 /**
- * Looks at the directories of the storages before anything is written there. A disk that takes no writes can still be read from. Errors:
+ * Validates the storage directories before anything is written there. A read-only disk is accepted, since it can still serve reads. Errors:
  * `bad_config` with every problem.
  */
 export function checkStorages(storages: readonly StorageDirectory[]): void {
@@ -15,7 +15,7 @@ export function checkStorages(storages: readonly StorageDirectory[]): void {
   if (problems.length > 0) throw new CodedError("bad_config", "a storage cannot be used", { problems });
 }
 
-/** Why the directory of a storage cannot be used; undefined where it can. */
+/** Why the directory of a storage cannot be used; undefined if it can. */
 export function problemWithStorage({ path }: StorageDirectory): string | undefined {
   try {
     if (!statSync(path).isDirectory()) return `${path} is not a directory`;
@@ -35,7 +35,7 @@ function userName(): string {
   try {
     return userInfo().username;
   } catch {
-    // The user has no entry in the system's list, as in some containers.
+    // The user has no passwd entry, as in some containers.
     return `with the id ${process.getuid?.()}`;
   }
 }

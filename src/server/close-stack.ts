@@ -1,6 +1,6 @@
 import type { Logger } from "../observability/index.ts";
 
-/** Closes what a node has opened, in reverse order. If one part fails to close, the others are closed all the same. */
+/** Closes what a node has opened, in reverse order. If one component fails to close, the others are still closed. */
 export class CloseStack {
   readonly #logger: Logger;
   readonly #entries: { name: string; close: () => unknown }[] = [];
@@ -9,7 +9,7 @@ export class CloseStack {
     this.#logger = logger;
   }
 
-  /** Remembers how to close `part` and returns it. */
+  /** Registers how to close `part` and returns it. */
   use<T>(name: string, part: T, close: (part: T) => unknown): T {
     this.#entries.push({ name, close: () => close(part) });
     return part;

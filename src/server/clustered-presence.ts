@@ -6,9 +6,9 @@ import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapR
 import type { RepositoryCheck } from "../repository/index.ts";
 import { redactStoreUrl } from "../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "./database/open-database.ts";
-import type { DatabasePlace } from "./joining/database-place.ts";
+import type { DatabaseLocation } from "./joining/database-place.ts";
 import type { EnteredGossip } from "./joining/enter-gossip.ts";
-import type { ClusterPlace } from "./joining/locate-cluster.ts";
+import type { ClusterLocation } from "./joining/locate-cluster.ts";
 import { confirmDrain } from "./membership/confirm-drain.ts";
 import type { MemberViews } from "./membership/member-view.ts";
 import type { NodeState } from "./membership/node-meta.ts";
@@ -21,8 +21,8 @@ export interface ClusteredPresenceOptions {
   readonly node: string;
   readonly clusterId: string;
   readonly storageName: string;
-  readonly place: ClusterPlace;
-  readonly database: DatabasePlace;
+  readonly location: ClusterLocation;
+  readonly database: DatabaseLocation;
 }
 
 export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" | "own" | "boundPort" | "check"> {
@@ -46,7 +46,7 @@ export class ClusteredPresence implements NodePresence {
 
   constructor(options: ClusteredPresenceOptions, deps: ClusteredPresenceDeps) {
     this.clusterId = options.clusterId;
-    this.places = { objectStorage: redactStoreUrl(options.place.storeUrl), database: describeDatabase(options.database) };
+    this.places = { objectStorage: redactStoreUrl(options.location.storeUrl), database: describeDatabase(options.database) };
     this.background = deps.background;
     this.#options = options;
     this.#deps = deps;
@@ -81,15 +81,15 @@ export class ClusteredPresence implements NodePresence {
   }
 
   bootstrap(): BootstrapResponse {
-    const { node, clusterId, storageName, place, database } = this.#options;
+    const { node, clusterId, storageName, location, database } = this.#options;
     const { replicas, seed } = this.#deps.views.current.ring;
     const decided = this.#deps.membership.ring;
     return {
       clusterId,
       node,
       storageName,
-      objectStorageUrl: redactStoreUrl(place.storeUrl),
-      objectStorageEmbedded: place.storeEmbedded,
+      objectStorageUrl: redactStoreUrl(location.storeUrl),
+      objectStorageEmbedded: location.storeEmbedded,
       databaseDirectory: database.kind === "embedded" ? database.directory : "",
       databaseUrls: database.kind === "urls" ? urlsForPeers([database.primary, ...database.replicas]) : [],
       gossipAddresses: this.#deps.membership.liveAddresses,

@@ -5,9 +5,9 @@ import { grpcPeerOf, type PeerCredentials, peerClient } from "./peer-client.ts";
 
 /** The other live nodes, for a check of a repository. */
 export function copyHolders(view: MemberView, storageName: string, credentials: PeerCredentials): readonly CopyHolder[] {
-  const lives = livenessOf(view);
+  const liveness = livenessOf(view);
   return view.members
-    .filter(({ name }) => name !== view.self && lives.get(name))
+    .filter(({ name }) => name !== view.self && liveness.get(name))
     .map((member) => ({
       name: member.name,
       async checkCopies(relativePath, { artifacts, repair }, signal) {

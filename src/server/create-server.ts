@@ -7,7 +7,7 @@ import {
   type Clock,
   CodedError,
   defaultPlacement,
-  Late,
+  LateInit,
   packageVersion,
   type Random,
   splitHostPort,
@@ -18,12 +18,12 @@ import type { Config } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import { storageUrl } from "../gateway/index.ts";
 import { createGit, defaultGitOptions } from "../git/index.ts";
-import type { LargeFileService } from "../lfs/index.ts";
+import type { LfsService } from "../lfs/index.ts";
 import { CallLimits } from "../limits/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
-import { createConversations, createSmartHttp, type Repositories } from "../repository/index.ts";
+import { createGitSessions, createSmartHttp, type Repositories } from "../repository/index.ts";
 import { ReadSpread } from "../routing/index.ts";
 import type { DrainProgress, NodeFacts, PeerProbes, ServicesDeps } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
@@ -31,27 +31,27 @@ import { checkStorages } from "./check-storages.ts";
 import { CloseStack, disposeAsync } from "./close-stack.ts";
 import { chooseDataDir, dataDirInStorage, defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import type { DataDirLock } from "./data-dir/data-dir-lock.ts";
-import { readKeptHost, readKeptPorts } from "./data-dir/kept-addresses.ts";
-import { chooseNodeName, keepNodeName } from "./data-dir/node-name.ts";
+import { readPersistedHost, readPersistedPorts } from "./data-dir/kept-addresses.ts";
+import { chooseNodeName, persistNodeName } from "./data-dir/node-name.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
 import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
-import { openListeners, settleGrpcPort, wantedAddress } from "./listeners/listeners.ts";
+import { findGrpcPort, openListeners, wantedAddress } from "./listeners/listeners.ts";
 import { OwnHost } from "./listeners/own-host.ts";
 import { MemberViews } from "./membership/member-view.ts";
 import { NodeStatus } from "./node-status.ts";
 import { openBackupSink } from "./open-backup-sink.ts";
-import { largeFileFinder } from "./open-large-files.ts";
+import { lfsObjectFinder } from "./open-large-files.ts";
 import { openMemoryBudget } from "./open-memory-budget.ts";
 import { forkNode } from "./processes/node-process.ts";
-import { firstProcessConfig, furtherProcessConfig } from "./processes/process-config.ts";
+import { childProcessConfig, firstProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
 import { RunningNode } from "./running-node.ts";
 import { startClustered } from "./start-clustered.ts";
 import { startStandalone } from "./start-standalone.ts";
 import { storageClient } from "./storage-client.ts";
 
-/** Parts that tests and programs that embed a node may replace. */
+/** Dependencies that tests and embedding programs may replace. */
 export interface ServerOverrides {
   readonly clock?: Clock;
   readonly random?: Random;
@@ -59,15 +59,15 @@ export interface ServerOverrides {
   readonly metrics?: MetricsRegistry;
 }
 
-/** How often a start is tried if another process takes a port in between. */
+/** Maximum start attempts if another process takes a port in between. */
 const maxAttempts = 20;
 
 /** How long a node may take to leave its cluster and to close, after its last call. */
-const closingMs = 10_000;
+const closeTimeoutMs = 10_000;
 
 /**
- * Starts a node, and with `processes` above 1 further ones in processes of their own. Resolves once the first node's listeners accept.
- * Errors: those of {@link startNode}; what ends a further process is logged, and it is started again.
+ * Starts a node, and with `processes` above 1 additional ones in child processes. Resolves once the first node's listeners accept.
+ * Errors: those of {@link startNode}; a child process that exits is logged and restarted.
  */
 export async function createServer(config: Config, overrides: ServerOverrides = {}): Promise<GitalyServer> {
   const { processes, readyFile } = config;
@@ -76,8 +76,8 @@ export async function createServer(config: Config, overrides: ServerOverrides = 
   let group: ProcessGroup | undefined;
   const node = await startNode(firstProcessConfig(config), { ...overrides, logger }, () => group);
   const first = { dataDir: node.info.dataDir, port: splitHostPort(node.info.grpc)?.port ?? 0 };
-  const start = (number: number) => forkNode(furtherProcessConfig(config, number, first), clock);
-  const drainTimeoutMs = config.drainLingerMs + config.gracefulRestartTimeoutMs + closingMs;
+  const start = (number: number) => forkNode(childProcessConfig(config, number, first), clock);
+  const drainTimeoutMs = config.drainLingerMs + config.gracefulRestartTimeoutMs + closeTimeoutMs;
   const deps = { clock, random, logger: logger.child({ node: node.info.node }), start };
   group = new ProcessGroup(node, { processes, readyFile, drainTimeoutMs }, deps);
   return group;
@@ -98,7 +98,7 @@ async function startNode(
     try {
       return await startOnce(config, overrides, group);
     } catch (error) {
-      // Another node that starts at the same moment has taken the port.
+      // Another node starting concurrently has taken the port.
       if (attempt >= maxAttempts || !CodedError.is(error, "conflict")) throw error;
     }
   }
@@ -115,7 +115,7 @@ async function startOnce(config: Config, overrides: ServerOverrides, group: Base
   const closing = new CloseStack(logger);
   closing.use("data directory", lock, (held) => held[Symbol.dispose]());
   try {
-    // Scripts would take the file of an earlier start for that of this one.
+    // Otherwise scripts would mistake the file of an earlier start for this one's.
     if (config.readyFile !== undefined) rmSync(config.readyFile, { force: true });
     return await assemble(config, { clock, random, logger, metrics: overrides.metrics ?? createMetrics(), closing, lock, group });
   } catch (error) {
@@ -138,11 +138,11 @@ interface Base {
 /** Opens what a node has before it knows its repositories: name, git, listeners. The rest starts in the background. */
 async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const { closing, lock, clock, random, metrics } = base;
-  const keptPorts = readKeptPorts(lock.dir);
+  const keptPorts = readPersistedPorts(lock.dir);
   const targets = joinTargets(config, keptPorts);
   const avoidPorts = reservedPorts(config, targets);
-  const grpcPort = config.grpc && (await settleGrpcPort(wantedAddress(config.grpc, keptPorts?.grpc, avoidPorts), avoidPorts));
-  const { name, made } = chooseNodeName({ given: config.nodeName, dataDir: lock.dir, hostname: hostname(), grpcPort });
+  const grpcPort = config.grpc && (await findGrpcPort(wantedAddress(config.grpc, keptPorts?.grpc, avoidPorts), avoidPorts));
+  const { name, isGenerated } = chooseNodeName({ given: config.nodeName, dataDir: lock.dir, hostname: hostname(), grpcPort });
   const logger = base.logger.child({ node: name });
   const tracer = config.tracing && closing.use("traces", await openTracer(name, config.tracing, { clock, random, logger }), disposeAsync);
   const parts = { clock, random, metrics, logger, tracer, memory: openMemoryBudget(metrics) };
@@ -152,13 +152,13 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const tls = closing.use("tls", await NodeTls.open(config.tls, parts), (held) => held[Symbol.dispose]());
   const status = new NodeStatus();
   const views = new MemberViews(name);
-  const repositories = new Late<Repositories>();
+  const repositories = new LateInit<Repositories>();
   const late = lateParts();
   const limits = new CallLimits(config.limits, parts);
   const audit = openAuditLog(config, name, { ...parts, closing });
   const standalone = config.storages.length > 0;
   const storageNames = standalone ? config.storages.map((storage) => storage.name) : [config.cluster.storageName];
-  // The services ask the node about itself, and the node, which is created below, needs the services.
+  // Circular dependency: the services query the node, and the node, which is created below, needs the services.
   let node: RunningNode | undefined;
   const disks = new DiskWatch(disksOf(config, lock.dir), { ...parts, cacheBytes: () => node?.presence?.cacheBytes ?? 0 });
   closing.use("disk watch", disks, disposeAsync);
@@ -174,10 +174,10 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
     backupSink: await openBackupSink(config.backup?.goCloudUrl, gitOptions.tempDir, { ...parts, closing }),
     gitalyVersion: config.gitlab?.gitalyVersion,
-    openLargeFile: await largeFileFinder(config, late.largeFiles, clock),
+    openLargeFile: await lfsObjectFinder(config, late.lfsService, clock),
     smartHttp: createSmartHttp(repositories, { limits }),
-    asksForPasswords: () => late.httpAccess.value.isGuarded,
-    conversations: createConversations(repositories, { clock, limits }),
+    asksForPasswords: () => late.httpAccess.value.requiresAuth,
+    conversations: createGitSessions(repositories, { clock, limits }),
     standalone,
     storageNames,
     view: () => views.current,
@@ -194,34 +194,36 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
       { standalone, storageNames, status, disks, node: () => node },
     ),
   };
-  const ownHost = new OwnHost(readKeptHost(lock.dir));
+  const ownHost = new OwnHost(readPersistedHost(lock.dir));
   const listenersDeps = { ...parts, ...late, spread: new ReadSpread(parts), closing, services, limits, audit, tls, status, ownHost };
   const listeners = await openListeners(config, grpcPort, keptPorts, avoidPorts, listenersDeps);
   // The name contains the port. If another node has the port by now, it also has the name.
-  if (made && listeners.advertisement.bound.grpc?.port !== grpcPort)
+  if (isGenerated && listeners.advertisement.bound.grpc?.port !== grpcPort)
     throw new CodedError("conflict", "another process took the port that names this node");
-  keepNodeName(lock.dir, name);
+  persistNodeName(lock.dir, name);
   lock.describe(name, standalone ? "" : listeners.advertisement.current.grpcAddress);
   const found = { dataDir: lock.dir, name, targets, keptPorts, avoidPorts };
   const nodeParts = { ...parts, ...late, ...found, closing, audit, tls, git, listeners, status, views, repositories };
   node = new RunningNode(config, standalone ? startStandalone : startClustered, nodeParts);
-  metrics.gauge("gitaly_ready", "1 while the node is ready, as `/-/ready` says", [], (gauge) => gauge.set(status.trouble === "" ? 1 : 0));
+  metrics.gauge("gitaly_ready", "1 while the node is ready, as `/-/ready` says", [], (gauge) =>
+    gauge.set(status.notReadyReason === "" ? 1 : 0),
+  );
   return node;
 }
 
-/** Places for the parts that a node creates while it already listens. */
+/** Holders for the components that a node creates after it starts listening. */
 function lateParts() {
   return {
-    largeFiles: new Late<LargeFileService>(),
-    httpAccess: new Late<HttpAccess>(),
-    publicObjects: new Late<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
-    warmer: new Late<Warmer>(),
-    probes: new Late<PeerProbes>(),
-    database: new Late<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
+    lfsService: new LateInit<LfsService>(),
+    httpAccess: new LateInit<HttpAccess>(),
+    publicObjects: new LateInit<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
+    warmer: new LateInit<Warmer>(),
+    probes: new LateInit<PeerProbes>(),
+    database: new LateInit<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
   };
 }
 
-/** Drains a node, and the further processes if it is the first of several. Returns what says how far that is. */
+/** Drains a node, and the child processes if it is the first of several. Returns a function that reports the progress. */
 function beginDrain(node: RunningNode | undefined, group: ProcessGroup | undefined): () => DrainProgress {
   if (!node) throw new CodedError("node_unavailable", "the node has not started yet");
   const whole = group ?? node;
@@ -232,7 +234,7 @@ function beginDrain(node: RunningNode | undefined, group: ProcessGroup | undefin
   };
 }
 
-/** What the services answer about the node itself. */
+/** What the services report about the node itself. */
 function nodeFacts(
   fixed: Pick<NodeFacts, "name" | "gitVersion" | "startedAtMs">,
   about: {
@@ -249,7 +251,7 @@ function nodeFacts(
     ...fixed,
     version: packageVersion,
     clusterId: () => presence()?.clusterId ?? "",
-    places: () => presence()?.places ?? { objectStorage: "", database: "" },
+    locations: () => presence()?.places ?? { objectStorage: "", database: "" },
     storages: () => {
       const baseUrl = about.node()?.httpUrl ?? "";
       return about.storageNames.map((name, index) => ({ name, httpUrl: index === 0 ? baseUrl : storageUrl(baseUrl, name) }));
@@ -264,13 +266,13 @@ function nodeFacts(
         ...(about.standalone ? [] : [{ name: "cache", ok: status.cacheTrouble === "", message: status.cacheTrouble }]),
         ...(status.withdrawal === "" ? [] : [{ name: "ring", ok: false, message: `withdrawn: ${status.withdrawal}` }]),
         ...(presence()?.checks ?? []),
-        ...(status.storageTrouble() === "" ? [] : [{ name: "storages", ok: false, message: status.storageTrouble() }]),
+        ...(status.storageError() === "" ? [] : [{ name: "storages", ok: false, message: status.storageError() }]),
       ],
     }),
   };
 }
 
-/** Undefined if nobody wants one. Errors: `bad_config` if its file cannot be written. */
+/** Undefined if auditing is disabled. Errors: `bad_config` if its file cannot be written. */
 function openAuditLog(config: Config, node: string, deps: Omit<Base, "lock" | "group">): FileAuditLog | undefined {
   const { file, log } = config.audit;
   if (file === undefined && !log) return undefined;

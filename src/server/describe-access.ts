@@ -1,13 +1,13 @@
 import { hostPort } from "../base/index.ts";
 import { type Config, isLoopback, type ListenAddress } from "../config/index.ts";
 
-/** Says in words who can do what through one kind of listener. */
+/** Describes who can do what through one kind of listener. */
 interface Access {
   readonly name: string;
   readonly message: string;
 }
 
-/** Says who can use the listeners of a node with this configuration, except the one for plain HTTP. */
+/** Describes who can use the listeners of a node with this configuration, except the one for plain HTTP. */
 export function describeAccess(config: Config): readonly Access[] {
   const { gossip, prometheus, storages, cluster } = config;
   const isEncrypted = cluster.encryptionKeys.length > 0 && cluster.encryption === "required";
@@ -15,35 +15,39 @@ export function describeAccess(config: Config): readonly Access[] {
   return [
     ...describeGrpc(config).map((message) => ({ name: "grpc_access", message })),
     ...describeHttps(config).map((message) => ({ name: "https_access", message })),
-    ...(storages.length === 0 ? [{ name: "gossip_access", message: `gossip on ${visitors(gossip, key)} may join the cluster` }] : []),
-    ...(prometheus ? [{ name: "metrics_access", message: `metrics on ${visitors(prometheus, undefined)} may read them` }] : []),
+    ...(storages.length === 0
+      ? [{ name: "gossip_access", message: `gossip on ${describePrincipals(gossip, key)} may join the cluster` }]
+      : []),
+    ...(prometheus ? [{ name: "metrics_access", message: `metrics on ${describePrincipals(prometheus, undefined)} may read them` }] : []),
   ];
 }
 
-/** The address and who may use it. `condition` is what these people must know or have besides. */
-export function visitors({ host, port }: ListenAddress, condition: string | undefined): string {
-  const [people, link] = isLoopback(host) ? ["every user of this machine", "who"] : ["anyone who reaches the port", "and"];
-  return `${hostPort(host, port)}: ${people}${condition === undefined ? "" : ` ${link} ${condition}`}`;
+/** Formats the address and who may use it. `condition` is the credential that they also need. */
+export function describePrincipals({ host, port }: ListenAddress, condition: string | undefined): string {
+  const [principals, link] = isLoopback(host) ? ["every user of this machine", "who"] : ["anyone who reaches the port", "and"];
+  return `${hostPort(host, port)}: ${principals}${condition === undefined ? "" : ` ${link} ${condition}`}`;
 }
 
 function describeGrpc({ grpc, grpcOverTls, socketPath, tls, auth }: Config): string[] {
   const found: string[] = [];
-  const proof = auth.token !== undefined && !auth.transitioning ? "knows auth.token" : undefined;
+  const credential = auth.token !== undefined && !auth.transitioning ? "knows auth.token" : undefined;
   const rights = "may read, write and remove every repository";
-  if (grpc) found.push(`gRPC on ${visitors(grpc, proof)} ${rights}${isLoopback(grpc.host) ? "" : grpcRisk(auth)}`);
+  if (grpc) found.push(`gRPC on ${describePrincipals(grpc, credential)} ${rights}${isLoopback(grpc.host) ? "" : grpcRisk(auth)}`);
   if (grpcOverTls) {
     const certificate = tls.clientCaPath === undefined ? [] : ["has a certificate from tls.client_ca_path"];
-    const proofs = [...(proof === undefined ? [] : [proof]), ...certificate];
-    const risk = proofs.length === 0 && !isLoopback(grpcOverTls.host) ? grpcRisk(auth) : "";
-    found.push(`gRPC over TLS on ${visitors(grpcOverTls, proofs.join(" and ") || undefined)} ${rights}${risk}`);
+    const credentials = [...(credential === undefined ? [] : [credential]), ...certificate];
+    const risk = credentials.length === 0 && !isLoopback(grpcOverTls.host) ? grpcRisk(auth) : "";
+    found.push(`gRPC over TLS on ${describePrincipals(grpcOverTls, credentials.join(" and ") || undefined)} ${rights}${risk}`);
   }
-  if (socketPath !== undefined) found.push(`gRPC on ${socketPath}: whoever may open the socket${proof ? ` and ${proof}` : ""} ${rights}`);
+  if (socketPath !== undefined)
+    found.push(`gRPC on ${socketPath}: whoever may open the socket${credential ? ` and ${credential}` : ""} ${rights}`);
   return found;
 }
 
 function describeHttps({ https, httpAccess }: Config): string[] {
   if (!https) return [];
-  if (httpAccess.auth === undefined) return [`git over HTTPS on ${visitors(https, undefined)} may read and write every repository`];
+  if (httpAccess.auth === undefined)
+    return [`git over HTTPS on ${describePrincipals(https, undefined)} may read and write every repository`];
   return [`git over HTTPS on ${hostPort(https.host, https.port)} is open to those who may use it over HTTP`];
 }
 

@@ -1,20 +1,20 @@
 import { isIP } from "node:net";
 import { CodedError, systemClock } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import { certificateEnd, loadCertificateFiles, parseCertificates } from "../network/index.ts";
+import { certificateExpiry, loadCertificateFiles, parseCertificates } from "../network/index.ts";
 import { OwnHost } from "./listeners/own-host.ts";
 
 /**
- * Says whom the node's certificate is for and when it ends. Errors: `bad_config` if a file cannot be used, or if the certificate has ended or does not
- * have the host that other nodes and clients are sent to.
+ * Describes the names and expiry of the node's certificate. Errors: `bad_config` if a file cannot be used, or if the certificate has
+ * expired or does not cover the advertised host.
  */
 export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Config): Promise<string> {
   const { cert } = await loadCertificateFiles(tls);
   if (cert === undefined) return "no certificate of its own";
   const [own] = parseCertificates(cert);
   const names = own.subjectAltName?.replaceAll(/(DNS|IP Address):/g, "") ?? "nobody";
-  const { endsMs, soon, text } = certificateEnd(cert, systemClock.now());
-  if (endsMs <= systemClock.now()) throw new CodedError("bad_config", `${tls.certificatePath} ${text}`);
+  const { expiresAtMs, expiresSoon, text } = certificateExpiry(cert, systemClock.now());
+  if (expiresAtMs <= systemClock.now()) throw new CodedError("bad_config", `${tls.certificatePath} ${text}`);
   for (const listener of [grpcOverTls, https]) {
     if (!listener) continue;
     const host = advertiseHost ?? new OwnHost(undefined).hostFor(listener.host, undefined);
@@ -24,5 +24,5 @@ export async function describeTls({ tls, grpcOverTls, https, advertiseHost }: Co
       `${tls.certificatePath} is for ${names}, and clients are sent to ${host}; set advertise_host to a name in the certificate`,
     );
   }
-  return `${tls.certificatePath} is for ${names} and ${text}${soon ? "; it is time for a new one" : ""}`;
+  return `${tls.certificatePath} is for ${names} and ${text}${expiresSoon ? "; it is time for a new one" : ""}`;
 }

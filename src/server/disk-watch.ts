@@ -4,12 +4,12 @@ import { fileURLToPath } from "node:url";
 import { abortable, type Clock, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { Gauge, Logger, Metrics } from "../observability/index.ts";
-import type { DiskRoom } from "../services/index.ts";
+import type { DiskSpace } from "../services/index.ts";
 
 export interface DiskWatchOptions {
   /** The directories whose disks are watched, by their names in metrics. */
   readonly dirs: ReadonlyMap<string, string>;
-  /** The cache's directory. What the cache holds counts as room on its disk. */
+  /** The cache's directory. Cached data counts as free space on its disk. */
   readonly cacheDir: string;
 }
 
@@ -34,28 +34,28 @@ export function disksOf(config: Pick<Config, "cache" | "objectStorage" | "storag
   return { dirs, cacheDir };
 }
 
-/** Measures how much room the node's disks have, in the background: a disk that hangs must not delay the metrics page. */
+/** Measures the free space of the node's disks in the background: a hung disk must not delay a metrics scrape. */
 export class DiskWatch implements AsyncDisposable {
   readonly #options: DiskWatchOptions;
   readonly #deps: DiskWatchDeps;
-  readonly #room: Gauge;
+  readonly #free: Gauge;
   readonly #size: Gauge;
   readonly #stop = sharedAbortController();
-  readonly #unread = new Set<string>();
-  readonly #last = new Map<string, DiskRoom>();
+  readonly #unreadable = new Set<string>();
+  readonly #last = new Map<string, DiskSpace>();
   readonly #loops: readonly Promise<void>[];
 
   constructor(options: DiskWatchOptions, deps: DiskWatchDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#room = deps.metrics.gauge("gitaly_disk_room_bytes", "Free bytes on a disk, including what the cache can evict there", ["disk"]);
+    this.#free = deps.metrics.gauge("gitaly_disk_room_bytes", "Free bytes on a disk, including what the cache can evict there", ["disk"]);
     this.#size = deps.metrics.gauge("gitaly_disk_size_bytes", "Size of a disk", ["disk"]);
-    // A disk that hangs must not hide the others.
+    // One loop per disk, so that a hung disk does not block the others.
     this.#loops = [...options.dirs].map(([disk, dir]) => this.#run(disk, dir, this.#stop.signal));
   }
 
-  /** The disks that could be read the last time. */
-  get disks(): readonly DiskRoom[] {
+  /** The disks whose last measurement succeeded. */
+  get disks(): readonly DiskSpace[] {
     return [...this.#last.values()];
   }
 
@@ -66,26 +66,26 @@ export class DiskWatch implements AsyncDisposable {
 
   async #run(disk: string, dir: string, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await abortable(this.#look(disk, dir), signal).catch(() => {});
+      await abortable(this.#measure(disk, dir), signal).catch(() => {});
       await this.#deps.clock.sleep(intervalMs, signal).catch(() => {});
     }
   }
 
-  async #look(disk: string, dir: string): Promise<void> {
+  async #measure(disk: string, dir: string): Promise<void> {
     const { cacheBytes, logger } = this.#deps;
     try {
       const { bavail, blocks, bsize } = await statfs(dir);
       const [own, cache] = await Promise.all([stat(dir), stat(this.#options.cacheDir).catch(() => undefined)]);
       const roomBytes = bavail * bsize + (own.dev === cache?.dev ? cacheBytes() : 0);
       const sizeBytes = blocks * bsize;
-      this.#room.set(roomBytes, { disk });
+      this.#free.set(roomBytes, { disk });
       this.#size.set(sizeBytes, { disk });
       this.#last.set(disk, { name: disk, roomBytes, sizeBytes });
-      this.#unread.delete(disk);
+      this.#unreadable.delete(disk);
     } catch (error) {
       this.#last.delete(disk);
-      if (!this.#unread.has(disk)) logger.warn("the free space on a disk is unknown", { disk, dir, error });
-      this.#unread.add(disk);
+      if (!this.#unreadable.has(disk)) logger.warn("the free space on a disk is unknown", { disk, dir, error });
+      this.#unreadable.add(disk);
     }
   }
 }

@@ -1,9 +1,9 @@
 import type { FileAuditLog } from "../audit/index.ts";
-import type { Clock, Late, Random } from "../base/index.ts";
+import type { Clock, LateInit, Random } from "../base/index.ts";
 import type { JoinAddress } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import type { Git } from "../git/index.ts";
-import type { LargeFileService } from "../lfs/index.ts";
+import type { LfsService } from "../lfs/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import type { NodeTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
@@ -11,36 +11,36 @@ import type { Repositories } from "../repository/index.ts";
 import type { PeerProbes } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import type { CloseStack } from "./close-stack.ts";
-import type { KeptPorts } from "./data-dir/kept-addresses.ts";
+import type { PersistedPorts } from "./data-dir/kept-addresses.ts";
 import type { Listeners } from "./listeners/listeners.ts";
 import type { MemberViews } from "./membership/member-view.ts";
 import type { NodeStatus } from "./node-status.ts";
 
-/** What a node starts with: its listeners, and places for the parts that it creates once it has found its repositories. */
+/** What a node starts with: its listeners, and holders for the components that it creates once it has found its repositories. */
 export interface NodeParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** Undefined while nobody wants traces. */
+  /** Undefined if tracing is disabled. */
   readonly tracer: Tracer | undefined;
   readonly closing: CloseStack;
   readonly dataDir: string;
   readonly name: string;
   readonly targets: readonly JoinAddress[];
-  readonly keptPorts: KeptPorts | undefined;
+  readonly keptPorts: PersistedPorts | undefined;
   readonly avoidPorts: ReadonlySet<number>;
   readonly tls: NodeTls;
   readonly git: Git;
   readonly listeners: Listeners;
   readonly status: NodeStatus;
   readonly views: MemberViews;
-  /** Undefined if nobody wants one. */
+  /** Undefined if auditing is disabled. */
   readonly audit: FileAuditLog | undefined;
-  readonly repositories: Late<Repositories>;
-  readonly largeFiles: Late<LargeFileService>;
-  readonly publicObjects: Late<PublicObjects>;
-  readonly database: Late<LoadBalancer>;
-  readonly warmer: Late<Warmer>;
-  readonly probes: Late<PeerProbes>;
+  readonly repositories: LateInit<Repositories>;
+  readonly lfsService: LateInit<LfsService>;
+  readonly publicObjects: LateInit<PublicObjects>;
+  readonly database: LateInit<LoadBalancer>;
+  readonly warmer: LateInit<Warmer>;
+  readonly probes: LateInit<PeerProbes>;
 }

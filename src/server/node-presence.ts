@@ -3,7 +3,7 @@ import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapR
 import type { RepositoryCheck } from "../repository/index.ts";
 import type { NodeState } from "./membership/node-meta.ts";
 
-/** What a started node is part of: a cluster, or nothing but itself. */
+/** The part of a started node that differs between clustered and standalone mode. */
 export interface NodePresence {
   /** "" for a node that is not in a cluster. */
   readonly clusterId: string;
@@ -13,27 +13,27 @@ export interface NodePresence {
   readonly gossipPort: number | undefined;
   /** What is wrong with the node's membership, each with its remedy. */
   readonly membershipProblems: readonly string[];
-  /** Where the repositories and the database are, for people. */
+  /** Where the repositories and the database are, for display. */
   readonly places: { readonly objectStorage: string; readonly database: string };
   /** Whether no other live node is known. */
   readonly alone: boolean;
   /** Bytes of repositories on local disk that can be fetched again. */
   readonly cacheBytes: number;
-  /** What the node does to the repositories in the background. */
+  /** The status checks of the node's background work. */
   readonly checks: readonly RepositoryCheck[];
-  /** Work that goes on until the signal of the start aborts. The node cannot go on where one of them rejects. */
+  /** Tasks that run until the start signal aborts. If one rejects, the node cannot continue. */
   readonly background: readonly Promise<unknown>[];
-  /** Where a repository is served, as far as this node knows. */
+  /** The placement of a repository, as far as this node knows. */
   placementOf(relativePath: string): Placement;
   /** What a joining node needs to know. */
   bootstrap(): BootstrapResponse | undefined;
-  /** Resolves when the node has fetched what it needs to take its place among the others. */
+  /** Resolves when the node has prefetched what it needs to enter the ring. */
   whenWarm(signal: AbortSignal): Promise<void>;
   /** Resolves when the others have fetched what they take over from this node, or when `signal` aborts. Never rejects. */
   handOver(signal: AbortSignal): Promise<void>;
-  /** Tells the other nodes this node's state. */
+  /** Announces this node's state to the other nodes. */
   announce(state: NodeState): void;
-  /** Waits until the live peers know that this node drains, or until `signal` aborts. Returns those that do not. Never rejects. */
+  /** Waits until the live peers know that this node is draining, or until `signal` aborts. Returns those that do not. Never rejects. */
   confirmDrain(signal: AbortSignal): Promise<readonly string[]>;
   leave(signal: AbortSignal): Promise<void>;
   /** Stops at once; to the other nodes it looks like a crash. */

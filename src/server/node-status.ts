@@ -1,29 +1,29 @@
 import type { NodeState } from "./membership/node-meta.ts";
 
-/** The next owners fetch this node's repositories; the others hear that it leaves the ring; its last calls end. */
+/** The next owners fetch this node's repositories; the peers learn that it leaves the ring; its last calls finish. */
 export type DrainStep = "hand_over" | "leave_ring" | "finish_calls";
 
 /** What the node is doing. Start, drain and the health checks write it; requests read it. */
 export class NodeStatus {
   state: NodeState = "warming";
-  /** How far a drain is; undefined before one. */
+  /** The current step of a drain; undefined before one. */
   drainStep: DrainStep | undefined;
-  /** Whether calls can be served. A node that only fetches what it will own can serve them before it is ready. */
+  /** Whether calls can be served. A node that is only warming up can serve them before it is ready. */
   serves = false;
   /** What a warming node waits for, in a few words; "" when nothing. */
   waitingFor = "starting";
-  /** Why the cache can take no repositories; "" when it can. */
+  /** Why the cache cannot store repositories; "" when it can. */
   cacheTrouble = "";
   /** Why the node has withdrawn from the ring; "" if it has not. */
   withdrawal = "";
   /** Live members that did not confirm the node's drain in time. */
   unconfirmedPeers: readonly string[] = [];
-  /** Why a node outside of a cluster can serve nothing; "" when it can. */
-  storageTrouble: () => string = () => "";
+  /** Why a standalone node cannot serve anything; "" when it can. */
+  storageError: () => string = () => "";
 
   /** Why the node is not ready, in a few words; "" when it is. */
-  get trouble(): string {
+  get notReadyReason(): string {
     if (this.state === "warming") return this.waitingFor || this.state;
-    return this.state === "ready" ? this.cacheTrouble || this.withdrawal || this.storageTrouble() : this.state;
+    return this.state === "ready" ? this.cacheTrouble || this.withdrawal || this.storageError() : this.state;
   }
 }

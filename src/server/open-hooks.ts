@@ -5,7 +5,7 @@ import { postJson } from "../access/index.ts";
 import { CodedError, errnoOf } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
-import { systemAuthorities } from "../network/index.ts";
+import { systemCas } from "../network/index.ts";
 
 /** Opens the hooks of a node. Errors: `bad_config` if a file that GitLab's settings name cannot be read. */
 export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitlab">, deps: Omit<HooksDeps, "post">): Promise<Hooks> {
@@ -41,14 +41,14 @@ async function isDirectory(path: string): Promise<boolean> {
 export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<GitlabOptions> {
   const { secret, secretFile, caFile, caPath } = config;
   const own = [
-    ...(caFile === undefined ? [] : [await tryTo("gitlab.http-settings.ca_file", caFile, readText)]),
-    ...(caPath === undefined ? [] : await tryTo("gitlab.http-settings.ca_path", caPath, readFilesIn)),
+    ...(caFile === undefined ? [] : [await readConfigured("gitlab.http-settings.ca_file", caFile, readText)]),
+    ...(caPath === undefined ? [] : await readConfigured("gitlab.http-settings.ca_path", caPath, readFilesIn)),
   ];
   return {
     ...config,
-    secret: secret ?? (await tryTo("gitlab.secret_file", secretFile ?? "", readText)),
-    // As in Gitaly, whom the system trusts stays trusted.
-    ca: own.length > 0 ? [systemAuthorities() ?? rootCertificates.join("\n"), ...own].join("\n") : undefined,
+    secret: secret ?? (await readConfigured("gitlab.secret_file", secretFile ?? "", readText)),
+    // As in Gitaly, the system's CAs stay trusted.
+    ca: own.length > 0 ? [systemCas() ?? rootCertificates.join("\n"), ...own].join("\n") : undefined,
   };
 }
 
@@ -63,7 +63,7 @@ async function readFilesIn(dir: string): Promise<readonly string[]> {
   return texts;
 }
 
-async function tryTo<T>(name: string, path: string, read: (path: string) => Promise<T>): Promise<T> {
+async function readConfigured<T>(name: string, path: string, read: (path: string) => Promise<T>): Promise<T> {
   try {
     return await read(path);
   } catch (cause) {

@@ -1,32 +1,32 @@
 import { join } from "node:path";
 import { startDownload } from "../access/index.ts";
-import { type Clock, CodedError, type Late, type RepositoryName } from "../base/index.ts";
+import { type Clock, CodedError, type LateInit, type RepositoryName } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import type { LargeFile } from "../content/index.ts";
-import { GitlabLargeFiles } from "../hooks/index.ts";
-import { LargeFileService, type OpenLargeFile, type OpenShelf } from "../lfs/index.ts";
+import type { LfsObject } from "../content/index.ts";
+import { GitlabLfs } from "../hooks/index.ts";
+import { LfsService, type OpenLfsObject, type OpenLfsStore } from "../lfs/index.ts";
 import type { ServicesDeps } from "../services/index.ts";
 import { disposeAsync } from "./close-stack.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { gitlabOptions } from "./open-hooks.ts";
 
-/** Opens what serves git-lfs, once it is known where the repositories are. */
-export function openLargeFiles(
+/** Opens the LFS service, once the location of the repositories is known. */
+export function openLfsService(
   { lfs }: Config,
-  openShelf: OpenShelf,
+  openLfsStore: OpenLfsStore,
   { clock, random, logger, dataDir, closing }: NodeParts,
-): LargeFileService {
+): LfsService {
   const options = { inboxDir: join(dataDir, "lfs"), maxFileBytes: lfs.maxFileBytes };
-  return closing.use("large files", new LargeFileService(options, { openShelf, clock, random, logger }), disposeAsync);
+  return closing.use("large files", new LfsService(options, { openLfsStore, clock, random, logger }), disposeAsync);
 }
 
-/** Finds the large files for archives: among the repository's own, then at GitLab. Errors: `bad_config`. */
-export async function largeFileFinder(
+/** Finds LFS objects for archives: in the repository's own LFS store, then at GitLab. Errors: `bad_config`. */
+export async function lfsObjectFinder(
   config: Pick<Config, "gitlab">,
-  service: Late<LargeFileService>,
+  service: LateInit<LfsService>,
   clock: Clock,
 ): Promise<ServicesDeps["openLargeFile"]> {
-  const gitlab = config.gitlab && new GitlabLargeFiles(await gitlabOptions(config.gitlab), { get: startDownload, clock });
+  const gitlab = config.gitlab && new GitlabLfs(await gitlabOptions(config.gitlab), { get: startDownload, clock });
   return async ({ glRepository, ...name }, sha256, signal) => {
     const own = await openOwn(service, name, sha256, signal);
     return own || glRepository === "" ? own : await gitlab?.open(glRepository, sha256, signal);
@@ -34,11 +34,11 @@ export async function largeFileFinder(
 }
 
 async function openOwn(
-  service: Late<LargeFileService>,
+  service: LateInit<LfsService>,
   name: RepositoryName,
   sha256: string,
   signal: AbortSignal,
-): Promise<LargeFile | undefined> {
+): Promise<LfsObject | undefined> {
   try {
     const file = await service.value.open(name, sha256, signal);
     return { sizeBytes: file.sizeBytes, content: contentOf(file) };
@@ -48,7 +48,7 @@ async function openOwn(
   }
 }
 
-async function* contentOf({ sizeBytes, read }: OpenLargeFile): AsyncGenerator<Uint8Array> {
+async function* contentOf({ sizeBytes, read }: OpenLfsObject): AsyncGenerator<Uint8Array> {
   if (sizeBytes === 0) return;
   await using stream = await read({ from: 0 });
   yield* stream.body;

@@ -3,7 +3,7 @@ import { GitalyClient } from "../client/index.ts";
 import type { ClientTls } from "../network/index.ts";
 import type { MemberInfo } from "../routing/index.ts";
 
-/** Where a member takes gRPC requests. */
+/** A member's gRPC address. */
 export interface GrpcPeer {
   readonly host: string;
   readonly port: number;
@@ -42,7 +42,7 @@ export function parsePeerAddress(address: string): { host: string; port: number 
   return parts;
 }
 
-/** Whether a member responded and refused this node's token. */
-export function isRefusal(error: unknown): error is CodedError {
+/** Whether a member responded and rejected this node's token. */
+export function isAuthError(error: unknown): error is CodedError {
   return CodedError.is(error, "unauthenticated") || CodedError.is(error, "permission_denied");
 }

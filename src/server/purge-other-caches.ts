@@ -7,8 +7,8 @@ const connectTimeoutMs = 10_000;
 const deadlineMs = 10 * 60_000;
 
 /**
- * Has every other member purge its cache, also those that have failed or left: their disks still exist. Resolves with one line for each that
- * did not.
+ * Requests a cache purge from every other member, even those that have failed or left: their disks still exist. Resolves with one line for
+ * each that did not purge.
  */
 export async function purgeOtherCaches(
   relativePath: string,

@@ -28,8 +28,8 @@ const parts = { clock: systemClock, random: systemRandom, logger: silentLogger, 
 const checkTimeoutMs = 15_000;
 
 /**
- * Checks git, and the storages or the object store and the database's servers and the join addresses, for a node with this configuration, without starting one.
- * Also says who has access to it.
+ * Checks git, and the storages or the object store, the database servers and the join addresses, for a node with this configuration,
+ * without starting one. Also reports who has access to it.
  */
 export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   yield await check("git", () => checkGit(config));
@@ -44,10 +44,10 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   if (config.tls.certificatePath !== undefined) yield await check("tls", () => describeTls(config));
 }
 
-async function check(name: string, look: (signal: AbortSignal) => Promise<string>): Promise<CheckResult> {
+async function check(name: string, run: (signal: AbortSignal) => Promise<string>): Promise<CheckResult> {
   using deadline = startDeadline(systemClock, checkTimeoutMs, neverAborted);
   try {
-    return { name, ok: true, message: await look(deadline.signal) };
+    return { name, ok: true, message: await run(deadline.signal) };
   } catch (error) {
     return { name, ok: false, message: withCauses(error) };
   }
@@ -100,11 +100,11 @@ async function checkDatabase(config: Config, signal: AbortSignal): Promise<strin
     if (role !== wanted) throw new CodedError("failed_precondition", `${name} is a ${role} and configured as the ${wanted}`);
     roles.push(`${name} is the ${role}`);
   }
-  return [...roles, ...(await checkTogether(config))].join(", ");
+  return [...roles, ...(await checkDatabaseTopology(config))].join(", ");
 }
 
 /** Checks the servers as one database. Describes those that discovery found, and those that reject the WAL functions. */
-async function checkTogether({ database: { url, replicas, discovery, balancer } }: Config): Promise<string[]> {
+async function checkDatabaseTopology({ database: { url, replicas, discovery, balancer } }: Config): Promise<string[]> {
   if (url === undefined || (discovery === undefined && replicas.length === 0)) return [];
   let failure: { readonly error: unknown } | undefined;
   const notes: string[] = [];

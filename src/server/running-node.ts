@@ -1,7 +1,7 @@
 import { abortable, CodedError, packageVersion, sharedAbortController, startDeadline } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import type { DrainProgress } from "../services/index.ts";
-import { keepPorts } from "./data-dir/kept-addresses.ts";
+import { persistPorts } from "./data-dir/kept-addresses.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
@@ -9,9 +9,9 @@ import { writeReadyFile } from "./ready-file.ts";
 
 const stopped = () => new CodedError("node_unavailable", "the node is stopping");
 
-/** How long a node that leaves waits until the other members know. */
+/** How long a leaving node waits for the other members to learn of it. */
 const leaveTimeoutMs = 5000;
-/** How often a drain looks whether writes still run. */
+/** How often a drain polls for running writes. */
 const writesPollMs = 20;
 /** A drain waits for its peers' confirmation for a quarter of `graceful_restart_timeout`, within these bounds. */
 const confirmTimeoutMs = { min: 2000, max: 10_000 };
@@ -24,10 +24,10 @@ export class RunningNode implements GitalyServer {
   readonly closed: Promise<void>;
   readonly #config: Config;
   readonly #parts: NodeParts;
-  /** Ends the start and the background work. */
+  /** Aborts the start and the background work. */
   readonly #stop = sharedAbortController();
-  /** Ends the waits of a drain. */
-  readonly #atOnce = sharedAbortController();
+  /** Aborts the waits of a drain. */
+  readonly #forceStop = sharedAbortController();
   readonly #ready: Promise<void>;
   #settleClosed: { resolve: () => void; reject: (error: unknown) => void } = { resolve: () => {}, reject: () => {} };
   #presence: NodePresence | undefined;
@@ -68,7 +68,7 @@ export class RunningNode implements GitalyServer {
     };
   }
 
-  /** What git's URLs on this node begin with. */
+  /** The base URL for git on this node. */
   get httpUrl(): string {
     return this.#parts.listeners.advertisement.current.httpUrl;
   }
@@ -95,7 +95,7 @@ export class RunningNode implements GitalyServer {
     return this.#draining;
   }
 
-  /** How far the drain is. It is done once no call runs any more. */
+  /** The drain is done once no call is running. */
   get drainProgress(): DrainProgress {
     const { status, listeners } = this.#parts;
     const { drainStep: step = "hand_over", unconfirmedPeers } = status;
@@ -130,14 +130,14 @@ export class RunningNode implements GitalyServer {
     presence.announce("ready");
     try {
       const { bound } = listeners.advertisement;
-      keepPorts(dataDir, { grpc: bound.grpc?.port, http: bound.http.port, gossip: presence.gossipPort });
+      persistPorts(dataDir, { grpc: bound.grpc?.port, http: bound.http.port, gossip: presence.gossipPort });
     } catch (error) {
       // A node on a full disk can still serve reads.
       logger.warn("the ports could not be persisted for the next start", { error });
     }
     const { grpc, http, grpcs, https, gossip, clusterId } = this.info;
     const { readyFile, processes } = this.#config;
-    // If there are further processes, the file is written once all of them can serve.
+    // With several processes, the file is written once all of them can serve.
     if (readyFile !== undefined && processes === 1) writeReadyFile(readyFile, this.info);
     logger.info("ready", { grpc, http, grpcs, https, gossip, clusterId, ...presence.places });
   }
@@ -154,27 +154,27 @@ export class RunningNode implements GitalyServer {
     }
     status.drainStep = "hand_over";
     const presence = this.#presence;
-    // Running calls go on during the hand-over, and the rest of the time is theirs.
-    let restMs = gracefulRestartTimeoutMs;
+    // Running calls continue during the hand-over, and get the remaining time.
+    let remainingMs = gracefulRestartTimeoutMs;
     if (wasReady && presence) {
       const startedMs = clock.monotonic();
-      using deadline = startDeadline(clock, gracefulRestartTimeoutMs / 2, this.#atOnce.signal);
+      using deadline = startDeadline(clock, gracefulRestartTimeoutMs / 2, this.#forceStop.signal);
       await presence.handOver(deadline.signal);
       status.drainStep = "leave_ring";
       await this.#leaveRing(presence);
-      restMs = Math.max(0, restMs - (clock.monotonic() - startedMs));
-      if (!presence.alone) await clock.sleep(drainLingerMs, this.#atOnce.signal).catch(() => {});
+      remainingMs = Math.max(0, remainingMs - (clock.monotonic() - startedMs));
+      if (!presence.alone) await clock.sleep(drainLingerMs, this.#forceStop.signal).catch(() => {});
     }
     status.drainStep = "finish_calls";
     {
-      using deadline = startDeadline(clock, restMs, this.#atOnce.signal);
-      if (this.#config.gitlab) await this.#writesEnded(restMs / 2, deadline.signal);
+      using deadline = startDeadline(clock, remainingMs, this.#forceStop.signal);
+      if (this.#config.gitlab) await this.#waitForWrites(remainingMs / 2, deadline.signal);
       await Promise.allSettled([listeners.rpc.close(deadline.signal), listeners.gateway.close(deadline.signal)]);
     }
     if (presence) {
-      using deadline = startDeadline(clock, leaveTimeoutMs, this.#atOnce.signal);
+      using deadline = startDeadline(clock, leaveTimeoutMs, this.#forceStop.signal);
       await presence.leave(deadline.signal);
-      // When gossip is closed it would leave once more, and wait for members that have stopped at the same time.
+      // Otherwise closing gossip would leave a second time, and wait for members that have stopped meanwhile.
       this.#stop.abort(stopped());
       await presence.destroy();
     }
@@ -182,7 +182,7 @@ export class RunningNode implements GitalyServer {
   }
 
   /** Keeps the listeners open until no write runs, because GitLab calls back before it accepts one. Gives up after `timeoutMs`. */
-  async #writesEnded(timeoutMs: number, signal: AbortSignal): Promise<void> {
+  async #waitForWrites(timeoutMs: number, signal: AbortSignal): Promise<void> {
     const { clock, listeners } = this.#parts;
     using deadline = startDeadline(clock, timeoutMs, signal);
     while (listeners.rpc.runningWrites > 0 && !deadline.signal.aborted) await clock.sleep(writesPollMs, deadline.signal).catch(() => {});
@@ -192,7 +192,7 @@ export class RunningNode implements GitalyServer {
     const { clock, status, logger } = this.#parts;
     presence.announce("draining");
     const timeoutMs = Math.min(confirmTimeoutMs.max, Math.max(confirmTimeoutMs.min, this.#config.gracefulRestartTimeoutMs / 4));
-    using deadline = startDeadline(clock, timeoutMs, this.#atOnce.signal);
+    using deadline = startDeadline(clock, timeoutMs, this.#forceStop.signal);
     const peers = await presence.confirmDrain(deadline.signal);
     status.unconfirmedPeers = peers;
     if (peers.length > 0) logger.warn("peers have not confirmed the drain and may still send requests here", { peers });
@@ -201,7 +201,7 @@ export class RunningNode implements GitalyServer {
   async #destroy(): Promise<void> {
     const { listeners } = this.#parts;
     this.#stop.abort(stopped());
-    this.#atOnce.abort(stopped());
+    this.#forceStop.abort(stopped());
     await Promise.allSettled([listeners.rpc.destroy(), listeners.gateway.destroy(), this.#presence?.destroy()]);
     await this.#finish();
   }
@@ -214,7 +214,7 @@ export class RunningNode implements GitalyServer {
 
   async #closeAll(): Promise<void> {
     this.#stop.abort(stopped());
-    // The start begins the background work, so it ends first.
+    // The start launches the background work, so await it first.
     await Promise.allSettled([this.#ready]);
     await Promise.allSettled(this.#presence?.background ?? []);
     await this.#parts.closing.close();

@@ -4,15 +4,15 @@ import type { RepositoryName } from "../base/index.ts";
 import { createRepositoryCache } from "../cache/index.ts";
 import { type Catalog, createCatalog } from "../catalog/index.ts";
 import type { Config } from "../config/index.ts";
-import { poolShelves } from "../lfs/index.ts";
+import { poolLfsStores } from "../lfs/index.ts";
 import { Compactor, ExpirySweep, GarbageSweep, ReadMeter } from "../maintenance/index.ts";
 import {
   AuditedRepositories,
+  ClusteredHousekeeping,
   ClusteredRepositories,
   type ClusteredRepositoriesDeps,
-  ClusteredUpkeep,
   LinkedPacks,
-  type NoticeCluster,
+  type OutboxCluster,
   recordsLostToStore,
   SharedFetches,
 } from "../repository/index.ts";
@@ -21,16 +21,16 @@ import { newestRecordFormat, openPublicObjects, type ProbedRepositoryStorage } f
 import { CloseStack, disposeAsync } from "./close-stack.ts";
 import { ClusteredPresence } from "./clustered-presence.ts";
 import { copyHolders } from "./copy-holders.ts";
-import { keepPeers, readKeptPeers } from "./data-dir/kept-peers.ts";
+import { persistPeers, readPersistedPeers } from "./data-dir/kept-peers.ts";
 import { announceDatabase } from "./database/announce-database.ts";
 import { openDatabase } from "./database/open-database.ts";
-import { placeOfDatabase } from "./database/place-of-database.ts";
+import { locateDatabase } from "./database/place-of-database.ts";
 import { reconcileCatalog } from "./database/reconcile-catalog.ts";
 import { CacheWatch } from "./health/cache-watch.ts";
 import { StoreWatch } from "./health/store-watch.ts";
 import { Withdrawal } from "./health/withdrawal.ts";
 import { meteredReads, openHeatWatch } from "./heat/open-heat-watch.ts";
-import { askOnce } from "./joining/ask-peers.ts";
+import { queryOnce } from "./joining/ask-peers.ts";
 import { type EnteredGossip, enterGossip } from "./joining/enter-gossip.ts";
 import { locateCluster } from "./joining/locate-cluster.ts";
 import { openStorage } from "./joining/open-storage.ts";
@@ -44,10 +44,10 @@ import { writableRecordFormat } from "./membership/shared-record-format.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
 import { openHooks, storedHooksDir } from "./open-hooks.ts";
-import { openLargeFiles } from "./open-large-files.ts";
+import { openLfsService } from "./open-large-files.ts";
 import { purgeOtherCaches } from "./purge-other-caches.ts";
 import { Takeover } from "./takeover/takeover.ts";
-import { tendStore } from "./tend-store.ts";
+import { maintainStore } from "./tend-store.ts";
 
 /**
  * Finds the cluster and opens the parts of a node in it, in this order: object store, storage, cache, gossip, database, catalog, repositories.
@@ -62,37 +62,37 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   };
   const credentials = { token: config.auth.token, tls: node.tls.forCalls };
   const calls = peerCalls({ ...credentials, self: name, cluster: config.cluster }, parts);
-  const place = await locateCluster(config, dataDir, targets, { ...calls, onWaiting }, signal);
+  const location = await locateCluster(config, dataDir, targets, { ...calls, onWaiting }, signal);
 
   // A node that does not know the others yet assumes that they read only the oldest format.
   let recordFormat = () => 1;
   const peers = () => copyHolders(node.views.current, storageName, credentials);
   const lostRecords = (path: string, limited: AbortSignal) => recordsLostToStore(path, peers(), clock, limited);
   const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords };
-  const { store, storage, clusterId } = await openStorage(config, place, storageDeps, signal);
+  const { store, storage, clusterId } = await openStorage(config, location, storageDeps, signal);
 
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
   const cacheOptions = { dir: cacheDir, maxBytes, minFreeBytes };
   const cache = closing.use("cache", await createRepositoryCache(cacheOptions, { ...parts, storage }), disposeAsync);
 
   onWaiting("the other members");
-  const contact = await askOnce(targets, clusterId, calls, signal);
-  if (contact.answer) checkStorageName(storageName, contact.answer);
-  const cacheWatch = new CacheWatch({ ...node, trouble: () => cache.trouble() });
+  const contact = await queryOnce(targets, clusterId, calls, signal);
+  if (contact.response) checkStorageName(storageName, contact.response);
+  const cacheWatch = new CacheWatch({ ...node, probe: () => cache.checkHealth() });
   await cacheWatch.check(signal);
   const storeWatch = new StoreWatch({ clock, probe: async (maxAgeMs, limited) => await store.probe?.(maxAgeMs, limited) });
-  const gossip = await enterGossip({ config, parts: node, place, ...contact, clusterId, calls, credentials, store: storeWatch }, signal);
+  const gossip = await enterGossip({ config, parts: node, location, ...contact, clusterId, calls, credentials, store: storeWatch }, signal);
   const { membership } = gossip;
-  const expected = readKeptPeers(dataDir, clusterId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
+  const expected = readPersistedPeers(dataDir, clusterId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
 
-  const databasePlace = placeOfDatabase(config, dataDir, place, contact.answer);
+  const databaseLocation = locateDatabase(config, dataDir, location, contact.response);
   const servers = closing.use("database", new CloseStack(logger), (stack) => stack.close());
   const catalog = closing.use("catalog", await createCatalog({ startTimeoutMs: 0 }, { ...parts, database: node.database }), disposeAsync);
   const options = { storageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
   const takeover = new Takeover({ ...config, storageName }, { node, cache, catalog, store, membership });
   const linkedPacks = new LinkedPacks();
-  const upkeep = new ClusteredUpkeep({ ...parts, storage, cache, git, linkedPacks });
+  const housekeeping = new ClusteredHousekeeping({ ...parts, storage, cache, git, linkedPacks });
   const fetches = new SharedFetches({ maxDiskBytes: maxAnswerBytes }, { ...parts, cache, git });
   closing.use("kept answers", fetches, (part) => part[Symbol.dispose]());
   const { publicUrl } = config.objectStorage;
@@ -102,7 +102,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const content = { peers, store, storage, cache, git, catalog, catalogConflict, fetches, linkedPacks, publicObjects };
   const hooked = {
     hooks: await openHooks(config, { ...parts, git }),
-    cluster: noticeCluster(node, storageName, catalog),
+    cluster: outboxCluster(node, storageName, catalog),
     storedHooksDir: await storedHooksDir(config, dataDir),
   };
   const purging = {
@@ -111,7 +111,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const meter = new ReadMeter(node);
   const repositories = new ClusteredRepositories(options, {
     ...parts,
-    ...careOf(config, upkeep, takeover, meter),
+    ...maintenanceCallbacks(config, housekeeping, takeover, meter),
     ...content,
     ...hooked,
     ...purging,
@@ -122,22 +122,22 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     { maxRunning: config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4)) },
     {
       ...parts,
-      upkeep,
+      housekeeping,
       rankOf: (path) => rankOf(node, { storageName, relativePath: path }, catalog),
       isBusy: () => git.running >= availableParallelism(),
     },
   );
   closing.use("compaction", compactor, disposeAsync);
-  node.largeFiles.set(openLargeFiles(config, poolShelves({ direct: config.lfs.signedUrls }, { ...parts, storage, store }), node));
+  node.lfsService.set(openLfsService(config, poolLfsStores({ direct: config.lfs.signedUrls }, { ...parts, storage, store }), node));
 
   const sweeps = createSweeps({ gcIntervalMs: config.storage.gcIntervalMs, storageName }, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId, liveNodes: () => liveNodes(node.views.current) };
   const warmCalls = { ...credentials, storageName };
   const background = [
-    openDatabase(databasePlace, { ...parts, closing: servers, database: node.database, settings }, signal),
+    openDatabase(databaseLocation, { ...parts, closing: servers, database: node.database, settings }, signal),
     reconcileCatalog({ node: name, clusterId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
-    announceDatabase(databasePlace, { clock, catalog, membership }, signal),
+    announceDatabase(databaseLocation, { clock, catalog, membership }, signal),
     gossip.loop.run(signal),
     gossip.monitor.run(signal),
     gossip.check.run(signal),
@@ -149,11 +149,11 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     watchLoad(config.cluster, { node, membership, takeover }, signal),
     takeover.run(signal),
     openHeatWatch(config.cluster.heat, { node, catalog, meter, calls: warmCalls }).run(signal),
-    repositories.tellHooks(signal),
-    tendStore({ ...parts, store, storage }, signal),
-    keepPeers(dataDir, clusterId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
+    repositories.runHookOutbox(signal),
+    maintainStore({ ...parts, store, storage }, signal),
+    persistPeers(dataDir, clusterId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
   ];
-  const presence = { node: name, clusterId, storageName, place, database: databasePlace };
+  const presence = { node: name, clusterId, storageName, location, database: databaseLocation };
   return new ClusteredPresence(presence, {
     ...gossip,
     clock,
@@ -167,7 +167,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   });
 }
 
-/** What takes the node out of the ring while it cannot use its cache, reach the store or be reached. */
+/** Creates the watcher that takes the node out of the ring while it cannot use its cache, reach the store or be reached. */
 function createWithdrawal(
   { cluster }: Config,
   node: NodeParts,
@@ -187,25 +187,25 @@ function createWithdrawal(
   );
 }
 
-/** What repositories ask of those who look after them. */
-function careOf(
+/** The callbacks through which repositories reach housekeeping, takeover and the read meter. */
+function maintenanceCallbacks(
   config: Config,
-  upkeep: ClusteredUpkeep,
+  housekeeping: ClusteredHousekeeping,
   takeover: Takeover,
   meter: ReadMeter,
 ): Pick<ClusteredRepositoriesDeps, "onUsed" | "onRead" | "prune" | "optimize"> {
   return {
     ...meteredReads(config.cluster.heat, meter),
     onUsed: (generation) => {
-      upkeep.used(generation);
-      takeover.used(generation.path);
+      housekeeping.used(generation);
+      takeover.recordUse(generation.path);
     },
-    prune: (path, signal, which) => upkeep.prune(path, signal, which),
-    optimize: (path, wish, signal) => upkeep.optimize(path, wish, signal),
+    prune: (path, signal, which) => housekeeping.prune(path, signal, which),
+    optimize: (path, options, signal) => housekeeping.optimize(path, options, signal),
   };
 }
 
-/** What deletes garbage and expired repositories. One node at a time does each part of that. */
+/** Creates the sweeps that delete garbage and expired repositories. Each share of that work runs on one node at a time. */
 function createSweeps(
   { gcIntervalMs, storageName }: { readonly gcIntervalMs: number; readonly storageName: string },
   deps: {
@@ -231,8 +231,8 @@ function createSweeps(
   return [garbage, expiry];
 }
 
-/** What says whose pushes this node tells hooks of. */
-function noticeCluster(node: NodeParts, storageName: string, catalog: Catalog): NoticeCluster {
+/** The view of the cluster that decides which outbox entries this node delivers to hooks. */
+function outboxCluster(node: NodeParts, storageName: string, catalog: Catalog): OutboxCluster {
   return {
     self: node.name,
     nodes: () => livenessOf(node.views.current),
@@ -241,7 +241,7 @@ function noticeCluster(node: NodeParts, storageName: string, catalog: Catalog): 
   };
 }
 
-/** This node's place among the owners of a repository. */
+/** This node's rank among the owners of a repository. */
 function rankOf({ name, views }: NodeParts, repository: RepositoryName, catalog: Catalog): number | undefined {
   const owners = ownersOf(views.current.ring, repository, catalog.placementOf(repository.relativePath));
   const rank = owners.findIndex((owner) => owner.name === name);

@@ -1,16 +1,15 @@
 import { defaultPlacement } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import { plainShelves } from "../lfs/index.ts";
+import { standaloneLfsStores } from "../lfs/index.ts";
 import { AuditedRepositories, StandaloneRepositories } from "../repository/index.ts";
 import { disposeAsync } from "./close-stack.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
 import { openHooks } from "./open-hooks.ts";
-import { openLargeFiles } from "./open-large-files.ts";
+import { openLfsService } from "./open-large-files.ts";
 
 /**
- * Opens the storages of a node that is not part of a cluster. It has no object store, cache, gossip or database. Errors: `bad_config`, the
- * signal's reason.
+ * Opens the storages of a standalone node. It has no object store, cache, gossip or database. Errors: `bad_config`, the signal's reason.
  */
 export async function startStandalone(config: Config, node: NodeParts, signal: AbortSignal): Promise<NodePresence> {
   const { clock, random, logger, closing, git, status } = node;
@@ -19,10 +18,10 @@ export async function startStandalone(config: Config, node: NodeParts, signal: A
   const repositories = new StandaloneRepositories({ storages: config.storages }, { git, clock, random, logger, hooks });
   closing.use("repositories", repositories, disposeAsync);
   await repositories.prepare(signal);
-  status.storageTrouble = () => (repositories.storages.some(({ readable }) => readable) ? "" : "no storage can be read");
+  status.storageError = () => (repositories.storages.some(({ readable }) => readable) ? "" : "no storage can be read");
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
-  const openShelf = plainShelves({ clock, random, locate: (name, toWrite) => repositories.locate(name, toWrite) });
-  node.largeFiles.set(openLargeFiles(config, openShelf, node));
+  const openLfsStore = standaloneLfsStores({ clock, random, locate: (name, toWrite) => repositories.locate(name, toWrite) });
+  node.lfsService.set(openLfsService(config, openLfsStore, node));
   return {
     clusterId: "",
     gossipAddress: "",

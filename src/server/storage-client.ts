@@ -11,7 +11,7 @@ const maxRefs = 1_000_000;
 
 export interface StorageClientOptions {
   readonly tls: () => ClientTls;
-  /** The largest download. */
+  /** Maximum size of a download. */
   readonly maxBytes: number;
 }
 

@@ -2,7 +2,7 @@ import type { Clock, Random } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { type ObjectStore, type ProbedRepositoryStorage, readClusterId } from "../storage/index.ts";
 
-export interface TendStoreDeps {
+export interface MaintainStoreDeps {
   readonly store: ObjectStore;
   readonly storage: ProbedRepositoryStorage;
   readonly clock: Clock;
@@ -14,21 +14,21 @@ const probeEveryMs = 30_000;
 const sweepEveryMs = 24 * 3_600_000;
 
 /**
- * Looks after the object store until `signal` aborts. Proves it again while it takes no writes, so that a node that started with a read-only
- * store needs no restart, and once a day removes what remains of uploads that were cut off. Never rejects.
+ * Maintains the object store until `signal` aborts. Probes it again while it rejects writes, so that a node that started with a read-only
+ * store needs no restart, and once a day removes the remains of interrupted uploads. Never rejects.
  */
-export async function tendStore(deps: TendStoreDeps, signal: AbortSignal): Promise<void> {
+export async function maintainStore(deps: MaintainStoreDeps, signal: AbortSignal): Promise<void> {
   const { store, storage, clock, random, logger } = deps;
   let sweepAtMs = clock.monotonic();
   while (!signal.aborted) {
     try {
       if (storage.health.state !== "proven" && (await storage.probe(signal)).state === "proven")
         logger.info("the object store accepts writes again");
-      // Without a request, the status of an idle node would show an old failure for ever.
-      if (store.trouble) await readClusterId(store, signal).catch(() => {});
+      // Without a request, the status of an idle node would show a stale failure forever.
+      if (store.lastError) await readClusterId(store, signal).catch(() => {});
       if (clock.monotonic() >= sweepAtMs) {
         sweepAtMs += sweepEveryMs;
-        const removed = await store.removeCutOffUploads?.(signal);
+        const removed = await store.removeStaleUploads?.(signal);
         if (removed) logger.info("removed the remains of interrupted uploads", { removed });
       }
     } catch (error) {

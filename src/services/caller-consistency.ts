@@ -11,11 +11,11 @@ const key = "gitaly-consistency";
 const settleMs = 500;
 
 /**
- * The consistency tokens of one call: the caller sends them, sees its own writes through any node, and gets new ones.
- * Only calls that send the key take part.
+ * The read-your-writes tokens of one call: the caller sends them, sees its own writes through any node, and gets new ones. Applies only to
+ * calls that send the key.
  */
 export class CallerConsistency {
-  /** The caller as the catalog's reads take it. */
+  /** The caller, as passed to catalog reads. */
   readonly caller: CatalogCaller;
   readonly #deps: Deps;
   readonly #call: CallContext;
@@ -31,19 +31,18 @@ export class CallerConsistency {
   /** Sets the trailer after the call has changed the repository `name`. */
   async changed(name: RepositoryName): Promise<void> {
     if (this.#token) await settle(this.#deps, name, this.#token, this.#call.signal);
-    this.answer();
+    this.setTrailer();
   }
 
   /** Sets the trailer after a call that changed nothing. */
-  answer(): void {
+  setTrailer(): void {
     // An empty value makes the caller drop its old tokens.
     if (this.#token) this.#call.setTrailer(key, this.#token.token ?? "");
   }
 }
 
 /**
- * Returns the token for a caller over HTTP that sent `given` and has changed the repository `name`. Undefined if this
- * node makes no tokens.
+ * Returns the token for an HTTP caller that sent `given` and has changed the repository `name`. Undefined if this node issues no tokens.
  */
 export async function tokenAfterChange(
   deps: Deps,

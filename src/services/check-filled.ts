@@ -1,7 +1,7 @@
 import { CodedError } from "../base/index.ts";
 
-/** Errors: `invalid_argument` with the text that `problems` has for the first field without a value. */
-export function checkFilled<T extends object, K extends keyof T>(
+/** Checks required fields. Errors: `invalid_argument` with the text in `problems` for the first empty one. */
+export function checkRequired<T extends object, K extends keyof T>(
   message: T,
   problems: Readonly<Record<K, string>>,
 ): asserts message is T & { readonly [P in K]: NonNullable<T[P]> } {

@@ -3,7 +3,7 @@ import type { CallContext } from "../rpc/index.ts";
 
 const key = "gitaly-expires-in";
 
-/** When a repository that the call creates is to be removed, from the call's metadata. Nothing if it names no lifetime. */
+/** The expiry of a repository that the call creates, from the call's metadata. Empty if it sets no lifetime. */
 export function expiryOf(call: CallContext, clock: Clock): { readonly expiresAtMs?: number } {
   const text = call.metadata(key);
   if (text === undefined || text === "") return {};

@@ -1,7 +1,7 @@
 import { CodedError } from "../base/index.ts";
 
-/** Runs a check. If it fails, the message begins with `step`, as Gitaly's does. */
-export function inStep<T>(step: string, check: () => T): T {
+/** Runs a check, and prefixes its error message with `step`, as Gitaly does. */
+export function withErrorPrefix<T>(step: string, check: () => T): T {
   try {
     return check();
   } catch (error) {
@@ -9,8 +9,8 @@ export function inStep<T>(step: string, check: () => T): T {
   }
 }
 
-/** Waits for a new repository. If its name is taken, the message is Gitaly's. */
-export async function creating(what: "repository" | "fork" | "object pool", creation: Promise<unknown>): Promise<void> {
+/** Awaits the creation of a repository. If the name is taken, uses Gitaly's error message. */
+export async function awaitCreation(what: "repository" | "fork" | "object pool", creation: Promise<unknown>): Promise<void> {
   try {
     await creation;
   } catch (cause) {

@@ -4,7 +4,7 @@ import type { Repository__Output } from "../proto/gen/gitaly/Repository.ts";
 import type { ObjectFormat } from "../refs/index.ts";
 import type { CallContext } from "../rpc/index.ts";
 
-/** A repository on the server of another storage, as GitLab names both. */
+/** A repository in another storage, with its server's address as GitLab passes it. */
 export interface RemoteName extends RepositoryName {
   readonly address: string;
   /** "" if the server needs none. */
@@ -47,7 +47,7 @@ export function remoteName(call: Pick<CallContext, "metadata">, { storageName, r
   return { storageName, relativePath: checkRelativePath(relativePath), address, token: typeof token === "string" ? token : "" };
 }
 
-/** The same, but undefined for the storages of this node, which it reads itself. */
+/** Like `remoteName`, but undefined for this node's own storages, which it reads directly. */
 export function foreignName(
   call: Pick<CallContext, "metadata">,
   repository: Named,

@@ -1,6 +1,6 @@
 import type { RefProblem } from "../refs/index.ts";
 
-/** Gitaly's words for what keeps a ref from moving. */
+/** Gitaly's error messages for rejected ref updates. */
 export const refProblemTexts: Readonly<Record<RefProblem, string>> = {
   exists: "reference already exists",
   elsewhere: "reference does not point to expected object",
@@ -13,5 +13,5 @@ export const refProblemTexts: Readonly<Record<RefProblem, string>> = {
   other: "the reference cannot be written",
 };
 
-/** Gitaly says this to every client whose call was cut short by others. */
-export const tryAgain = "The operation could not be completed. Please try again.";
+/** Gitaly's error message for a call that fails because of concurrent ones. */
+export const tryAgainMessage = "The operation could not be completed. Please try again.";

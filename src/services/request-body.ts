@@ -1,9 +1,9 @@
 import { CodedError } from "../base/index.ts";
 
-/** Takes the bytes out of a request message. */
+/** Extracts the payload of a request message. */
 export type BytesOf<T> = (message: T) => Uint8Array;
 
-/** Takes the first message from a stream of requests. Errors: `invalid_argument` if it is missing, or with `problem` if it has bytes. */
+/** Reads the first message of a request stream. Errors: `invalid_argument` if it is missing, or with `problem` if it has a payload. */
 export async function firstMessage<T>(requests: AsyncIterator<T>, bytesOf: BytesOf<T>, problem = "non-empty Data"): Promise<T> {
   const first = await requests.next();
   if (first.done) throw new CodedError("invalid_argument", "no request message");
@@ -11,7 +11,7 @@ export async function firstMessage<T>(requests: AsyncIterator<T>, bytesOf: Bytes
   return first.value;
 }
 
-/** Takes the first message from a stream of requests, and the bytes of all of them. Errors: `invalid_argument` if there is none. */
+/** Returns the first message of a request stream and the payload of all messages. Errors: `invalid_argument` if there is none. */
 export async function openBody<T>(
   requests: AsyncIterable<T>,
   bytesOf: BytesOf<T>,

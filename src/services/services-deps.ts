@@ -1,8 +1,8 @@
 import type { RepositoryTokens } from "../access/index.ts";
 import type { AuditLog } from "../audit/index.ts";
 import type { Sink } from "../backup/index.ts";
-import type { Clock, CodedError, Late, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
-import type { LargeFile } from "../content/index.ts";
+import type { Clock, CodedError, LateInit, MemoryBudget, Placement, RepositoryName } from "../base/index.ts";
+import type { LfsObject } from "../content/index.ts";
 import type { Git, Signer } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
@@ -10,11 +10,11 @@ import type { DialBackRequest__Output } from "../proto/gen/gitaly_gossip/v1/Dial
 import type { DialBackResponse } from "../proto/gen/gitaly_gossip/v1/DialBackResponse.ts";
 import type { ProbeRequest__Output } from "../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse } from "../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
-import type { Conversations, Repositories, SmartHttp } from "../repository/index.ts";
+import type { GitSessions, Repositories, SmartHttp } from "../repository/index.ts";
 import type { MemberView } from "../routing/index.ts";
 import type { RemoteName, RemoteRepository } from "./other-storage.ts";
 
-/** One check of a node's condition. */
+/** One health check of a node. */
 export interface NodeCheck {
   readonly name: string;
   readonly ok: boolean;
@@ -22,16 +22,16 @@ export interface NodeCheck {
   readonly message: string;
 }
 
-/** One of the disks that a node writes to. */
-export interface DiskRoom {
+/** The free space of a disk that the node writes to. */
+export interface DiskSpace {
   /** `data`, `cache`, `store`, or `storage` and the storage's name. */
   readonly name: string;
-  /** Free bytes, and those that the cache can free there. */
+  /** Free bytes, plus those that the cache can evict there. */
   readonly roomBytes: number;
   readonly sizeBytes: number;
 }
 
-/** The facts that a node knows about itself. */
+/** A node's identity and status. */
 export interface NodeFacts {
   readonly name: string;
   /** Version of this software. */
@@ -41,15 +41,15 @@ export interface NodeFacts {
   readonly startedAtMs: number;
   /** Empty until the node knows its cluster. */
   clusterId(): string;
-  /** The locations of the object store and the database, without user info, for people. */
-  places(): { readonly objectStorage: string; readonly database: string };
-  /** The URL at which git finds the repositories of each storage, the default storage first. */
+  /** The locations of the object store and the database, for display, without user info. */
+  locations(): { readonly objectStorage: string; readonly database: string };
+  /** The git HTTP URL of each storage, the default storage first. */
   storages(): readonly { readonly name: string; readonly httpUrl: string }[];
-  /** Bytes of repositories on the local disk. The node can fetch them again. */
+  /** Bytes of cached repositories on the local disk. */
   cacheBytes(): number;
-  /** As they were measured last. */
-  disks(): readonly DiskRoom[];
-  /** How far a drain is. Undefined if the node does not drain. */
+  /** The latest measurements. */
+  disks(): readonly DiskSpace[];
+  /** Undefined unless the node is draining. */
   drainProgress(): DrainProgress | undefined;
   state(): { readonly state: "warming" | "ready" | "draining"; readonly checks: readonly NodeCheck[] };
 }
@@ -77,24 +77,23 @@ interface DatabaseView {
   readonly discoveryStale: boolean;
 }
 
-/** What became of a repository that was fetched ahead of its calls. */
+/** The result of prefetching a repository. */
 interface WarmedRepository {
   readonly relativePath: string;
   readonly fetchedBytes: number;
-  /** Why the node does not have it; else "". */
+  /** Why prefetching failed; otherwise "". */
   readonly problem: string;
 }
 
-/** How far a drain is. */
 export interface DrainProgress {
   readonly step: "hand_over" | "leave_ring" | "finish_calls" | "done";
-  /** Calls and requests that still run. */
+  /** Calls and requests in flight. */
   readonly runningCalls: number;
-  /** Live members that have not confirmed that the node drains. Default: none. */
+  /** Live members that have not acknowledged the drain. Default: none. */
   readonly unconfirmedPeers?: readonly string[];
 }
 
-/** Responds to the requests with which nodes test each other. */
+/** Responds to other nodes' probes. */
 export interface PeerProbes {
   probe(request: ProbeRequest__Output): Omit<ProbeResponse, "node">;
   /** Errors: `invalid_argument`, `limit_exceeded`. */
@@ -106,28 +105,28 @@ export interface ServicesDeps {
   /** What handlers draw on that gather the messages of a stream. Default: no limit. */
   readonly memory?: MemoryBudget | undefined;
   /** Set once the node has found its store. */
-  readonly repositories: Late<Repositories>;
-  /** Opens a file that a repository keeps with git-lfs, by the SHA-256 of its content. Undefined if there is none. */
+  readonly repositories: LateInit<Repositories>;
+  /** Opens a repository's LFS object by its SHA-256. Undefined if there is none. */
   openLargeFile(
     name: RepositoryName & { readonly glRepository: string },
     sha256: string,
     signal: AbortSignal,
-  ): Promise<LargeFile | undefined>;
+  ): Promise<LfsObject | undefined>;
   /** Connects to a repository in another storage. Errors: `invalid_argument`. */
   openStorage(name: RemoteName): RemoteRepository;
   readonly openRemote: Git["openRemote"];
   readonly filterHistory: Git["filterHistory"];
-  /** Where server-side backups are kept, or why the configured place is unusable. Default: none is configured. */
+  /** Where server-side backups are stored, or why the configured location is unusable. Default: none is configured. */
   readonly backupSink?: Sink | CodedError | undefined;
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;
-  /** Git over connections that stay open, such as SSH. */
-  readonly conversations: Conversations;
+  /** Git sessions over stateful connections, such as SSH. */
+  readonly conversations: GitSessions;
   /** Whether git over HTTP needs a password or token. */
   asksForPasswords(): boolean;
-  /** The tokens with which git over HTTP opens single repositories. */
+  /** Repository-scoped tokens for git over HTTP. */
   readonly tokens: RepositoryTokens;
-  /** Default: nobody wants to know who did what. */
+  /** Default: auditing is disabled. */
   readonly audit?: AuditLog | undefined;
   /** Default: the node signs no commits. */
   readonly signer?: Signer | undefined;
@@ -142,10 +141,10 @@ export interface ServicesDeps {
   readonly storageNames: readonly string[];
   /** The cluster's members as this node sees them now. */
   view(): MemberView;
-  /** The same, but its ring lacks the members that this node cannot reach over `protocol`. Requests are routed by it. */
+  /** Like `view`, but its ring omits the members that this node cannot reach over `protocol`. Used for routing. */
   routingView(protocol: "grpc" | "http"): MemberView;
   /** Set once the node gossips. */
-  readonly probes: Late<PeerProbes>;
+  readonly probes: LateInit<PeerProbes>;
   /** Calls `listener` after each change of a view, until disposed. */
   onViewChange(listener: () => void): Disposable;
   /** Where the repository is served, as far as this node knows. */
@@ -154,7 +153,7 @@ export interface ServicesDeps {
   database(): DatabaseView | undefined;
   /** Fetches repositories into this node's cache and yields the results in the same order. Errors: `node_unavailable`. */
   warm(relativePaths: readonly string[], signal: AbortSignal): AsyncIterable<WarmedRepository>;
-  /** Begins to drain the node, if it does not drain yet. Returns what says how far it is. */
+  /** Starts draining the node, unless it is draining already. Returns a function that reports the progress. */
   drain(): () => DrainProgress;
   /** The settings for a joining node; undefined while this node has no store itself. */
   bootstrap(): BootstrapResponse | undefined;

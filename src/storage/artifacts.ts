@@ -8,16 +8,16 @@ import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { Artifact, Pack } from "./generation.ts";
 import { type ArtifactExt, artifactKey, artifactName, parseArtifactName } from "./keys.ts";
 import type { ObjectStore, ObjectStream } from "./object-store.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
 const maxAttempts = 4;
 const retryDelayMs = 100;
-/** An attempt that brings this much does not count as failed. */
+/** An attempt that downloads this much does not count as failed. */
 const minProgressBytes = 1024 * 1024;
 const endedEarly = "ended early";
 /** The reverse index of a pack with fewer objects is not stored. */
 const minObjectsToReverse = 10_000;
-/** A file up to this size is held in memory while it is sent. A larger one is read for its digest, and then once more. */
+/** A file up to this size is buffered for the upload. A larger one is read twice: for its digest, then for the upload. */
 const maxBytesInMemory = 64 * 1024;
 
 export interface ArtifactDeps {
@@ -26,7 +26,7 @@ export interface ArtifactDeps {
   readonly random: Random;
 }
 
-/** What the names of a transaction's uploads begin with. It is fixed when the transaction starts. */
+/** The name prefix of a transaction's uploads. It is fixed when the transaction starts. */
 export interface UploadScope {
   readonly poolId: string;
   readonly repoId: string;
@@ -34,7 +34,7 @@ export interface UploadScope {
   readonly txid: string;
 }
 
-/** Uploads a pack and the files beside it in parallel. Resolves when the store has confirmed all of them. */
+/** Uploads a pack and its auxiliary files in parallel. Resolves when the store has confirmed all of them. */
 export async function uploadPack(store: ObjectStore, scope: UploadScope, pack: LocalPack, signal: AbortSignal): Promise<Pack> {
   const { content } = pack;
   const files: [ArtifactExt, string | Uint8Array][] = [
@@ -45,7 +45,7 @@ export async function uploadPack(store: ObjectStore, scope: UploadScope, pack: L
   const reverse = pack.objectCount >= minObjectsToReverse ? pack.reverseIndexFile : undefined;
   if (reverse !== undefined) files.push(["rev", reverse]);
   if (pack.bitmapFile !== undefined) files.push(["bitmap", pack.bitmapFile]);
-  const artifacts = await together(
+  const artifacts = await allOrAbort(
     files.map(
       ([ext, file]) =>
         (limited: AbortSignal) =>
@@ -145,13 +145,13 @@ interface Sink {
   write(chunk: Uint8Array, offset: number): Promise<void>;
 }
 
-/** What has arrived of an artifact. It survives a connection that breaks. */
+/** Download progress of an artifact. It survives a broken connection. */
 interface Received {
   bytes: number;
   readonly hash: Hash;
 }
 
-/** Repeats attempts, each from where the one before ended. A large artifact may need many, as long as they get on. */
+/** Retries, resuming where the previous attempt ended. Attempts that make progress reset the retry count. */
 async function download(deps: ArtifactDeps, poolId: string, artifact: Artifact, signal: AbortSignal, sink: Sink): Promise<void> {
   let received: Received = { bytes: 0, hash: createHash("sha256") };
   for (let attempt = 1; ; attempt++) {
@@ -167,10 +167,7 @@ async function download(deps: ArtifactDeps, poolId: string, artifact: Artifact, 
   }
 }
 
-/**
- * Resolves with the error if another attempt may succeed. An artifact that cannot be opened is an exception: the store has repeated that
- * request itself.
- */
+/** Resolves with the error if it is retryable. A failure to open the artifact is thrown: the store has already retried that request. */
 async function downloadRest(
   deps: ArtifactDeps,
   poolId: string,
@@ -186,18 +183,19 @@ async function downloadRest(
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
-    const again = CodedError.is(error, "corrupt") || (CodedError.is(error, "store_unavailable") && error.fields["transient"] === true);
-    if (!again) throw error;
+    const isRetryable =
+      CodedError.is(error, "corrupt") || (CodedError.is(error, "store_unavailable") && error.fields["transient"] === true);
+    if (!isRetryable) throw error;
     return error;
   }
 }
 
 async function receive(stream: ObjectStream, artifact: Artifact, sink: Sink, received: Received): Promise<void> {
-  const wrong = (problem: string) => damageError("an artifact does not match its name", { artifact: artifact.name, problem });
-  if (stream.sizeBytes !== artifact.sizeBytes) throw wrong("length");
+  const mismatch = (problem: string) => damageError("an artifact does not match its name", { artifact: artifact.name, problem });
+  if (stream.sizeBytes !== artifact.sizeBytes) throw mismatch("length");
   try {
     for await (const chunk of stream.body) {
-      if (received.bytes + chunk.length > artifact.sizeBytes) throw wrong("too long");
+      if (received.bytes + chunk.length > artifact.sizeBytes) throw mismatch("too long");
       await sink.write(chunk, received.bytes);
       received.hash.update(chunk);
       received.bytes += chunk.length;
@@ -206,8 +204,8 @@ async function receive(stream: ObjectStream, artifact: Artifact, sink: Sink, rec
     // A connection that breaks after the last byte does no harm.
     if (received.bytes < artifact.sizeBytes) throw error;
   }
-  if (received.bytes < artifact.sizeBytes) throw wrong(endedEarly);
-  if (received.hash.digest("hex") !== parseArtifactName(artifact.name)?.sha256) throw wrong("digest");
+  if (received.bytes < artifact.sizeBytes) throw mismatch(endedEarly);
+  if (received.hash.digest("hex") !== parseArtifactName(artifact.name)?.sha256) throw mismatch("digest");
 }
 
 function localFailure(error: unknown): CodedError {

@@ -1,9 +1,9 @@
-import { lifePrefix, type PoolLife } from "./large-files/large-file-keys.ts";
+import { incarnationPrefix, type PoolIncarnation } from "./large-files/large-file-keys.ts";
 
 /**
- * The key of a document that belongs to one life of a repository, such as its custom hooks. It lies beside the life's LFS objects, so the
- * collectors of all versions keep it for as long as those, and delete it with them.
+ * The key of a document that belongs to one incarnation of a repository, such as its custom hooks. It is stored beside the incarnation's
+ * LFS objects, so the collectors of all versions retain and delete it with them.
  */
-export function attachmentKey(life: PoolLife, kind: string): string {
-  return `${lifePrefix(life)}attachments/${kind}`;
+export function attachmentKey(incarnation: PoolIncarnation, kind: string): string {
+  return `${incarnationPrefix(incarnation)}attachments/${kind}`;
 }

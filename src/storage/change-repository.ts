@@ -1,5 +1,5 @@
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
-import { inCommitTime } from "./commit-time.ts";
+import { withCommitTimeout } from "./commit-time.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 import { idByteCount } from "./keys.ts";
@@ -7,12 +7,12 @@ import type { ObjectStore } from "./object-store.ts";
 import { basePastDamage } from "./repair/past-damage.ts";
 import { fillSlot, type RecordEncoder, type SlotOutcome } from "./slot.ts";
 import { type Content, successor, type Transaction } from "./successor.ts";
-import { type Life, obstacleTo } from "./transaction-life.ts";
+import { commitBlocker, type Incarnation } from "./transaction-life.ts";
 
 export interface ChangeOptions {
   /** The name of this node, which its records contain. */
   readonly writer: string;
-  /** Longest time for one change, in milliseconds. */
+  /** Timeout for one change, in milliseconds. */
   readonly commitTimeoutMs: number;
 }
 
@@ -24,17 +24,20 @@ export interface ChangeDeps {
   readonly random: Random;
 }
 
-/** A change of a repository that is no push. */
+/** A change to a repository other than a push. */
 export interface ChangeRequest {
   readonly path: string;
   /** What the record says about the change. */
   readonly kind: string;
   readonly actor?: string;
-  /** The life that the change is for, and the epoch of its uploads. Default: the life of the newest generation, and no uploads. */
-  readonly life?: Life;
+  /**
+   * The incarnation that the change is for, and the epoch of its uploads. Default: the incarnation of the newest generation, and no
+   * uploads.
+   */
+  readonly life?: Incarnation;
   /** Whether the change replaces all content, so that a stand-in for a damaged newest record can be its base. Default false. */
   readonly pastDamage?: boolean;
-  /** Computes the new content, again after each lost race. Undefined if there is nothing to change, or no longer. */
+  /** Computes the new content; called again after each lost race. Undefined if there is nothing (left) to change. */
   readonly change: (base: Generation, signal: AbortSignal) => Partial<Content> | undefined | Promise<Partial<Content> | undefined>;
 }
 
@@ -46,7 +49,7 @@ export async function changeRepository(
   signal: AbortSignal,
 ): Promise<{ readonly generation: Generation; readonly written: boolean }> {
   const limit = { clock: deps.clock, path: request.path, timeoutMs: options.commitTimeoutMs };
-  return await inCommitTime(limit, signal, (limited) => writeChange(request, options, deps, limited));
+  return await withCommitTimeout(limit, signal, (limited) => writeChange(request, options, deps, limited));
 }
 
 async function writeChange(
@@ -63,9 +66,9 @@ async function writeChange(
       throw new CodedError("repository_not_found", "repository not found", { relativePath: path });
     }
     repoId ??= base.repoId;
-    // Only uploads can be too old.
-    const obstacle = obstacleTo(request.life ?? { repoId, gcEpoch: base.gcEpoch }, base);
-    if (obstacle) throw obstacle;
+    // Only a change with uploads can have an outdated epoch.
+    const blocker = commitBlocker(request.life ?? { repoId, gcEpoch: base.gcEpoch }, base);
+    if (blocker) throw blocker;
     const changed = await request.change(base, signal);
     if (!changed) return { generation: base, written: false };
     const record = deps.encode(successor(base, newTransaction({ kind, actor }, options, deps), changed));
@@ -74,7 +77,7 @@ async function writeChange(
   }
 }
 
-/** A transaction with an id of its own. */
+/** A transaction with a new id. */
 export function newTransaction(
   change: Transaction["change"],
   { writer }: Pick<ChangeOptions, "writer">,

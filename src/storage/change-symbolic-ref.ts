@@ -9,7 +9,7 @@ import type { RefTables } from "./ref-tables.ts";
 import { storeRefs } from "./store-refs.ts";
 import type { Content } from "./successor.ts";
 
-/** Lets a symbolic ref lead to `target`; without one, removes it. Errors: those of `planSymbolicRef`. */
+/** Points a symbolic ref at `target`; without a target, removes it. Errors: those of `planSymbolicRef`. */
 export async function changeSymbolicRef(
   path: string,
   { ref, target }: { readonly ref: ByteString; readonly target: ByteString | undefined },
@@ -22,12 +22,12 @@ export async function changeSymbolicRef(
     const plan = planSymbolicRef({ ...base, refs }, ref, target);
     if (!plan) return undefined;
     const { symbolicRefs, head, replaced } = plan;
-    return { symbolicRefs, head, ...(replaced ? await without(replaced, base, refs, options, deps, limited) : {}) };
+    return { symbolicRefs, head, ...(replaced ? await storeRefsWithout(replaced, base, refs, options, deps, limited) : {}) };
   };
   return (await changeRepository({ path, kind: "set symbolic ref", change }, options, deps, signal)).generation;
 }
 
-async function without(
+async function storeRefsWithout(
   { name, oid }: RefEntry,
   base: Generation,
   refs: RefStack,
@@ -36,8 +36,8 @@ async function without(
   signal: AbortSignal,
 ): Promise<Pick<Content, "refTables" | "inlineRefTable">> {
   const scope = { ...base, txid: randomHex(random, idByteCount) };
-  const left = refs.update([{ ref: name, oldOid: oid, newOid: zeroOid(base.objectFormat) }]);
+  const remaining = refs.update([{ ref: name, oldOid: oid, newOid: zeroOid(base.objectFormat) }]);
   const upload = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
-  const { refTables, inlineRefTable } = await storeRefs(base, left, inlineRefTableBytes, upload);
+  const { refTables, inlineRefTable } = await storeRefs(base, remaining, inlineRefTableBytes, upload);
   return { refTables, inlineRefTable };
 }

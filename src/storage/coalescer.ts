@@ -13,8 +13,8 @@ interface Lane<T> {
 }
 
 /**
- * Lets calls for one key share work, but only work that has not started yet. All calls that arrive while work runs share the next run, so
- * every answer rests on work that began after the call. Work is aborted when all its callers have given up.
+ * Coalesces calls for one key, but only into work that has not started yet. All calls that arrive during a run share the next run, so every
+ * result comes from work that began after the call. Work is aborted when all its callers have aborted.
  */
 export class Coalescer<T> {
   readonly #lanes = new Map<string, Lane<T>>();

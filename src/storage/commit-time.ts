@@ -1,10 +1,7 @@
 import { type Clock, CodedError, startDeadline } from "../base/index.ts";
 
-/**
- * Runs the work of a commit, which ends after `timeoutMs`. Then the error says that the store was too slow, since the deadline is not the
- * caller's own.
- */
-export async function inCommitTime<T>(
+/** Runs a commit with a timeout of `timeoutMs`. A timeout is reported as a slow store, since the deadline is not the caller's own. */
+export async function withCommitTimeout<T>(
   { clock, path, timeoutMs }: { readonly clock: Clock; readonly path: string; readonly timeoutMs: number },
   signal: AbortSignal,
   work: (signal: AbortSignal) => Promise<T>,
@@ -14,13 +11,13 @@ export async function inCommitTime<T>(
     return await work(deadline.signal);
   } catch (error) {
     const { reason } = deadline.signal;
-    // If the caller gave up first, its reason is the deadline's too.
-    throw error === reason && reason !== signal.reason ? timeIsUp(path) : error;
+    // If the caller aborted first, the deadline has the caller's reason.
+    throw error === reason && reason !== signal.reason ? commitTimeoutError(path) : error;
   }
 }
 
-/** The error for a change that was given up before anything was written. */
-export function timeIsUp(path: string): CodedError {
+/** The error for a change that timed out before anything was written. */
+export function commitTimeoutError(path: string): CodedError {
   return new CodedError(
     "store_unavailable",
     "the object store timed out; nothing was written",

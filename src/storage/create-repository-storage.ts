@@ -15,7 +15,7 @@ import type { ChangeDeps } from "./change-repository.ts";
 import { changeSymbolicRef } from "./change-symbolic-ref.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
-import type { Collected } from "./collect/collected.ts";
+import type { CollectResult } from "./collect/collected.ts";
 import { MarkerCheck } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import { ifDamaged } from "./damage-error.ts";
@@ -44,14 +44,14 @@ import type {
   PublishRequest,
   PublishResult,
   RepositoryStorage,
-  StorageUpkeep,
+  StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
 import { type RestoreRequest, restoreRepository } from "./restore.ts";
 import type { RecordEncoder } from "./slot.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 
-/** Limits and times of a repository storage. */
+/** Limits and timeouts of a repository storage. */
 export interface RepositoryStorageOptions
   extends PublisherOptions,
     ProbeOptions,
@@ -81,7 +81,7 @@ export const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "wr
 };
 
 export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered">, LostRecordsDeps {
-  /** Belongs to the caller, who disposes it after the storage. */
+  /** Owned by the caller, who disposes it after the storage. */
   readonly store: ObjectStore;
   readonly clock: Clock;
   readonly random: Random;
@@ -95,8 +95,8 @@ export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathe
 }
 
 /** A storage that writes only after a probe has proven its store. Its health is `unproven` until then. */
-export interface ProbedRepositoryStorage extends RepositoryStorage, StorageUpkeep {
-  /** Probes the store once and keeps the result as the storage's health. */
+export interface ProbedRepositoryStorage extends RepositoryStorage, StorageHousekeeping {
+  /** Probes the store once and records the result as the storage's health. */
   probe(signal: AbortSignal): Promise<StoreHealth>;
   setHealth(health: StoreHealth): void;
 }
@@ -138,8 +138,8 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   }
 
   get health(): StoreHealth {
-    const { trouble } = this.#deps.store;
-    return trouble ? { ...this.#health, trouble } : this.#health;
+    const { lastError } = this.#deps.store;
+    return lastError ? { ...this.#health, lastError } : this.#health;
   }
 
   setHealth(health: StoreHealth): void {
@@ -255,7 +255,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     } while (startAfter !== undefined);
   }
 
-  async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<Collected> {
+  async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<CollectResult> {
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
     await this.#markerCheck.finish(linked.signal);
@@ -263,8 +263,8 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     const options = { ...this.#options, purgedPath, ...(atOnce ? { epochMs: 0 } : {}) };
     const run = () => new PoolCollector(poolId, options, deps).run(linked.signal);
     let collected = await run();
-    // Two rises of the epoch shut out every push that could still use what it uploaded.
-    for (let again = 0; atOnce && collected.heldBack > 0 && again < 2; again++) {
+    // Two epoch bumps fence every push that could still commit its uploads.
+    for (let retry = 0; atOnce && collected.heldBack > 0 && retry < 2; retry++) {
       const more = await run();
       collected = { ...more, deleted: collected.deleted + more.deleted, deletedBytes: collected.deletedBytes + more.deletedBytes };
     }
@@ -294,7 +294,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     await this.#publisher[Symbol.asyncDispose]();
   }
 
-  /** Runs a change of one repository. It ends when the storage closes. */
+  /** Runs a change to one repository. It is aborted when the storage closes. */
   async #write<T>(path: string, signal: AbortSignal, change: (signal: AbortSignal) => Promise<T>): Promise<T> {
     checkRelativePath(path);
     this.#checkWritable();

@@ -5,7 +5,7 @@ export function damageError(what: string, fields: Fields, code: "corrupt" | "art
   return new CodedError(code, `${what}; an operator must run gitaly repo fsck --repair on the repository`, fields);
 }
 
-/** A rejection handler that turns a `corrupt` error into `fallback`, for a caller that has another way to go on. */
+/** A rejection handler that turns a `corrupt` error into `fallback`. */
 export function ifDamaged<T>(fallback: T): (error: unknown) => T {
   return (error) => {
     if (!CodedError.is(error, "corrupt")) throw error;

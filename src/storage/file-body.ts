@@ -10,8 +10,8 @@ export interface FileSlice {
 }
 
 /**
- * Runs a request whose body is a part of a file, and closes the file. Calls `onProgress` whenever the connection has taken some more.
- * Aborts the request if the file cannot be read, since the connection would wait for the rest. Errors: `internal`.
+ * Runs a request whose body is a slice of a file, and closes the file. Calls `onProgress` whenever the connection consumes a chunk. Aborts
+ * the request if the file cannot be read, since the connection would wait for the rest. Errors: `internal`.
  */
 export async function withFileBody<T>(
   slice: FileSlice,
@@ -37,12 +37,13 @@ export async function withFileBody<T>(
 
 async function* chunksOf({ file, from, sizeBytes }: FileSlice, onProgress: () => void): AsyncGenerator<Uint8Array> {
   if (sizeBytes === 0) return;
-  let left = sizeBytes;
+  let remaining = sizeBytes;
   const source = createReadStream(file, { start: from, end: from + sizeBytes - 1, highWaterMark: 256 * 1024 });
   for await (const chunk of source as AsyncIterable<Uint8Array>) {
     onProgress();
-    left -= chunk.length;
+    remaining -= chunk.length;
     yield chunk;
   }
-  if (left > 0) throw new CodedError("internal", "the file to store changed its size", { expected: sizeBytes, size: sizeBytes - left });
+  if (remaining > 0)
+    throw new CodedError("internal", "the file to store changed its size", { expected: sizeBytes, size: sizeBytes - remaining });
 }

@@ -4,13 +4,13 @@ import { CodedError, errnoOf, makeDir } from "../base/index.ts";
 
 export async function makeDirs(dir: string): Promise<void> {
   await makeDir(dir, 0o700).catch((error: unknown) => {
-    // The caller takes EEXIST for an occupied key.
+    // The caller would interpret EEXIST as an occupied key.
     if (errnoOf(error) === "EEXIST") throw new CodedError("invalid_argument", "the key lies below another key", {});
     throw error;
   });
 }
 
-/** Makes a directory's entries durable. Returns an id that another directory of the same name, before or after it, does not have. */
+/** Makes a directory's entries durable. Returns an id that distinguishes it from earlier or later directories of the same name. */
 export async function fsyncDir(dir: string): Promise<string> {
   await using handle = await open(dir, "r");
   const [{ ino, birthtimeNs }] = await Promise.all([handle.stat({ bigint: true }), handle.sync()]);

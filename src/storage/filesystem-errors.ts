@@ -5,8 +5,8 @@ export function ignoreMissing(error: unknown): undefined {
   throw error;
 }
 
-/** Maps a file system error to one of the store's. It leaves out local paths, since clients see the error. */
-export function translate(error: unknown, op: string, key?: string): CodedError {
+/** Maps a file system error to a store error. Omits local paths, since clients see the error. */
+export function translateFsError(error: unknown, op: string, key?: string): CodedError {
   if (CodedError.is(error)) return error;
   const errno = errnoOf(error);
   const fields = { op, ...(key === undefined ? {} : { key }), errno };

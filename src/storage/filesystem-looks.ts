@@ -3,32 +3,32 @@ import { LRUCache } from "lru-cache";
 import type { Clock } from "../base/index.ts";
 import { ignoreMissing } from "./filesystem-errors.ts";
 
-/** For this long after a look into a directory, the kernel is expected to have its entries in memory. */
+/** For this long after an access, the kernel is expected to have a directory's entries cached. */
 const warmMs = 30_000;
 
 /**
- * Knows the directories in which a synchronous look need not wait for the disk. Such a look takes two microseconds, and one through Node's threads
- * takes tens.
+ * Tracks the directories in which a synchronous stat will not block on the disk. It takes two microseconds, against tens through Node's
+ * thread pool.
  */
 export class WarmDirectories {
   readonly #clock: Clock;
-  readonly #lookedMs = new LRUCache<string, number>({ max: 10_000 });
+  readonly #accessedMs = new LRUCache<string, number>({ max: 10_000 });
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Whether somebody looked into the directory a short while ago. The caller looks now. */
-  lookInto(directory: string): boolean {
+  /** Records an access. Returns whether the directory was accessed recently. */
+  touch(directory: string): boolean {
     const nowMs = this.#clock.monotonic();
-    const lookedMs = this.#lookedMs.get(directory);
-    this.#lookedMs.set(directory, nowMs);
-    return lookedMs !== undefined && nowMs - lookedMs < warmMs;
+    const accessedMs = this.#accessedMs.get(directory);
+    this.#accessedMs.set(directory, nowMs);
+    return accessedMs !== undefined && nowMs - accessedMs < warmMs;
   }
 }
 
 /** Undefined if nothing is at the path. */
-export function statNow(path: string): Stats | undefined {
+export function statSyncIfExists(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
   } catch (error) {

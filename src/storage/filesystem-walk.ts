@@ -9,7 +9,7 @@ import { continueAfter, isStoreKey } from "./object-store.ts";
 export interface WalkRange {
   readonly prefix: string;
   readonly after: string;
-  /** Yield a directory behind `prefix` as one folded entry. */
+  /** Yield a directory below `prefix` as one entry, like an S3 common prefix. */
   readonly fold: boolean;
   /** A directory is read again after this many entries, so that memory does not grow with the number of repositories. Default 2000. */
   readonly maxHeld?: number;
@@ -21,7 +21,7 @@ export interface WalkItem {
   readonly file: string | undefined;
 }
 
-/** Yields the keys of a filesystem store in byte order. Begins in the directory that the prefix names, however many others lie beside it. */
+/** Yields the keys of a filesystem store in byte order. Starts in the directory that the prefix names, however many siblings it has. */
 export async function* walkStore(root: string, range: WalkRange): AsyncGenerator<WalkItem> {
   const dir = range.prefix.slice(0, range.prefix.lastIndexOf("/") + 1);
   if (dir === "") yield* walk(root, "", range);
@@ -33,15 +33,15 @@ async function* walk(dir: string, keyPrefix: string, range: WalkRange): AsyncGen
   const { entries, next } = await readEntries(dir, keyPrefix, range);
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i] as DirEntry;
-    const rivals: DirEntry[] = [];
-    // The keys of a fanned-out directory may sort between its siblings' names, since they begin alike.
-    while (entry.kind === "fanOut" && entries[i + 1]?.keyPart.startsWith(entry.keyPart)) rivals.push(entries[++i] as DirEntry);
-    if (rivals.length === 0) {
+    const overlapping: DirEntry[] = [];
+    // The keys of a fan-out directory may interleave with siblings that share its prefix.
+    while (entry.kind === "fanOut" && entries[i + 1]?.keyPart.startsWith(entry.keyPart)) overlapping.push(entries[++i] as DirEntry);
+    if (overlapping.length === 0) {
       yield* walkEntry(dir, keyPrefix, entry, range);
       continue;
     }
     const items: WalkItem[] = [];
-    for (const rival of [entry, ...rivals]) for await (const item of walkEntry(dir, keyPrefix, rival, range)) items.push(item);
+    for (const sibling of [entry, ...overlapping]) for await (const item of walkEntry(dir, keyPrefix, sibling, range)) items.push(item);
     yield* items.sort((a, b) => (a.key < b.key ? -1 : 1));
   }
   if (next !== undefined) yield* walk(dir, keyPrefix, { ...range, after: next });
@@ -64,7 +64,7 @@ async function* walkEntry(dir: string, keyPrefix: string, entry: DirEntry, range
 
 interface Entries {
   readonly entries: readonly DirEntry[];
-  /** Where to go on if these are only the first entries of the range. */
+  /** Where to continue if these are only the first entries of the range. */
   readonly next: string | undefined;
 }
 
@@ -77,7 +77,7 @@ async function readEntries(dir: string, keyPrefix: string, range: WalkRange): Pr
     const entry = readDirEntry(dirent.name, dirent.isDirectory(), keyPrefix === "");
     if (!entry || !mayMatch(keyPrefix + entry.keyPart, entry.kind === "object", range)) continue;
     entries.push(entry);
-    // These directories have few entries, whose keys may lie between those of their neighbours.
+    // Fan-out directories have few entries, whose keys may interleave with those of their siblings.
     hasFanOut ||= entry.kind === "fanOut";
     if (hasFanOut || entries.length < 4 * maxHeld) continue;
     entries = entries.sort(byKey).slice(0, maxHeld);
@@ -87,7 +87,7 @@ async function readEntries(dir: string, keyPrefix: string, range: WalkRange): Pr
   }
   if (hasFanOut && next !== undefined) return await readEntries(dir, keyPrefix, { ...range, maxHeld: Number.POSITIVE_INFINITY });
   entries.sort(byKey);
-  // What came since the last cut may lie behind it.
+  // Entries added since the last truncation may sort after it.
   const end = next;
   return { entries: end === undefined ? entries : entries.filter((entry) => keyPrefix + entry.keyPart <= end), next };
 }
@@ -96,7 +96,7 @@ async function* readDirents(dir: string, mayBeMissing: boolean): AsyncGenerator<
   try {
     yield* await opendir(dir, { bufferSize: 8192 });
   } catch (error) {
-    // There is no such directory, or somebody removed it after its parent was read. It may also be an object.
+    // The directory does not exist, was removed after its parent was read, or is an object.
     if (!mayBeMissing || !["ENOENT", "ENOTDIR"].includes(errnoOf(error) ?? "")) throw error;
   }
 }

@@ -5,9 +5,9 @@ import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, errnoOf, neverAborted, type Random, randomHex } from "../base/index.ts";
 import { Coalescer } from "./coalescer.ts";
 import { fsyncDir, makeDirs, makeRoot, syncParents } from "./filesystem-dirs.ts";
-import { ignoreMissing, translate } from "./filesystem-errors.ts";
+import { ignoreMissing, translateFsError } from "./filesystem-errors.ts";
 import { fileOfKey, tempDirName } from "./filesystem-layout.ts";
-import { statNow, WarmDirectories } from "./filesystem-looks.ts";
+import { statSyncIfExists, WarmDirectories } from "./filesystem-looks.ts";
 import { walkStore } from "./filesystem-walk.ts";
 import { clusterIdKey } from "./keys.ts";
 import {
@@ -15,7 +15,7 @@ import {
   type CreateResult,
   checkListRequest,
   checkRange,
-  checkRangeBegins,
+  checkRangeStart,
   checkStoreKey,
   continueAfter,
   type ListedObject,
@@ -30,11 +30,11 @@ export interface FilesystemStoreOptions {
   /** Created if it does not exist. Everything below it belongs to the store and must be on one filesystem. */
   readonly directory: string;
   /**
-   * Whether to begin a new store if the directory holds none. Without it, a directory without a cluster's id is `store_unavailable`: its disk
-   * may not be mounted. Default true.
+   * Whether to initialize a new store if the directory holds none. If false, a directory without a cluster id is `store_unavailable`: its
+   * disk may not be mounted. Default true.
    */
   readonly create?: boolean;
-  /** Temporary files that nobody has written to for this long remain of uploads that were cut off. Default 3,600,000 (1 h). */
+  /** Temporary files that were not written for this long are leftovers of interrupted uploads. Default 3,600,000 (1 h). */
   readonly staleTempMs?: number;
 }
 
@@ -51,13 +51,13 @@ export async function openFilesystemStore(options: FilesystemStoreOptions, deps:
     const made = await makeRoot(join(directory, tempDirName));
     await syncParents(directory, made ?? directory);
     const store = new FilesystemStore({ ...options, directory }, await stat(directory), deps);
-    await store.rememberId();
-    // A read-only disk keeps them.
-    await store.removeCutOffUploads().catch(() => {});
+    await store.loadId();
+    // Fails on a read-only disk.
+    await store.removeStaleUploads().catch(() => {});
     return store;
   } catch (error) {
-    // ENOTDIR means that a file is where the store's directory should be; `translate` would blame a key.
-    const { code, message, fields } = translate(errnoOf(error) === "ENOTDIR" ? undefined : error, "open");
+    // ENOTDIR means that a file is where the store's directory should be; `translateFsError` would blame a key.
+    const { code, message, fields } = translateFsError(errnoOf(error) === "ENOTDIR" ? undefined : error, "open");
     const cause = CodedError.is(error) ? error.cause : error;
     throw new CodedError(code, message, { ...fields, answer: errnoOf(error), setting: "object_storage.url" }, { cause });
   }
@@ -71,13 +71,13 @@ export class FilesystemStore implements ObjectStore {
   readonly description: string;
   readonly #root: string;
   #identity: Stats;
-  /** The id of the cluster that the directory belongs to, as it stands in its file. */
+  /** The cluster id, as stored in the directory's id file. */
   #id: string | undefined;
   readonly #staleTempMs: number;
   readonly #deps: FilesystemStoreDeps;
   /** Directories whose names, up to the root, this process has made durable: path -> what `fsyncDir` returned for it. */
   readonly #durable = new LRUCache<string, string>({ max: 10_000 });
-  /** New repositories have a parent in common, and one fsync makes all names in it durable that were there when it began. */
+  /** New repositories share a parent directory, and one fsync makes durable all entries that existed when it began. */
   readonly #dirSyncs = new Coalescer<string>();
   readonly #warm: WarmDirectories;
 
@@ -99,8 +99,8 @@ export class FilesystemStore implements ObjectStore {
     };
     const file = fileOfKey(this.#root, key);
     try {
-      // Most calls ask whether a repository has a newer generation, and it has none.
-      if (this.#warm.lookInto(dirname(file)) && !statNow(file)) {
+      // Most calls check for a newer generation that does not exist.
+      if (this.#warm.touch(dirname(file)) && !statSyncIfExists(file)) {
         await this.#checkRoot();
         return undefined;
       }
@@ -121,14 +121,14 @@ export class FilesystemStore implements ObjectStore {
     signal.throwIfAborted();
     const { from, to = Number.POSITIVE_INFINITY } = range;
     try {
-      const { handle, sizeBytes } = await openFile(fileOfKey(this.#root, key), (size) => checkRangeBegins(key, range, size));
+      const { handle, sizeBytes } = await openFile(fileOfKey(this.#root, key), (size) => checkRangeStart(key, range, size));
       const body = handle.createReadStream({ start: from, end: to - 1, autoClose: true, highWaterMark: 256 * 1024, signal });
       // The reader gets errors through the iteration. Without a listener, aborting an unread stream would end the process.
       body.on("error", () => {});
       const closed = new Promise<void>((done) => void body.once("close", done));
       return {
         sizeBytes,
-        body: translated(body, signal),
+        body: withTranslatedErrors(body, signal),
         [Symbol.asyncDispose]: async () => {
           body.destroy();
           await closed;
@@ -142,31 +142,31 @@ export class FilesystemStore implements ObjectStore {
   /** Returns undefined for the error of a file that does not exist, if the store itself is there. Throws all others. */
   async #absentOr(error: unknown, key: string, signal: AbortSignal): Promise<undefined> {
     signal.throwIfAborted();
-    if (errnoOf(error) !== "ENOENT" && errnoOf(error) !== "ENOTDIR") throw translate(error, "get", key);
+    if (errnoOf(error) !== "ENOENT" && errnoOf(error) !== "ENOTDIR") throw translateFsError(error, "get", key);
     await this.#checkRoot();
   }
 
   async put(key: string, body: PutBody, signal: AbortSignal): Promise<void> {
     checkStoreKey(key);
-    await this.#place(key, body, signal, async (temp, file) => await rename(temp, file));
+    await this.#writeAtomically(key, body, signal, async (temp, file) => await rename(temp, file));
   }
 
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
     checkStoreKey(key);
     let linked = false;
     try {
-      await this.#place(key, body, signal, async (temp, file) => {
+      await this.#writeAtomically(key, body, signal, async (temp, file) => {
         await link(temp, file);
         linked = true;
         await unlink(temp);
       });
-      if (key === clusterIdKey) await this.rememberId();
+      if (key === clusterIdKey) await this.loadId();
       return { outcome: "created" };
     } catch (error) {
       if (CodedError.is(error) && error.fields["errno"] === "EEXIST") {
         // The caller builds on the object that is there, so it must survive a crash, whoever wrote it.
         await this.#makeDurable(dirname(fileOfKey(this.#root, key))).catch((failure: unknown) => {
-          throw translate(failure, "create", key);
+          throw translateFsError(failure, "create", key);
         });
         return { outcome: "occupied" };
       }
@@ -194,7 +194,7 @@ export class FilesystemStore implements ObjectStore {
       }
     } catch (error) {
       if (signal.aborted) throw signal.reason;
-      throw translate(error, "list", prefix);
+      throw translateFsError(error, "list", prefix);
     }
     await this.#checkRoot();
     return { objects, prefixes, next: undefined };
@@ -209,17 +209,17 @@ export class FilesystemStore implements ObjectStore {
       for (dir = dirname(dir); dir !== this.#root; dir = dirname(dir)) await rmdir(dir);
     } catch (error) {
       const errno = errnoOf(error) ?? "";
-      if (!["ENOTEMPTY", "EEXIST", "ENOENT", "ENOTDIR"].includes(errno)) throw translate(error, "delete", key);
+      if (!["ENOTEMPTY", "EEXIST", "ENOENT", "ENOTDIR"].includes(errno)) throw translateFsError(error, "delete", key);
     }
     await this.#checkRoot();
   }
 
-  /** Reads the id by which the store is recognised when its disk was mounted anew. */
-  async rememberId(): Promise<void> {
+  /** Loads the id that identifies the store after its disk was remounted. */
+  async loadId(): Promise<void> {
     this.#id = await readId(this.#root);
   }
 
-  async removeCutOffUploads(): Promise<number> {
+  async removeStaleUploads(): Promise<number> {
     const dir = join(this.#root, tempDirName);
     const olderThanMs = this.#deps.clock.now() - this.#staleTempMs;
     let removed = 0;
@@ -237,7 +237,12 @@ export class FilesystemStore implements ObjectStore {
   }
 
   /** Writes a temporary file and moves it into place. Both are durable when it resolves. */
-  async #place(key: string, body: PutBody, signal: AbortSignal, move: (temp: string, file: string) => Promise<void>): Promise<void> {
+  async #writeAtomically(
+    key: string,
+    body: PutBody,
+    signal: AbortSignal,
+    move: (temp: string, file: string) => Promise<void>,
+  ): Promise<void> {
     signal.throwIfAborted();
     const file = fileOfKey(this.#root, key);
     const temp = join(this.#root, tempDirName, `${process.pid}.${randomHex(this.#deps.random, 12)}`);
@@ -262,7 +267,7 @@ export class FilesystemStore implements ObjectStore {
     } catch (error) {
       await unlink(temp).catch(() => {});
       if (error === signal.reason) throw error;
-      throw translate(error, "put", key);
+      throw translateFsError(error, "put", key);
     }
   }
 
@@ -287,8 +292,8 @@ export class FilesystemStore implements ObjectStore {
   }
 
   /**
-   * Throws if the store's directory is missing or another one, for example because its disk is not mounted: that is no empty store. A disk
-   * that is mounted again may look like another one, but has the cluster's id.
+   * Throws if the store's directory is missing or was replaced, for example because its disk is not mounted: that must not look like an
+   * empty store. A remounted disk may have another identity, but has the same cluster id.
    */
   async #checkRoot(): Promise<void> {
     const found = await this.#statRoot().catch(() => undefined);
@@ -306,7 +311,7 @@ export class FilesystemStore implements ObjectStore {
   }
 
   async #statRoot(): Promise<Stats | undefined> {
-    return this.#warm.lookInto(dirname(this.#root)) ? statNow(this.#root) : await stat(this.#root);
+    return this.#warm.touch(dirname(this.#root)) ? statSyncIfExists(this.#root) : await stat(this.#root);
   }
 }
 
@@ -346,11 +351,11 @@ async function writeTemp(temp: string, body: PutBody): Promise<void> {
   if (size !== body.sizeBytes) throw new CodedError("internal", "the file to store changed its size", { expected: body.sizeBytes, size });
 }
 
-async function* translated(body: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* withTranslatedErrors(body: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
     yield* body;
   } catch (error) {
     if (signal.aborted) throw signal.reason;
-    throw translate(error, "get");
+    throw translateFsError(error, "get");
   }
 }

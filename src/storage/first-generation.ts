@@ -2,22 +2,22 @@ import { defaultHead, noSymbolicRefs, type ObjectFormat } from "../refs/index.ts
 import type { GenerationDraft } from "./generation-codec.ts";
 import type { Transaction } from "./successor.ts";
 
-/** The life of a repository that begins with a generation. */
-export interface NewLife {
+/** The incarnation of a repository that a generation starts. */
+export interface NewIncarnation {
   readonly path: string;
   readonly n: number;
-  /** The digest of the record in the slot before, of an earlier life; "" if there is none. */
+  /** The digest of the record in the previous slot, which belongs to an earlier incarnation; "" if there is none. */
   readonly parentDigest: string;
   readonly repoId: string;
   readonly poolId: string;
   readonly objectFormat: ObjectFormat;
 }
 
-/** The first generation of a life, without refs and packs. */
-export function firstGeneration(life: NewLife, transaction: Transaction): GenerationDraft {
+/** The first generation of an incarnation, without refs and packs. */
+export function firstGeneration(incarnation: NewIncarnation, transaction: Transaction): GenerationDraft {
   return {
     format: 1,
-    ...life,
+    ...incarnation,
     ...transaction,
     state: "live",
     createdAtMs: transaction.writtenAtMs,

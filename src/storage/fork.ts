@@ -1,18 +1,18 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from "../refs/index.ts";
 import { type UploadScope, uploadBytes, uploadPack } from "./artifacts.ts";
-import { beginLife } from "./begin-life.ts";
+import { beginIncarnation } from "./begin-life.ts";
 import type { ChangeDeps, ChangeOptions } from "./change-repository.ts";
 import { damageError } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import { artifactsOf } from "./generation-artifacts.ts";
 import { generationLimits } from "./generation-codec.ts";
 import { artifactKey } from "./keys.ts";
-import { LargeFiles } from "./large-files/large-files.ts";
-import { lackingObjects } from "./repair/check-artifact.ts";
+import { LfsObjects } from "./large-files/large-files.ts";
+import { firstMissingArtifact } from "./repair/check-artifact.ts";
 import { storeRefs } from "./store-refs.ts";
 import { type Content, needsUpgrade } from "./successor.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
 export interface ForkRequest {
   readonly path: string;
@@ -26,7 +26,7 @@ export interface ForkRequest {
   readonly refs?: PackedRefTable;
   /** Default: those of the source. */
   readonly symbolicRefs?: SymbolicRefs;
-  /** Packs with the fork's objects. Default: the fork names the packs of the source, which costs the same whatever their size. */
+  /** Packs with the fork's objects. Default: the fork references the source's packs, at a cost independent of their size. */
   readonly packs?: readonly LocalPack[];
 }
 
@@ -35,8 +35,8 @@ export interface ForkOptions extends ChangeOptions {
 }
 
 /**
- * Creates a repository in the pool of another one, which may share its artifacts from then on. Errors: `repository_exists`; `conflict` if the
- * source has replaced artifacts meanwhile that the fork was to share: read it and try again.
+ * Creates a repository in the pool of another one, whose artifacts it may then share. Errors: `repository_exists`; `conflict` if the source
+ * has meanwhile replaced artifacts that the fork was to share: reread it and retry.
  */
 export async function forkRepository(
   request: ForkRequest,
@@ -47,7 +47,7 @@ export async function forkRepository(
   const { path, source, actor = "", expiresAtMs = 0 } = request;
   const { poolId, objectFormat, headChosen } = source;
   const { head = source.head, symbolicRefs = source.symbolicRefs } = request;
-  // A field that this version does not know may name something that the fork needs.
+  // An unknown field may reference something that the fork needs.
   if (source.later) throw needsUpgrade(source);
   const ancestors = [source.repoId, ...source.ancestors];
   if (ancestors.length > generationLimits.ancestors) {
@@ -57,11 +57,11 @@ export async function forkRepository(
     });
   }
   const content = async (scope: UploadScope, limited: AbortSignal) => {
-    // Read after the marker was written: a collector either knows the marker, or looked at the source before it dropped any of this.
+    // Read after the marker was written: a collector either sees the marker, or read the source before it dropped any of this.
     const newest = await deps.reader.newest(source.path, limited);
     checkSource(request, newest);
     if (!request.packs) await checkStored(request, deps, limited);
-    await new LargeFiles(deps).inherit(source, scope.repoId, limited);
+    await new LfsObjects(deps).inherit(source, scope.repoId, limited);
     return {
       head,
       headChosen: headChosen || head !== source.head,
@@ -71,7 +71,7 @@ export async function forkRepository(
       ...(await ownContent(request, scope, options, deps, limited)),
     };
   };
-  return await beginLife({ path, kind: "fork", actor, objectFormat, poolId, content }, options, deps, signal);
+  return await beginIncarnation({ path, kind: "fork", actor, objectFormat, poolId, content }, options, deps, signal);
 }
 
 function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | undefined): void {
@@ -85,7 +85,7 @@ function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | 
     refTables: refs ? [] : source.refTables,
     commitGraph: packs ? undefined : source.commitGraph,
   });
-  // Packs of its own that were made before a prune may hold what a purge has erased since.
+  // The fork's own packs, if built before a prune, may hold what a purge has erased since.
   if (newest.pruneEpoch !== source.pruneEpoch || shared.some(({ name }) => !present.has(name))) {
     throw new CodedError("conflict", "the repository changed while it was forked; try again", fields, { retryAfterMs: 100 });
   }
@@ -94,11 +94,11 @@ function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | 
 /** The caller has seen the packs only in its cache. */
 async function checkStored(request: ForkRequest, { store, reader }: ChangeDeps, signal: AbortSignal): Promise<void> {
   const { source } = request;
-  const lacking = await lackingObjects(store, source, signal);
-  if (!lacking) return;
+  const missing = await firstMissingArtifact(store, source, signal);
+  if (!missing) return;
   // The source may have dropped the file meanwhile.
   checkSource(request, await reader.newest(source.path, signal));
-  const fields = { relativePath: source.path, key: artifactKey(source.poolId, lacking.name) };
+  const fields = { relativePath: source.path, key: artifactKey(source.poolId, missing.name) };
   throw damageError("the store lost or truncated a file of the repository to fork", fields);
 }
 
@@ -114,5 +114,5 @@ async function ownContent(
   const { refTables, inlineRefTable } = stored ?? source;
   if (!packs) return { refTables, inlineRefTable, packs: source.packs, commitGraph: source.commitGraph };
   const uploads = packs.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  return { refTables, inlineRefTable, packs: await together(uploads, signal) };
+  return { refTables, inlineRefTable, packs: await allOrAbort(uploads, signal) };
 }

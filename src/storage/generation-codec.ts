@@ -7,20 +7,20 @@ import type {
 } from "../proto/gen/gitaly_gossip/v1/Generation.ts";
 import type { Pack__Output } from "../proto/gen/gitaly_gossip/v1/Pack.ts";
 import { messageCodec } from "../proto/index.ts";
-import { defaultHead, isRefName, maxSymbolicRefs, mayLeadTo, noSymbolicRefs, type SymbolicRefs } from "../refs/index.ts";
+import { defaultHead, isRefName, maxSymbolicRefs, mayPointAt, noSymbolicRefs, type SymbolicRefs } from "../refs/index.ts";
 import { damageError } from "./damage-error.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
-import type { Artifact, Generation, LaterFields, Pack } from "./generation.ts";
+import type { Artifact, Generation, Pack, UnknownFields } from "./generation.ts";
 import { type ArtifactExt, idByteCount, isId, parseArtifactName } from "./keys.ts";
-import { findLaterFields } from "./later-fields.ts";
+import { findUnknownFields } from "./later-fields.ts";
 import { verifyChecksum, withChecksum } from "./record-checksum.ts";
 
 const codec = messageCodec<Message, Generation__Output>("gitaly_gossip.v1.Generation");
 
 /**
- * The newest format of records that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may
- * hold further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
- * demands that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
+ * The newest record format that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may hold
+ * further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
+ * requires that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
  */
 export const newestRecordFormat = 5;
 /** The first format with a checksum. */
@@ -65,7 +65,7 @@ export function encodeGeneration(
     throw new CodedError("limit_exceeded", "the repository has too many symbolic refs", { limit: maxSymbolicRefs });
   }
   const extension: Message = {
-    // Says only what a reader would not assume anyway.
+    // Encoded only if it differs from what a reader would infer.
     ...(headChosen === impliesChosen(draft.head) ? {} : { headChosen }),
     ...(writableFormat >= 3 ? { change: { txid: draft.txid, ...change, ...(lastDrop === undefined ? {} : { lastDrop }) } } : {}),
     ...(expiresAtMs > 0 ? { expiresAtMs } : {}),
@@ -73,11 +73,11 @@ export function encodeGeneration(
     ...(ancestors.length > 0 ? { ancestors: ancestors.map((id) => Buffer.from(id, "hex")) } : {}),
     ...(symbolicRefs.size > 0 ? { symbolicRefs: Array.from(symbolicRefs, symbolicRefMessage) } : {}),
   };
-  // After a record of some format, every reader of the repository knows that format.
+  // Once a repository has a record of some format, all its readers support that format.
   const readableFormat = Math.max(draft.format, writableFormat);
   const extensible = readableFormat >= 2;
   const neededFormat = symbolicRefs.size > 0 ? symbolicRefsFormat : expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
-  if (neededFormat > readableFormat) throw formatRefused(draft.path, neededFormat, pinnedFormat);
+  if (neededFormat > readableFormat) throw unsupportedFormatError(draft.path, neededFormat, pinnedFormat);
   const extended = extensible && Object.keys(extension).length > 0;
   const hasChecksum = readableFormat >= checksumFormat;
   const encoded = codec.encode({
@@ -104,13 +104,13 @@ export function encodeGeneration(
   try {
     return { bytes, generation: decodeGeneration(bytes, { n: draft.n, path: draft.path }) };
   } catch (cause) {
-    // A slot is never emptied, so a record that no reader accepts would make its repository unusable for ever.
+    // A slot is never emptied, so a record that no reader accepts would make its repository permanently unusable.
     const problem = CodedError.is(cause) ? cause.fields["problem"] : undefined;
     throw new CodedError("internal", "a generation record that no one could read was not written", { problem }, { cause });
   }
 }
 
-function formatRefused(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
+function unsupportedFormatError(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
   const message =
     neededFormat > pinnedFormat
       ? `this needs record format ${neededFormat}, but storage.max_record_format is ${pinnedFormat}; raise or remove the key once you no longer need to roll back`
@@ -119,8 +119,9 @@ function formatRefused(relativePath: string, neededFormat: number, pinnedFormat:
 }
 
 /**
- * Reads a record and checks every field of it. `expected.path` is left out only by a caller that compares the path with the key itself.
- * `newestFormat` is what this reader knows. Errors: `corrupt`; `failed_precondition` for a record that only later versions can read.
+ * Decodes a record and validates every field. `expected.path` is omitted only by a caller that compares the path with the key itself.
+ * `newestFormat` is the newest that this reader supports. Errors: `corrupt`; `failed_precondition` for a record that only newer versions
+ * can read.
  */
 export function decodeGeneration(
   bytes: Uint8Array,
@@ -131,15 +132,15 @@ export function decodeGeneration(
   const checksum = verifyChecksum(bytes);
   ensure(checksum !== "invalid", "checksum does not match");
   let message: Generation__Output;
-  let later: LaterFields | undefined;
+  let later: UnknownFields | undefined;
   try {
     message = codec.decode(bytes);
-    later = findLaterFields(bytes);
+    later = findUnknownFields(bytes);
   } catch {
     throw corrupt("record is not a protobuf message");
   }
   const { format } = message;
-  // Before the format is believed: damage must look like neither an older nor a newer version's record.
+  // Checked before the format is trusted: damage must look like neither an older nor a newer version's record.
   ensure(format < checksumFormat || checksum === "valid", "checksum is missing");
   if (format > newestFormat) {
     throw new CodedError("failed_precondition", "a newer version wrote this repository's newest record; upgrade this node", {
@@ -198,7 +199,7 @@ export function decodeGeneration(
 }
 
 /** The lowest format that allows all fields of a record. */
-function lowestFormat(message: Generation__Output, later: LaterFields | undefined): number {
+function lowestFormat(message: Generation__Output, later: UnknownFields | undefined): number {
   if (message.checksum.length > 0) return checksumFormat;
   if (message.symbolicRefs.length > 0) return symbolicRefsFormat;
   const extended = later || message.headChosen !== undefined || message.change || message.commitGraph || message.ancestors.length > 0;
@@ -225,7 +226,7 @@ function extension(
   };
 }
 
-/** Whether HEAD counts as chosen in a record that does not say so: a repository starts with `main` unless somebody names another branch. */
+/** The default of `headChosen` for a record that omits it: a repository starts with `main` unless another branch was specified. */
 function impliesChosen(head: ByteString): boolean {
   return head !== defaultHead;
 }
@@ -240,7 +241,7 @@ function symbolicRefs(messages: readonly _gitaly_gossip_v1_Generation_SymbolicRe
   const refs = new Map(messages.map(({ name, target }) => [name.toString("latin1"), target.toString("latin1")]));
   const names = [...refs.keys()];
   const isSorted = names.length === messages.length && names.every((name, at) => at === 0 || (names[at - 1] as ByteString) < name);
-  ensure(isSorted && [...refs].every(([name, target]) => mayLeadTo(name, target) && !refs.has(target)), "symbolic refs are malformed");
+  ensure(isSorted && [...refs].every(([name, target]) => mayPointAt(name, target) && !refs.has(target)), "symbolic refs are malformed");
   return refs;
 }
 

@@ -11,9 +11,9 @@ import type { ObjectStore } from "./object-store.ts";
 const maxSteps = 8;
 
 export interface GenerationReaderOptions {
-  /** How many repositories' newest known generations are kept in memory. Default 10,000. */
+  /** Maximum number of repositories whose newest known generation is cached in memory. Default 10,000. */
   readonly knownGenerations: number;
-  /** Memory for them, in bytes. Default 268,435,456. */
+  /** Memory limit for them, in bytes. Default 268,435,456. */
   readonly knownGenerationsBytes: number;
   /**
    * The newest record format that this node reads and writes; a lower one makes it behave like an older version. Default:
@@ -25,13 +25,13 @@ export interface GenerationReaderOptions {
 export interface GenerationReaderDeps {
   readonly store: ObjectStore;
   readonly clock: Clock;
-  /** Questions for the newest generation wait for this, so that many share an answer. Default: none waits. */
+  /** Lookups of the newest generation wait for this, so that many are coalesced into one request. Default: no wait. */
   readonly gathered?: (() => Promise<void>) | undefined;
 }
 
 /**
- * Finds the newest generation of a repository. Slots are contiguous and never vacated, so a known generation `n` is current exactly when
- * slot `n + 1` is absent, which costs one small request. The known generation of a repository goes back only by `forget`.
+ * Finds the newest generation of a repository. Slots are contiguous and never emptied, so a known generation `n` is current exactly when
+ * slot `n + 1` is absent, which costs one small request. Only `forget` moves a known generation backwards.
  */
 export class GenerationReader {
   readonly #store: ObjectStore;
@@ -67,7 +67,7 @@ export class GenerationReader {
     return confirmedMs === undefined ? undefined : this.#clock.monotonic() - confirmedMs;
   }
 
-  /** Remembers a generation that is in the store, if it is newer than the known one. */
+  /** Caches a stored generation, if it is newer than the known one. */
   adopt(generation: Generation): void {
     const known = this.#known.get(generation.path);
     if (known && known.n >= generation.n) return;
@@ -107,7 +107,7 @@ export class GenerationReader {
 
   /** The newest generation of a repository, by its encoded path. Errors: also `corrupt` if the store has lost the one that this node knows. */
   async newestOfEncoded(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
-    const found = await this.#listed(encodedPath, signal);
+    const found = await this.#newestListed(encodedPath, signal);
     const path = found?.path ?? decodeRepositoryPath(encodedPath);
     const known = path === undefined ? undefined : this.#known.get(path);
     if (!known || (found && found.n > known.n)) {
@@ -120,7 +120,7 @@ export class GenerationReader {
     return found;
   }
 
-  async #listed(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
+  async #newestListed(encodedPath: string, signal: AbortSignal): Promise<Generation | undefined> {
     const n = await this.newestNumber(encodedPath, signal);
     if (n === undefined) return undefined;
     const key = slotKey(encodedPath, n);

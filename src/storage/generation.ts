@@ -8,7 +8,7 @@ export interface Artifact {
   readonly sizeBytes: number;
 }
 
-/** A packfile with the files that git needs beside it. */
+/** A packfile with its auxiliary files. */
 export interface Pack {
   readonly pack: Artifact;
   readonly index: Artifact;
@@ -17,28 +17,28 @@ export interface Pack {
   readonly objectCount: number;
 }
 
-/** What a later version put into a record and this version does not know. */
-export interface LaterFields {
+/** Fields of a record that a newer version wrote and this version does not know. */
+export interface UnknownFields {
   /** Whole fields, as encoded. The next generation holds them unchanged. */
   readonly bytes: Uint8Array;
   /**
-   * False if some are inside a pack, an artifact or the settings. This version cannot encode those again, so it does not write to the
+   * False if some are nested in a pack, an artifact or the settings. This version cannot re-encode those, so it does not write to the
    * repository.
    */
   readonly copyable: boolean;
 }
 
-/** What the transaction of a generation did, for people. */
+/** A human-readable description of a generation's transaction. */
 export interface Change {
   /** For example "push", "create" or "compact". Other versions may write further kinds. */
   readonly kind: string;
-  /** The user who asked for it, as far as the node knew; "" otherwise. */
+  /** The requesting user, if the node knew; "" otherwise. */
   readonly actor: string;
 }
 
 /** One generation of a repository, as its record describes it. Immutable. */
 export interface Generation {
-  /** The least that a reader of the record must know. */
+  /** The lowest format that a reader of the record must support. */
   readonly format: number;
   readonly n: number;
   /** SHA-256 over the stored bytes of generation n-1, hex; "" for n = 1. */
@@ -54,17 +54,15 @@ export interface Generation {
   readonly createdAtMs: number;
   /** The full name of the ref that HEAD points to. */
   readonly head: ByteString;
-  /** Whether somebody chose HEAD. While nobody did, the first push that brings branches sets it. */
+  /** Whether HEAD was set explicitly. If not, the first push that creates branches sets it. */
   readonly headChosen: boolean;
-  /** In order of their names, which are in no ref table. */
+  /** Sorted by name. They are in no ref table. */
   readonly symbolicRefs: SymbolicRefs;
   /** Oldest first; a newer table's entry wins. */
   readonly refTables: readonly Artifact[];
   /** The newest ref table, if it fits into the record. */
   readonly inlineRefTable: Uint8Array;
-  /**
-   * Oldest first. What stands in front of the first pack with a bitmap are objects that no ref reached when that pack was made.
-   */
+  /** Oldest first. Packs before the first one with a bitmap hold objects that were unreachable when that one was built. */
   readonly packs: readonly Pack[];
   /** `replicas` 0 means the cluster's default. */
   readonly settings: { readonly replicas: number; readonly placement: string };
@@ -75,17 +73,17 @@ export interface Generation {
   /** Undefined in records of older versions. */
   readonly change: Change | undefined;
   /**
-   * The newest generation, up to this one, that dropped an artifact of the generation before it or ended the repository; 0 if none of this
-   * life did. Undefined in records of older versions, which may have dropped something.
+   * The newest generation, up to this one, that dropped an artifact of its predecessor or removed the repository; 0 if none of this
+   * incarnation did. Undefined in records of older versions, which may have dropped something.
    */
   readonly lastDrop: number | undefined;
-  /** When the repository is to be removed; 0 means never. */
+  /** When the repository expires; 0 means never. */
   readonly expiresAtMs: number;
   /** Git's commit-graph file for commits in `packs`. */
   readonly commitGraph: Artifact | undefined;
   /** The ids of the repositories that this one was forked from, nearest first. */
   readonly ancestors: readonly string[];
-  readonly later?: LaterFields;
+  readonly later?: UnknownFields;
   /** SHA-256 over the stored bytes of this record, hex; not part of the record. */
   readonly digest: string;
 }

@@ -1,8 +1,8 @@
 import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { checkSameTargets, firstHead, type RefStack, type RefUpdate } from "../refs/index.ts";
+import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../refs/index.ts";
 import { uploadBytes } from "./artifacts.ts";
-import { inCommitTime, timeIsUp } from "./commit-time.ts";
+import { commitTimeoutError, withCommitTimeout } from "./commit-time.ts";
 import { damageError } from "./damage-error.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
@@ -20,9 +20,9 @@ import { successor, type Transaction } from "./successor.ts";
 export interface GroupCommitOptions {
   /** The name of this node, which its records contain. */
   readonly writer: string;
-  /** Longest time of a commit, in milliseconds. Default 60,000. */
+  /** Timeout of a commit, in milliseconds. Default 60,000. */
   readonly commitTimeoutMs: number;
-  /** Further time to make an unknown outcome definite, in milliseconds. Default 10,000. */
+  /** Additional time to resolve an unknown outcome, in milliseconds. Default 10,000. */
   readonly poisonTimeoutMs: number;
   /** Largest ref table that is stored inside the record, in bytes. Default 16,384. */
   readonly inlineRefTableBytes: number;
@@ -44,7 +44,7 @@ interface Plan {
   readonly members: readonly PushMember[];
   readonly refs: RefStack;
   readonly merged: MergedGroup;
-  /** Whether everything would stay as it is. */
+  /** Whether the commit would change nothing. */
   readonly isEmpty: boolean;
 }
 
@@ -64,9 +64,9 @@ export class GroupCommit {
     const [{ request }] = this.#members as [PushMember, ...PushMember[]];
     const limit = { clock: this.#deps.clock, path: request.path, timeoutMs: this.#options.commitTimeoutMs };
     try {
-      await inCommitTime(limit, signal, (limited) => this.#loop(limited, signal));
+      await withCommitTimeout(limit, signal, (limited) => this.#loop(limited, signal));
     } catch (error) {
-      // No slot is unresolved here, so no record of these pushes is in the store or can still arrive there.
+      // No slot is unresolved here, so no record of these pushes is in the store or still in flight.
       this.#deps.metrics.commits.add(1, { outcome: "failed" });
       for (const member of this.#members) member.fail(error);
     }
@@ -82,12 +82,12 @@ export class GroupCommit {
     };
     let losses = 0;
     for (;;) {
-      this.#dropHopeless(base);
+      this.#failBlocked(base);
       if (this.#members.length === 0) return;
       const refs = await this.#refsOf(base, probed, signal);
       const plan = refs && (await this.#plan(base, refs, signal));
-      // If there is something to write, the slot shows whether these refs are the newest, and nobody gets a verdict before that. A refusal may
-      // also rest on what another member of the group is about to write.
+      // If there is something to write, the slot write shows whether these refs are the newest, and no member gets a result before that. A
+      // refusal may also depend on what another member of the group is about to write.
       if (!plan || (!probed && plan.isEmpty)) {
         await probe();
         continue;
@@ -108,7 +108,7 @@ export class GroupCommit {
       this.#deps.metrics.racesLost.add();
       this.#deps.reader.adopt(outcome.record);
       base = outcome.record;
-      // The record in the slot is the next base. A commit that lost twice may be far behind, so it looks for the newest.
+      // The record in the slot is the next base. A commit that lost twice may be far behind, so it probes for the newest.
       if (++losses > 1) await probe();
     }
   }
@@ -132,15 +132,15 @@ export class GroupCommit {
     });
   }
 
-  #dropHopeless(base: Generation): void {
+  #failBlocked(base: Generation): void {
     this.#members = this.#members.filter((member) => {
-      const obstacle = member.obstacle(base);
-      if (obstacle) member.fail(obstacle);
-      return !obstacle;
+      const blocker = member.blocker(base);
+      if (blocker) member.fail(blocker);
+      return !blocker;
     });
   }
 
-  /** Undefined if the generation was replaced so long ago that its tables are collected. */
+  /** Undefined if the generation was superseded so long ago that its tables were collected. */
   async #refsOf(base: Generation, probed: boolean, signal: AbortSignal): Promise<RefStack | undefined> {
     try {
       return await this.#deps.refTables.of(base, signal);
@@ -151,7 +151,7 @@ export class GroupCommit {
   }
 
   async #plan(base: Generation, refs: RefStack, signal: AbortSignal): Promise<Plan> {
-    const looked = await Promise.all(
+    const checked = await Promise.all(
       this.#members.map(async (member) => {
         try {
           const { keepsTargets, updates, base: seen } = member.request;
@@ -164,15 +164,15 @@ export class GroupCommit {
         }
       }),
     );
-    const able = looked.filter((found) => found !== undefined);
-    this.#members = able.map(({ member }) => member);
+    const remaining = checked.filter((found) => found !== undefined);
+    this.#members = remaining.map(({ member }) => member);
     const merged = await runInSlices(
       mergeGroup(
         { refs, symbolicRefs: base.symbolicRefs, objectFormat: base.objectFormat },
-        able.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
+        remaining.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
       ),
     );
-    const isEmpty = merged.isEmpty && !this.#members.some(({ movesNothing }) => movesNothing);
+    const isEmpty = merged.isEmpty && !this.#members.some(({ isObjectsOnly }) => isObjectsOnly);
     return { base, members: this.#members, refs, merged, isEmpty };
   }
 
@@ -193,10 +193,10 @@ export class GroupCommit {
     const { refTables, inlineRefTable, stack } = await storeRefs(base, next, this.#options.inlineRefTableBytes, (table) =>
       uploadBytes(this.#deps.store, { ...base, txid: transaction.txid }, "refs", table, signal),
     );
-    const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.movesNothing ? member.packs : []));
-    // Computed for each slot, since the winner of a lost race may have brought the first branches.
-    const choosesHead = !base.headChosen && firstHead(refs) === undefined;
-    const head = choosesHead ? firstHead(await runInSlices(refs.updateSteps(changesForHead(merged, members)))) : undefined;
+    const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.isObjectsOnly ? member.packs : []));
+    // Computed for each slot, since the winner of a lost race may have created the first branches.
+    const choosesHead = !base.headChosen && initialHead(refs) === undefined;
+    const head = choosesHead ? initialHead(await runInSlices(refs.updateSteps(changesForHead(merged, members)))) : undefined;
     const draft = successor(base, transaction, {
       refTables,
       inlineRefTable,
@@ -218,8 +218,8 @@ export class GroupCommit {
   }
 
   /**
-   * Fills the slot. If time runs out before its owner is known, tries to fill it with a record that changes nothing: after that the push can
-   * no longer arrive there.
+   * Fills the slot. If that times out with an unknown outcome, tries to poison the slot with a no-op record, after which the push can no
+   * longer land there.
    */
   async #fill(base: Generation, record: SlotRecord, signal: AbortSignal, closing: AbortSignal): Promise<SlotOutcome> {
     const outcome = await fillSlot(this.#deps, record, signal);
@@ -228,12 +228,12 @@ export class GroupCommit {
     const poison = this.#deps.encode(successor(base, this.#transaction("no change")));
     const settled = await fillSlot(this.#deps, poison, grace.signal);
     if (settled.outcome === "lost" && settled.record.txid === record.generation.txid) return { outcome: "won" };
-    if (settled.outcome === "won" || settled.outcome === "lost") return { outcome: "refused", error: timeIsUp(base.path) };
+    if (settled.outcome === "won" || settled.outcome === "lost") return { outcome: "refused", error: commitTimeoutError(base.path) };
     return outcome;
   }
 }
 
-/** The changes without those that leave HEAD alone. */
+/** The changes that may set HEAD. */
 function changesForHead({ changes }: MergedGroup, members: readonly PushMember[]): readonly RefUpdate[] {
   const others = new Set(members.flatMap(({ request }) => (request.keepsHead ? request.updates.map(({ ref }) => ref) : [])));
   return changes.filter(({ ref }) => !others.has(ref));

@@ -23,7 +23,7 @@ type HistoryDeps = SlotReadDeps & { readonly refTables: RefTables };
 const maxChanges = 100;
 
 export interface HistoryRequest {
-  /** The newest generation to read. Default: the newest that there is. */
+  /** The newest generation to read. Default: the repository's newest. */
   readonly from?: number;
   readonly limit: number;
 }

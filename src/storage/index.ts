@@ -1,5 +1,5 @@
 export { attachmentKey } from "./attachment-key.ts";
-export type { Collected } from "./collect/collected.ts";
+export type { CollectResult } from "./collect/collected.ts";
 export {
   createRepositoryStorage,
   defaultRepositoryStorageOptions,
@@ -14,11 +14,11 @@ export type { Artifact, Change, Generation, Pack } from "./generation.ts";
 export { artifactsOf } from "./generation-artifacts.ts";
 export { newestRecordFormat } from "./generation-codec.ts";
 export type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
-export { type ArtifactExt, type ArtifactNameParts, noticesPrefix, parseArtifactName } from "./keys.ts";
+export { type ArtifactExt, type ArtifactNameParts, outboxPrefix, parseArtifactName } from "./keys.ts";
 export { digestOfObject } from "./large-files/digest-of-object.ts";
-export type { PoolLife } from "./large-files/large-file-keys.ts";
-export { largeFileKey, largeFileLocksPrefix, largeFileUploadsPrefix } from "./large-files/large-file-keys.ts";
-export { LargeFiles } from "./large-files/large-files.ts";
+export type { PoolIncarnation } from "./large-files/large-file-keys.ts";
+export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./large-files/large-file-keys.ts";
+export { LfsObjects } from "./large-files/large-files.ts";
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
 export type {
   ByteRange,
@@ -50,7 +50,7 @@ export type {
   PublishRequest,
   PublishResult,
   RepositoryStorage,
-  StorageUpkeep,
+  StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
 export type { RestoreRequest } from "./restore.ts";

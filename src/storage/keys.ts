@@ -9,10 +9,10 @@ const artifactPattern = new RegExp(
 const markerPattern = new RegExp(`^(${idPattern})\\.([1-9][0-9]{0,15})\\.([ph]\\..+)$`);
 const slotPattern = /^[0-9a-f]{14}$/;
 
-/** The end of an artifact's name; says what the artifact holds. */
+/** The extension of an artifact's name, which gives its type. */
 export type ArtifactExt = "pack" | "idx" | "rev" | "bitmap" | "refs" | "graph";
 
-/** What an artifact's name says. */
+/** The parsed name of an artifact. */
 export interface ArtifactNameParts {
   readonly repoId: string;
   readonly gcEpoch: number;
@@ -33,8 +33,8 @@ export const urlSecretKey = "url-secret";
 /** The key that exists once every repository that an earlier version created has been checked for its markers. */
 export const markersCheckedKey = "markers-checked";
 
-/** The prefix of the notices about pushes of which hooks are still to hear. */
-export const noticesPrefix = "notices/";
+/** The prefix of the hooks' outbox: pushes of which hooks have yet to be notified. */
+export const outboxPrefix = "notices/";
 
 /** The prefix of all repositories' records. */
 export const repositoriesPrefix = "repos/";
@@ -57,7 +57,7 @@ export function encodeRepositoryPath(path: string): string {
   return encoded.length <= maxEncodedLength ? encoded : `h.${createHash("sha256").update(path, "utf8").digest("hex")}`;
 }
 
-/** Decodes a path; undefined if only its digest is known, or if `encodeRepositoryPath` did not make the text. */
+/** Decodes a path; undefined if only its digest is known, or if the text is not a result of `encodeRepositoryPath`. */
 export function decodeRepositoryPath(encoded: string): string | undefined {
   if (!encoded.startsWith("p.")) return undefined;
   const bytes = encoded.slice(2).replace(/%([0-9a-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
@@ -76,7 +76,7 @@ export function slotKey(encodedPath: string, n: number): string {
   return generationsPrefix(encodedPath) + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
 }
 
-/** The generation number of a key; undefined if the key is no slot of this repository. */
+/** The generation number of a key; undefined if the key is not a slot of this repository. */
 export function slotOfKey(encodedPath: string, key: string): number | undefined {
   const prefix = generationsPrefix(encodedPath);
   const digits = key.slice(prefix.length);
@@ -116,7 +116,10 @@ export function markersPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/m/`;
 }
 
-/** The prefix of the second markers that the forks in a pool have. Earlier versions accept only one marker per life in `markersPrefix`. */
+/**
+ * The prefix of the second markers that the forks in a pool have. Earlier versions accept only one marker per incarnation in
+ * `markersPrefix`.
+ */
 export function forkMarkersPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/f/`;
 }
@@ -126,7 +129,9 @@ export function endMarksPrefix(poolId: string): string {
   return `ended/${poolId}/`;
 }
 
-/** The prefix of the purge marks of a pool. A repository id follows, and the object's date says when that life was purged last. */
+/**
+ * The prefix of the purge marks of a pool. A repository id follows, and the object's timestamp says when that incarnation was last purged.
+ */
 export function purgeMarksPrefix(poolId: string): string {
   return `purged/${poolId}/`;
 }
@@ -136,7 +141,7 @@ export function markerName({ repoId, n, encodedPath }: MarkerParts): string {
   return `${repoId}.${n}.${encodedPath}`;
 }
 
-/** What a marker's key says. */
+/** The parsed key of a marker. */
 export interface MarkerParts {
   readonly repoId: string;
   readonly n: number;

@@ -1,7 +1,7 @@
 import protobuf from "protobufjs";
-import type { LaterFields } from "./generation.ts";
+import type { UnknownFields } from "./generation.ts";
 
-/** The fields of a message by number: another message's fields, or anything else. */
+/** The fields of a message by number: a nested message's fields, or "value" for anything else. */
 interface MessageFields {
   readonly [number: number]: MessageFields | "value";
 }
@@ -20,7 +20,7 @@ const generation: MessageFields = {
 };
 
 /** The fields of an encoded `Generation` that this version does not know. Throws the library's error on bytes that are not a message. */
-export function findLaterFields(bytes: Uint8Array): LaterFields | undefined {
+export function findUnknownFields(bytes: Uint8Array): UnknownFields | undefined {
   const reader = protobuf.Reader.create(bytes);
   const unknown: Uint8Array[] = [];
   let copyable = true;
@@ -33,7 +33,7 @@ export function findLaterFields(bytes: Uint8Array): LaterFields | undefined {
   return unknown.length === 0 && copyable ? undefined : { bytes: Uint8Array.from(Buffer.concat(unknown)), copyable };
 }
 
-/** Reads over one field and says whether it, or something inside it, is unknown. */
+/** Skips one field and returns whether it, or a nested field, is unknown. */
 function skipField(reader: protobuf.Reader, fields: MessageFields): "known" | "unknown" | "unknown inside" {
   const tag = reader.uint32();
   const field = fields[tag >>> 3];

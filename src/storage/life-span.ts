@@ -2,29 +2,31 @@ import { CodedError } from "../base/index.ts";
 import type { Generation } from "./generation.ts";
 import type { GenerationReader } from "./generation-reader.ts";
 
-interface LifeSpanDeps {
+interface IncarnationSpanDeps {
   readonly reader: Pick<GenerationReader, "slot">;
 }
 
-/** The first readable generation of the life to which `generation` belongs. */
-export function firstOfLife(generation: Generation, deps: LifeSpanDeps, signal: AbortSignal): Promise<Generation> {
-  return edgeOfLife(generation, 0, deps, signal);
+/** The first readable generation of the incarnation to which `generation` belongs. */
+export function firstOfIncarnation(generation: Generation, deps: IncarnationSpanDeps, signal: AbortSignal): Promise<Generation> {
+  return edgeOfIncarnation(generation, 0, deps, signal);
 }
 
-/** The last readable generation of a life that had or was to have slot `n`. Undefined if another life has that slot. */
-export async function lastOfLife(
+/** The last readable generation of an incarnation that had or was to have slot `n`. Undefined if another incarnation has that slot. */
+export async function lastOfIncarnation(
   { repoId, n }: Pick<Generation, "repoId" | "n">,
   newest: Generation,
-  deps: LifeSpanDeps,
+  deps: IncarnationSpanDeps,
   signal: AbortSignal,
 ): Promise<Generation | undefined> {
   if (newest.repoId === repoId) return newest;
   const known = await firstReadable(newest.path, n, newest.n, deps, signal);
-  return known?.repoId === repoId ? await edgeOfLife(known, newest.n, deps, signal) : undefined;
+  return known?.repoId === repoId ? await edgeOfIncarnation(known, newest.n, deps, signal) : undefined;
 }
 
-/** Bisects the slots between a generation and slot `outside`, which is not of its life. A life has consecutive slots. */
-async function edgeOfLife(inside: Generation, outside: number, deps: LifeSpanDeps, signal: AbortSignal): Promise<Generation> {
+/**
+ * Bisects the slots between a generation and slot `outside`, which belongs to another incarnation. An incarnation has consecutive slots.
+ */
+async function edgeOfIncarnation(inside: Generation, outside: number, deps: IncarnationSpanDeps, signal: AbortSignal): Promise<Generation> {
   let edge = inside;
   let beyond = outside;
   while (Math.abs(beyond - edge.n) > 1) {
@@ -36,12 +38,12 @@ async function edgeOfLife(inside: Generation, outside: number, deps: LifeSpanDep
   return edge;
 }
 
-/** The first record from slot `from` towards, and without, slot `to` that is neither lost nor damaged. */
+/** The first record from slot `from` towards slot `to` (exclusive) that is neither lost nor damaged. */
 async function firstReadable(
   path: string,
   from: number,
   to: number,
-  { reader }: LifeSpanDeps,
+  { reader }: IncarnationSpanDeps,
   signal: AbortSignal,
 ): Promise<Generation | undefined> {
   for (let n = from; n !== to; n += Math.sign(to - from)) {

@@ -1,14 +1,14 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import { isRefName, noSymbolicRefs, RefStack } from "../refs/index.ts";
 import { type UploadScope, uploadBytes, uploadPack } from "./artifacts.ts";
-import { beginLife, lastOfEndedLife, newScope } from "./begin-life.ts";
+import { beginIncarnation, lastOfEndedLife, newScope } from "./begin-life.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "./change-repository.ts";
 import { firstGeneration } from "./first-generation.ts";
 import type { Generation } from "./generation.ts";
 import type { CreateOptions } from "./repository-storage.ts";
 import { storeRefs } from "./store-refs.ts";
 import type { Content } from "./successor.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
 /** Creates a repository with a new id and a new pool. */
 export async function createRepository(
@@ -26,9 +26,9 @@ export async function createRepository(
     const stack = RefStack.of(initial.refs, objectFormat);
     const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, stack, options.inlineRefTableBytes, upload);
     const uploads = initial.packs.map((pack) => (own: AbortSignal) => uploadPack(deps.store, scope, pack, own));
-    return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await together(uploads, limited) };
+    return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await allOrAbort(uploads, limited) };
   };
-  return await beginLife({ path, kind: "create", actor, objectFormat, content }, options, deps, signal);
+  return await beginIncarnation({ path, kind: "create", actor, objectFormat, content }, options, deps, signal);
 }
 
 /** See `RepositoryStorage.draft`. */
@@ -46,8 +46,8 @@ export async function draftRepository(
 }
 
 /**
- * Removes a repository: writes a generation in state `deleted` that names no artifacts. With `expiredAtMs`, only if the newest
- * generation says that the repository's time is up at that moment.
+ * Removes a repository: writes a generation in state `deleted` that references no artifacts. With `expiredAtMs`, only if the newest
+ * generation has expired by then.
  */
 export async function removeRepository(
   path: string,
@@ -56,7 +56,7 @@ export async function removeRepository(
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<{ readonly generation: Generation; readonly written: boolean }> {
-  const nothing: Partial<Content> = {
+  const tombstone: Partial<Content> = {
     state: "deleted",
     refTables: [],
     inlineRefTable: new Uint8Array(),
@@ -66,16 +66,16 @@ export async function removeRepository(
     expiresAtMs: 0,
     ancestors: [],
   };
-  const change = (base: Generation) => (expiredAtMs === undefined || isExpired(base, expiredAtMs) ? nothing : undefined);
+  const change = (base: Generation) => (expiredAtMs === undefined || isExpired(base, expiredAtMs) ? tombstone : undefined);
   return await changeRepository({ path, kind: expiredAtMs === undefined ? "remove" : "expire", actor, change }, options, deps, signal);
 }
 
-/** Whether a repository was created for a time that has passed. */
+/** Whether a live repository's expiry time has passed. */
 export function isExpired({ state, expiresAtMs }: Generation, nowMs: number): boolean {
   return state === "live" && expiresAtMs > 0 && expiresAtMs <= nowMs;
 }
 
-/** Changes when a repository is removed; 0 means never. */
+/** Changes when a repository expires; 0 means never. */
 export async function changeExpiry(
   path: string,
   expiresAtMs: number,
@@ -87,16 +87,16 @@ export async function changeExpiry(
   return (await changeRepository({ path, kind: "set expiry", change }, options, deps, signal)).generation;
 }
 
-/** Changes the operator's settings; what is absent stays. */
+/** Changes the operator's settings; omitted ones are unchanged. */
 export async function changeSettings(
   path: string,
-  wanted: Partial<Generation["settings"]>,
+  changes: Partial<Generation["settings"]>,
   options: ChangeOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
   const change = ({ settings: known }: Generation) => {
-    const settings = { ...known, ...wanted };
+    const settings = { ...known, ...changes };
     return settings.replicas === known.replicas && settings.placement === known.placement ? undefined : { settings };
   };
   return (await changeRepository({ path, kind: "set placement", change }, options, deps, signal)).generation;

@@ -5,7 +5,7 @@ import type { GenerationReader } from "./generation-reader.ts";
 import { repositoriesPrefix } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-const parallel = 16;
+const concurrency = 16;
 
 /** Paths of all repositories whose newest generation is live. A record that cannot be read is logged and left out. */
 export async function* listPaths(
@@ -18,8 +18,8 @@ export async function* listPaths(
       { prefix: repositoriesPrefix, delimiter: "/", ...(startAfter === undefined ? {} : { startAfter }) },
       signal,
     );
-    for (let at = 0; at < page.prefixes.length; at += parallel) {
-      const names = page.prefixes.slice(at, at + parallel).map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
+    for (let at = 0; at < page.prefixes.length; at += concurrency) {
+      const names = page.prefixes.slice(at, at + concurrency).map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
       const found = await Promise.all(names.map((name) => readNewest(deps, name, signal)));
       for (const generation of found) if (generation?.state === "live") yield generation.path;
     }

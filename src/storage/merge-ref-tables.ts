@@ -6,17 +6,17 @@ import { idByteCount } from "./keys.ts";
 import type { RefTables } from "./ref-tables.ts";
 import { newestToMerge } from "./store-refs.ts";
 import type { Content } from "./successor.ts";
-import { type Life, obstacleTo } from "./transaction-life.ts";
+import { commitBlocker, type Incarnation } from "./transaction-life.ts";
 
 interface Merge {
-  /** The life and the epoch under which the merged table was uploaded. */
-  readonly life: Life;
+  /** The incarnation and the epoch under which the merged table was uploaded. */
+  readonly life: Incarnation;
   readonly replaced: readonly Artifact[];
   /** Undefined if no ref is left. */
   readonly merged: Artifact | undefined;
 }
 
-/** Merges stored ref tables of which a repository has too many. Returns whether it did. */
+/** Merges stored ref tables if a repository has too many. Returns whether it did. */
 export async function mergeStoredRefTables(
   path: string,
   options: ChangeOptions,
@@ -39,18 +39,18 @@ async function mergeNewest(
   const count = newestToMerge(base.refTables.map(({ sizeBytes }) => sizeBytes));
   if (count < 2) return undefined;
   const stored = (await refTables.of(base, signal)).older;
-  const table = stored?.fold(count).newest;
+  const table = stored?.compact(count).newest;
   if (!table) return undefined;
   const scope = { ...base, txid: randomHex(random, idByteCount) };
   const merged = table.size === 0 ? undefined : await uploadBytes(store, scope, "refs", table.toPackedRefs(), signal);
   return { life: base, replaced: base.refTables.slice(-count), merged };
 }
 
-/** Undefined if the tables are no longer neighbours, or if the merged one may be collected. */
+/** Undefined if the tables are no longer adjacent, or if the merged one may be collected. */
 function replaceIn(base: Generation, { life, replaced, merged }: Merge): Partial<Content> | undefined {
-  if (obstacleTo(life, base)) return undefined;
+  if (commitBlocker(life, base)) return undefined;
   const at = base.refTables.findIndex(({ name }) => name === replaced[0]?.name);
-  const isThere = at !== -1 && replaced.every(({ name }, i) => base.refTables[at + i]?.name === name);
-  if (!isThere) return undefined;
+  const isPresent = at !== -1 && replaced.every(({ name }, i) => base.refTables[at + i]?.name === name);
+  if (!isPresent) return undefined;
   return { refTables: [...base.refTables.slice(0, at), ...(merged ? [merged] : []), ...base.refTables.slice(at + replaced.length)] };
 }

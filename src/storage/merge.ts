@@ -12,15 +12,15 @@ import {
 
 export interface MergedGroup {
   readonly pushes: readonly { readonly results: readonly RefResult[]; readonly changes: boolean }[];
-  /** The changes of all pushes together. */
+  /** The combined changes of all pushes. */
   readonly changes: readonly RefUpdate[];
   /** Those that no push has deleted. */
   readonly symbolicRefs: SymbolicRefs;
-  /** Whether the pushes leave everything as it is. */
+  /** Whether the pushes change nothing. */
   readonly isEmpty: boolean;
 }
 
-/** Applies pushes, one after the other, to refs. Pure. */
+/** Applies pushes to refs, in order. Pure. */
 export function* mergeGroup(
   { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
   pushes: readonly UpdatesToMerge[],

@@ -4,20 +4,19 @@ import { CodedError } from "../base/index.ts";
 export type PutBody = Uint8Array | { readonly file: string; readonly sizeBytes: number };
 
 /**
- * What became of a create-only write.
+ * The outcome of a create-only write.
  *
- * - `created`: this call made the object; it is durable.
- * - `occupied`: the key had an object already. An earlier attempt of this caller may have written it.
- * - `unknown`: the object may exist now, appear later, or never exist. `detail` is the store's answer, for people.
- *   `refused` is true if the store refused the request (for example 403 or 501).
- *   `pauseMs` is the least time before another attempt, if the store is overloaded.
+ * - `created`: this call created the object; it is durable.
+ * - `occupied`: the key already had an object. An earlier attempt of this caller may have written it.
+ * - `unknown`: the object may exist now, appear later, or never exist. `detail` is the store's response, human-readable. `refused` is true
+ * if the store refused the request (for example 403 or 501). `pauseMs` is the minimum delay before a retry, if the store is overloaded.
  */
 export type CreateResult =
   | { readonly outcome: "created" }
   | { readonly outcome: "occupied" }
   | { readonly outcome: "unknown"; readonly detail: string; readonly refused: boolean; readonly pauseMs?: number };
 
-/** A part of an object, from byte `from` up to and without byte `to`. Without `to`, or if `to` lies behind the object's end: to its end. */
+/** The bytes of an object from `from` up to `to` (exclusive). If `to` is omitted or beyond the object's end: to its end. */
 export interface ByteRange {
   readonly from: number;
   readonly to?: number;
@@ -25,13 +24,13 @@ export interface ByteRange {
 
 /** An open object. It holds a connection until its opener disposes it, read or unread. */
 export interface ObjectStream extends AsyncDisposable {
-  /** The size of the whole object, as the store announced it. The body may still end early. */
+  /** The size of the whole object, as the store reported it. The body may still end early. */
   readonly sizeBytes: number;
   /** Can be read once. Throws `store_unavailable` if the transfer breaks. */
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** A request that a client sends to the store by itself, without credentials of its own. */
+/** A presigned request, which a client sends directly to the store without credentials of its own. */
 export interface SignedRequest {
   readonly url: string;
   /** Headers that the client must send with it. */
@@ -41,13 +40,13 @@ export interface SignedRequest {
 /** What a signed upload may contain. */
 export interface UploadContent {
   readonly sizeBytes: number;
-  /** In hex. Only for stores that check it. */
+  /** In hex. Only for stores that verify it. */
   readonly sha256?: string;
 }
 
 /**
- * Lets clients reach single objects of a store without going through the node. Whoever knows a signed URL can use it until it expires, so
- * only the client that asked may see it.
+ * Gives clients presigned access to single objects, bypassing the node. Anyone who knows a signed URL can use it until it expires, so only
+ * the requesting client may see it.
  */
 export interface DirectAccess {
   /** The largest object that one upload or one copy can write. */
@@ -63,8 +62,8 @@ export interface DirectAccess {
   signUpload(key: string, content: UploadContent, expiresInMs: number): Promise<SignedRequest>;
 
   /**
-   * Copies an object of `sizeBytes` bytes inside the store, over an older one if there is any. Resolves with false if `from` is absent.
-   * Errors: `store_unavailable`.
+   * Copies an object of `sizeBytes` bytes inside the store, overwriting `to`. Resolves with false if `from` is absent. Errors:
+   * `store_unavailable`.
    */
   copy(from: string, to: string, sizeBytes: number, signal: AbortSignal): Promise<boolean>;
 }
@@ -80,7 +79,7 @@ export interface ListRequest {
   readonly prefix: string;
   /** Lists only keys that sort after this, by bytes. */
   readonly startAfter?: string;
-  /** Most entries (objects plus prefixes) in the answer: 1 to 1000, default 1000. */
+  /** Maximum entries (objects plus prefixes) in the response: 1 to 1000, default 1000. */
   readonly maxKeys?: number;
   /** With "/", all keys that share a directory below `prefix` become one entry of `prefixes`. */
   readonly delimiter?: "/";
@@ -96,50 +95,49 @@ export interface ListPage {
 }
 
 /**
- * Durable storage: one flat space of objects. It is strongly consistent: a read or list that is sent after a write was answered sees the
- * write.
+ * Durable storage: one flat namespace of objects. It is strongly consistent: a read or list that is sent after a write was acknowledged
+ * sees the write.
  *
- * **Keys** are segments joined by `/`, of `A-Z a-z 0-9 . _ % -`; a segment is 1 to 255 characters and does not start with a dot, a key
- * has at most 900. Anything else is `invalid_argument`. No key is at the same time a directory of another (`a` and `a/b`).
+ * **Keys** are segments joined by `/`, of `A-Z a-z 0-9 . _ % -`; a segment is 1 to 255 characters and does not start with a dot, a key has
+ * at most 900. Anything else is `invalid_argument`. No key is also a directory of another (`a` and `a/b`).
  *
- * **Absent** (an undefined answer) means exactly that the store said this key does not exist. A missing bucket or directory, a refusal, a
- * proxy's answer, a broken connection: all are `store_unavailable`, never "absent".
+ * **Absent** (an undefined result) means exactly that the store said this key does not exist. A missing bucket or directory, a refusal, a
+ * proxy's response, a broken connection: all are `store_unavailable`, never "absent".
  *
  * **Signals.** Every call ends soon after its signal aborts, with the signal's reason, and holds no resource afterwards.
  *
- * **Errors.** `store_unavailable` (with `fields.transient` if the same call may succeed soon, `fields.refused` if the store does not let
- * this process do it, `fields.overloaded` if it asks its callers to slow down, with `fields.pauseMs` if it says for how long, and
- * `fields.answer` for what it said), `limit_exceeded` (the store is full, or the object is larger than the caller allows),
- * `invalid_argument`.
+ * **Errors.** `store_unavailable` (with `fields.transient` if a retry may succeed, `fields.refused` if the store denies this process the
+ * request, `fields.overloaded` if it throttles its callers, with `fields.pauseMs` if it says for how long, and `fields.answer` for its
+ * response), `limit_exceeded` (the store is full, or the object is larger than the caller allows), `invalid_argument`.
  */
 export interface ObjectStore extends AsyncDisposable {
-  /** Where the store is, without credentials; for people and logs. */
+  /** The store's location, without credentials; for messages and logs. */
   readonly description: string;
 
-  /** Why the last request failed; "" if it was answered. For people: no decision depends on it. */
-  readonly trouble?: string;
+  /** Why the last request failed; "" if it succeeded. For diagnostics only. */
+  readonly lastError?: string;
 
   /**
-   * Says why this process cannot reach the store; "" if it can, also while the store is overloaded. Sends a small request past all queues,
-   * unless the store has responded within `maxAgeMs`. Undefined if the test proved nothing. Never rejects.
+   * Returns why this process cannot reach the store; "" if it can, even if the store is overloaded. Sends a small request that bypasses all
+   * queues, unless the store has responded within `maxAgeMs`. Undefined if the probe was inconclusive. Never rejects.
    */
   probe?(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined>;
 
-  /** Undefined if clients cannot reach the store themselves. */
+  /** Undefined if clients cannot reach the store directly. */
   readonly direct?: DirectAccess | undefined;
 
   /** Reads the whole object. Errors: `limit_exceeded` if it is larger than `maxBytes`; no more than that is buffered. */
   get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined>;
 
   /**
-   * Opens the object, or a part of it, as a stream. `signal` also ends the stream. Errors: `invalid_argument` if the object ends before the
-   * range begins.
+   * Opens the object, or a range of it, as a stream. `signal` also ends the stream. Errors: `invalid_argument` if the range starts beyond
+   * the object's end.
    */
   open(key: string, signal: AbortSignal, range?: ByteRange): Promise<ObjectStream | undefined>;
 
   /**
-   * Writes or overwrites an object. It is durable when the call resolves. After a rejection, the old or the new object is there, or none;
-   * never a part.
+   * Writes or overwrites an object. It is durable when the call resolves. After a rejection, the key has the old object, the new one, or
+   * none; never a partial one.
    */
   put(key: string, body: PutBody, signal: AbortSignal): Promise<void>;
 
@@ -153,11 +151,11 @@ export interface ObjectStore extends AsyncDisposable {
   /** One page of keys, in byte order. */
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage>;
 
-  /** Removes the object. Resolves also if there is none. */
+  /** Deletes the object. Succeeds if there is none. */
   delete(key: string, signal: AbortSignal): Promise<void>;
 
-  /** Removes what remains of uploads that were cut off long ago, for example because their node was killed. Returns how many there were. */
-  removeCutOffUploads?(signal: AbortSignal): Promise<number>;
+  /** Removes the leftovers of uploads that were interrupted long ago, for example because their node was killed. Returns their number. */
+  removeStaleUploads?(signal: AbortSignal): Promise<number>;
 }
 
 const keyPattern = /^[A-Za-z0-9_%-][A-Za-z0-9._%-]{0,254}(?:\/[A-Za-z0-9_%-][A-Za-z0-9._%-]{0,254})*$/;
@@ -176,14 +174,14 @@ export function checkStoreKey(key: string): void {
   }
 }
 
-/** Throws `invalid_argument` for a range that is empty or does not consist of whole numbers. */
+/** Throws `invalid_argument` for a range that is empty or has non-integer bounds. */
 export function checkRange({ from, to = Number.MAX_SAFE_INTEGER }: ByteRange): void {
   if (Number.isSafeInteger(from) && Number.isSafeInteger(to) && from >= 0 && from < to) return;
   throw new CodedError("invalid_argument", "not a range of bytes", { from, to });
 }
 
-/** Throws `invalid_argument` if an object of this size ends before the range begins. */
-export function checkRangeBegins(key: string, { from, to }: ByteRange, sizeBytes: number): void {
+/** Throws `invalid_argument` if the range starts beyond the end of an object of this size. */
+export function checkRangeStart(key: string, { from, to }: ByteRange, sizeBytes: number): void {
   if (from < sizeBytes || (from === 0 && to === undefined)) return;
   throw new CodedError("invalid_argument", "the range starts beyond the end of the object", { key, from, sizeBytes });
 }
@@ -201,7 +199,7 @@ export function checkListRequest(request: ListRequest): number {
 /** The `startAfter` of the next page. If the last entry of a page is a prefix, it skips all keys below that. */
 export function continueAfter(lastKey: string | undefined, lastPrefix: string | undefined): string | undefined {
   // "0" follows "/" in byte order, so it sorts after all keys below the prefix.
-  const behindPrefix = lastPrefix === undefined ? undefined : `${lastPrefix.slice(0, -1)}0`;
-  if (behindPrefix === undefined || lastKey === undefined) return behindPrefix ?? lastKey;
-  return lastKey > behindPrefix ? lastKey : behindPrefix;
+  const afterPrefix = lastPrefix === undefined ? undefined : `${lastPrefix.slice(0, -1)}0`;
+  if (afterPrefix === undefined || lastKey === undefined) return afterPrefix ?? lastKey;
+  return lastKey > afterPrefix ? lastKey : afterPrefix;
 }

@@ -17,7 +17,7 @@ export interface OpenObjectStoreDeps {
 }
 
 export interface OpenObjectStoreOptions extends Partial<ManagedStoreOptions> {
-  /** Whether a directory without a store may become one. Default true. */
+  /** Whether to initialize a store in a directory that has none. Default true. */
   readonly create?: boolean;
   /** The endpoint of a bucket in URLs that clients get. Default: the one in the store's url. */
   readonly publicEndpoint?: string | undefined;
@@ -35,7 +35,7 @@ export async function openObjectStore(
   return new ManagedStore(await openDriver(url, { create, publicEndpoint }, deps), { ...defaultManagedStoreOptions, ...options }, deps);
 }
 
-/** Opens an `s3://` bucket whose keys another program chooses. The caller checks them. Sends no request. Errors: `bad_config`. */
+/** Opens an `s3://` bucket whose keys another program chooses. The caller validates them. Sends no request. Errors: `bad_config`. */
 export async function openForeignBucket(url: URL, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
   const driver = await openS3Store({ ...parseS3Url(url), isForeign: true }, { logger: silentLogger, ...deps });
   return new ManagedStore(driver, defaultManagedStoreOptions, deps);
@@ -57,7 +57,7 @@ async function openDriver(
   });
 }
 
-/** The url without user info, for logs, other nodes and people. */
+/** The url without user info, for logs, messages and other nodes. */
 export function redactStoreUrl(url: string): string {
   if (!URL.canParse(url)) return "(not a url)";
   const parsed = new URL(url);

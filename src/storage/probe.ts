@@ -7,7 +7,7 @@ const maxProbeBytes = 1024;
 const maxCreates = 6;
 
 export interface ProbeOptions {
-  /** Longest time for the whole probe, in milliseconds. Default 60,000. */
+  /** Timeout of the whole probe, in milliseconds. Default 60,000. */
   readonly probeTimeoutMs: number;
 }
 
@@ -34,8 +34,8 @@ export async function probeStore(deps: ProbeDeps, options: ProbeOptions, signal:
   } catch (error) {
     signal.throwIfAborted();
     const code = CodedError.is(error) ? error.code : "store_unavailable";
-    const answer = CodedError.is(error) && typeof error.fields["answer"] === "string" ? ` (${error.fields["answer"]})` : "";
-    return { state: "unproven", message: `${error instanceof Error ? error.message : "the object store is unavailable"}${answer}`, code };
+    const detail = CodedError.is(error) && typeof error.fields["answer"] === "string" ? ` (${error.fields["answer"]})` : "";
+    return { state: "unproven", message: `${error instanceof Error ? error.message : "the object store is unavailable"}${detail}`, code };
   } finally {
     await probe.cleanUp();
   }
@@ -60,12 +60,12 @@ class Probe {
       if (first.refused) return readOnly(`the store refuses create-only writes: ${first.detail}`);
       throw new CodedError("store_unavailable", "the store does not say what became of a create-only write", { answer: first.detail });
     }
-    // A proxy may have repeated the request, which then met the object of the first one.
+    // A proxy may have retried the request, which then found the object of the first attempt.
     if (first.outcome === "occupied" && (await this.#get(key)) !== "first") return readOnly("the store calls a new key occupied");
     const second = await this.#create(key, "second");
     if (second.outcome === "created") return readOnly("the store accepted a second create-only write (If-None-Match: *) of one key");
     if (second.outcome === "unknown") {
-      // 409 and 503 are legal answers. The read below shows whether anything was overwritten.
+      // 409 and 503 are valid responses. The read below shows whether anything was overwritten.
       if (second.refused) return readOnly(`the store responds to a second create-only write with ${second.detail}`);
     }
     const found = await this.#get(key);
@@ -117,14 +117,14 @@ class Probe {
     return asExpected ? undefined : broken("the store does not list new keys at once and in byte order");
   }
 
-  /** Removes the probe's keys if it can. What remains is small and lies below `probe/`. */
+  /** Removes the probe's keys, best effort. Leftovers are small and below `probe/`. */
   async cleanUp(): Promise<void> {
     const { clock, store } = this.#deps;
     using deadline = startDeadline(clock, 5000);
     await Promise.allSettled(this.#written.map((key) => store.delete(key, deadline.signal)));
   }
 
-  /** Makes the first create-only write. It is repeated with another key while the store is overloaded. */
+  /** Makes the first create-only write. Retries with another key while the store is overloaded. */
   async #firstCreate(): Promise<{ key: string; first: CreateResult | CodedError }> {
     for (let attempt = 1; ; attempt++) {
       const key = this.#key(`create-${attempt}`);

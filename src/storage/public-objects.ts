@@ -12,7 +12,7 @@ export interface PublicObject {
   read(range: ByteRange): Promise<ObjectStream>;
 }
 
-/** Gives out URLs by which clients download artifacts. Whoever knows a URL can use it until it expires. */
+/** Issues signed URLs from which clients download artifacts. Anyone who knows a URL can use it until it expires. */
 export interface PublicObjects {
   /** The protocol of the URLs: "http" or "https". */
   readonly protocol: string;
@@ -33,7 +33,7 @@ export interface PublicObjectsDeps {
   readonly random: Random;
 }
 
-/** The start of the path of an object that a node serves. The object's key follows it. */
+/** The path prefix of an object that a node serves. The object's key follows it. */
 const publicObjectRoot = "/-/objects/";
 
 /** `publicUrl` is where clients reach the store, or any node of the cluster if the store is a directory. */

@@ -1,34 +1,34 @@
-import { abortable, CodedError, GroupQueue, linkSignals, randomHex, sharedAbortController } from "../base/index.ts";
+import { abortable, BatchQueue, CodedError, linkSignals, randomHex, sharedAbortController } from "../base/index.ts";
 import { uploadPack } from "./artifacts.ts";
 import type { Pack } from "./generation.ts";
 import { GroupCommit, type GroupCommitDeps, type GroupCommitOptions } from "./group-commit.ts";
 import { idByteCount } from "./keys.ts";
 import { PushMember } from "./push-member.ts";
 import type { PublishRequest, PublishResult } from "./repository-storage.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
 export interface PublisherOptions extends GroupCommitOptions {
-  /** Most pushes in one generation. Default 64. */
+  /** Maximum pushes in one generation. Default 64. */
   readonly maxGroupSize: number;
-  /** Most pushes to one repository that wait on this node. Default 1,000. */
+  /** Maximum pushes queued for one repository on this node. Default 1,000. */
   readonly maxQueuedPushes: number;
-  /** Most ref updates in one push. Default 100,000. */
+  /** Maximum ref updates in one push. Default 100,000. */
   readonly maxUpdates: number;
 }
 
-/** Commits pushes. Their uploads run at once; then each repository has a queue, whose waiting pushes are committed together. */
+/** Commits pushes. Their uploads run concurrently; then each repository has a queue, whose waiting pushes are committed as a group. */
 export class Publisher implements AsyncDisposable {
   readonly #options: PublisherOptions;
   readonly #deps: GroupCommitDeps;
   /** The pushes of each path. */
-  readonly #queue: GroupQueue<PushMember>;
+  readonly #queue: BatchQueue<PushMember>;
   readonly #closing = sharedAbortController();
 
   constructor(options: PublisherOptions, deps: GroupCommitDeps) {
     this.#options = options;
     this.#deps = deps;
     const { maxGroupSize, maxQueuedPushes } = options;
-    this.#queue = new GroupQueue({ maxGroupSize, maxWaiting: maxQueuedPushes }, async (group) => {
+    this.#queue = new BatchQueue({ maxBatchSize: maxGroupSize, maxWaiting: maxQueuedPushes }, async (group) => {
       await new GroupCommit(group, options, deps).run(this.#closing.signal);
       return [];
     });
@@ -50,17 +50,17 @@ export class Publisher implements AsyncDisposable {
       throw new CodedError("limit_exceeded", "too many pushes to this repository wait", fields, { retryAfterMs: 1000 });
     }
     try {
-      return await abortable(member.verdict, linked.signal);
+      return await abortable(member.result, linked.signal);
     } catch (error) {
       if (!linked.signal.aborted) throw error;
       // If the push was in no group yet, it was not sent and will not be.
       if (this.#queue.withdraw(request.path, member)) throw error;
       member.settleAll(request.base, "unknown", "outcome unknown: the push was given up while it was being written");
-      return await member.verdict;
+      return await member.result;
     }
   }
 
-  /** Gives up waiting pushes and resolves when no commit runs. */
+  /** Aborts queued pushes and resolves when no commit is running. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     await this.#queue.drained();
@@ -68,7 +68,7 @@ export class Publisher implements AsyncDisposable {
 
   #upload({ base, packs }: PublishRequest, signal: AbortSignal): Promise<Pack[]> {
     const scope = { ...base, txid: randomHex(this.#deps.random, idByteCount) };
-    return together(
+    return allOrAbort(
       packs.map((pack) => (limited: AbortSignal) => uploadPack(this.#deps.store, scope, pack, limited)),
       signal,
     );

@@ -3,14 +3,14 @@ import type { RefResult } from "../refs/index.ts";
 import type { Generation, Pack } from "./generation.ts";
 import { artifactNames } from "./generation-artifacts.ts";
 import type { PublishRequest, PublishResult } from "./repository-storage.ts";
-import { obstacleTo } from "./transaction-life.ts";
+import { commitBlocker } from "./transaction-life.ts";
 
-/** One push that is being committed: its uploads are confirmed, its verdict is open. */
+/** One push that is being committed: its uploads are confirmed, its result is pending. */
 export class PushMember {
   readonly request: PublishRequest;
   readonly packs: readonly Pack[];
   readonly signal: AbortSignal;
-  readonly verdict: Promise<PublishResult>;
+  readonly result: Promise<PublishResult>;
   #resolve: (result: PublishResult) => void = () => {};
   #reject: (error: unknown) => void = () => {};
   /** The generation in which connectivity was checked last, and the refs that were not connected there. */
@@ -22,14 +22,14 @@ export class PushMember {
     this.packs = packs;
     this.signal = signal;
     this.#checked = request.base;
-    this.verdict = new Promise((resolve, reject) => {
+    this.result = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
   }
 
-  /** Whether the push only brings objects. */
-  get movesNothing(): boolean {
+  /** Whether the push only adds objects. */
+  get isObjectsOnly(): boolean {
     return this.request.updates.length === 0;
   }
 
@@ -49,9 +49,9 @@ export class PushMember {
     this.#reject(error);
   }
 
-  /** Why the push can never be committed after this base. */
-  obstacle(base: Generation): CodedError | undefined {
-    return obstacleTo(this.request.base, base);
+  /** Why the push can never be committed on this base. */
+  blocker(base: Generation): CodedError | undefined {
+    return commitBlocker(this.request.base, base);
   }
 
   /**

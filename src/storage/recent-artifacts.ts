@@ -4,7 +4,7 @@ import { readStoreTime } from "./collect/store-time.ts";
 import type { Artifact } from "./generation.ts";
 import { artifactKey } from "./keys.ts";
 
-/** The artifacts that the store has not had for `ageMs` yet, by its own clock. */
+/** The artifacts that are younger than `ageMs`, by the store's clock. */
 export async function recentArtifacts(
   poolId: string,
   artifacts: readonly Artifact[],

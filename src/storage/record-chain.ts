@@ -19,14 +19,14 @@ export interface ChainRecord {
 
 const maxRecordBytes = 16 * 1024 * 1024;
 const appendTimeoutMs = 30_000;
-const firstPauseMs = 50;
-const longestPauseMs = 1000;
+const initialBackoffMs = 50;
+const maxBackoffMs = 1000;
 /** An outdated record that is longer than this is emptied. */
 const maxOutdatedLength = 256;
 
 /**
- * Small records 1, 2, 3, … below a prefix, for state that several nodes change. A record is written create-only and its place is never
- * vacated, so of two writers that build on one record, one wins. The newest record is the state.
+ * Small records 1, 2, 3, … below a prefix, for state that several nodes change. A record is written create-only and its slot is never
+ * freed, so of two writers that build on one record, one wins. The newest record is the state.
  */
 export class RecordChain {
   readonly #prefix: string;
@@ -58,8 +58,8 @@ export class RecordChain {
   }
 
   /**
-   * Writes the record after `before`. Returns undefined if another writer was faster. Errors: `store_unavailable`; `outcome_unknown` if the
-   * store does not say in time whether the record was written.
+   * Writes the record after `before`. Returns undefined if another writer won the race. Errors: `store_unavailable`; `outcome_unknown` if
+   * the store does not confirm in time whether the record was written.
    */
   async append(before: ChainRecord | undefined, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
     const record = await this.appendAfter(before?.n ?? 0, body, signal);
@@ -77,13 +77,13 @@ export class RecordChain {
     return (await this.#write(record, deadline.signal)) ? record : undefined;
   }
 
-  /** Any answer but "created" leaves open who has the place, so the place is read until that is known. */
+  /** Any outcome but "created" leaves the slot's owner unknown, so the slot is read until it is known. */
   async #write(record: ChainRecord, signal: AbortSignal): Promise<boolean> {
     const { store, clock, random } = this.#deps;
     const bytes = encode(record);
     let sent = false;
     try {
-      const backoff = new Backoff({ firstMs: firstPauseMs, maxMs: longestPauseMs, jitter: "centered" }, { clock, random });
+      const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs, jitter: "centered" }, { clock, random });
       for (;;) {
         const { outcome } = await store.createIfAbsent(this.#key(record.n), bytes, signal);
         if (outcome === "created") return true;
@@ -131,7 +131,7 @@ function checksummedId(random: string, body: string): string {
   return id + digestOfBytes(Buffer.from(id + body)).slice(0, 12);
 }
 
-/** The place is read again later. */
+/** The slot is read again later. */
 function ignoreOutage(error: unknown): undefined {
   if (!CodedError.is(error, "store_unavailable")) throw error;
 }

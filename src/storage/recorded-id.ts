@@ -24,7 +24,7 @@ async function readOrCreate(store: ObjectStore, key: string, random: Random, sig
   const found = await read(store, key, signal);
   if (found !== undefined) return found;
   const result = await store.createIfAbsent(key, Buffer.from(`${randomHex(random, idByteCount)}\n`), signal);
-  // Another node may have been first, so the stored id counts, whatever this write was answered.
+  // Another node may have been first, so the stored id applies, whatever the outcome of this write.
   const settled = await read(store, key, signal);
   if (settled !== undefined) return settled;
   const answer = result.outcome === "unknown" ? result.detail : result.outcome;

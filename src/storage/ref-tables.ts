@@ -6,10 +6,10 @@ import { digestOfBytes } from "./digest-of-bytes.ts";
 import type { Artifact, Generation } from "./generation.ts";
 import { parseArtifactName } from "./keys.ts";
 
-/** The memory of one entry without its tables, about. */
+/** Approximate memory of one entry without its tables. */
 const entryBytes = 512;
 
-interface Known {
+interface CachedRefs {
   readonly generation: Pick<Generation, "n" | "digest" | "refTables">;
   /** One level for each stored table, and the inline table on top. */
   readonly stack: RefStack;
@@ -17,16 +17,16 @@ interface Known {
   readonly resolved: RefStack;
 }
 
-/** Reads the ref tables of generations. Keeps those of recently used repositories in memory, up to a number of bytes. */
+/** Reads the ref tables of generations. Caches those of recently used repositories in memory, up to a byte limit. */
 export class RefTables {
   readonly #deps: ArtifactDeps;
   /** The newest generation of each repository, by the repository's id. */
-  readonly #known: LRUCache<string, Known>;
-  readonly #flights = new SingleFlight<Known>();
+  readonly #cache: LRUCache<string, CachedRefs>;
+  readonly #flights = new SingleFlight<CachedRefs>();
 
   constructor(options: { refTableCacheBytes: number }, deps: ArtifactDeps) {
     this.#deps = deps;
-    this.#known = new LRUCache({ maxSize: options.refTableCacheBytes, sizeCalculation: ({ resolved }) => resolved.byteSize + entryBytes });
+    this.#cache = new LRUCache({ maxSize: options.refTableCacheBytes, sizeCalculation: ({ resolved }) => resolved.byteSize + entryBytes });
   }
 
   /**
@@ -34,44 +34,44 @@ export class RefTables {
    * `artifact_missing`, `corrupt`, `store_unavailable`.
    */
   async of(generation: Generation, signal: AbortSignal): Promise<RefStack> {
-    return (await this.#know(generation, signal)).stack;
+    return (await this.#load(generation, signal)).stack;
   }
 
   /** All refs of a generation, as clients see them. Errors: those of `of`. */
   async resolved(generation: Generation, signal: AbortSignal): Promise<RefStack> {
-    return (await this.#know(generation, signal)).resolved;
+    return (await this.#load(generation, signal)).resolved;
   }
 
-  /** Keeps the refs of a generation in memory: one level for each stored table, and the inline table on top. */
-  put(generation: Generation, stack: RefStack): Known {
-    const known = { generation, stack, resolved: resolveSymbolicRefs(stack, generation.symbolicRefs) };
-    const newest = this.#known.peek(generation.repoId)?.generation.n ?? 0;
-    if (newest <= generation.n) this.#known.set(generation.repoId, known);
-    return known;
+  /** Caches the refs of a generation: one level for each stored table, and the inline table on top. */
+  put(generation: Generation, stack: RefStack): CachedRefs {
+    const cached = { generation, stack, resolved: resolveSymbolicRefs(stack, generation.symbolicRefs) };
+    const newest = this.#cache.peek(generation.repoId)?.generation.n ?? 0;
+    if (newest <= generation.n) this.#cache.set(generation.repoId, cached);
+    return cached;
   }
 
   /** The stored bytes of one of a repository's tables, if they are in memory. */
   bytesOf({ repoId }: Generation, { name, sizeBytes }: Artifact): Uint8Array | undefined {
-    for (let level = this.#known.get(repoId)?.stack; level; level = level.older) {
+    for (let level = this.#cache.get(repoId)?.stack; level; level = level.older) {
       const [bytes] = level.newest.packedRefs();
       if (bytes?.length === sizeBytes && digestOfBytes(bytes) === parseArtifactName(name)?.sha256) return bytes;
     }
     return undefined;
   }
 
-  async #know(generation: Generation, signal: AbortSignal): Promise<Known> {
-    const known = this.#known.get(generation.repoId);
-    if (known?.generation.digest === generation.digest) return known;
+  async #load(generation: Generation, signal: AbortSignal): Promise<CachedRefs> {
+    const cached = this.#cache.get(generation.repoId);
+    if (cached?.generation.digest === generation.digest) return cached;
     return await this.#flights.run(generation.digest, signal, async (shared) => {
-      const stored = await this.#read(generation, known, shared);
+      const stored = await this.#read(generation, cached, shared);
       const inline = parseRefTable(generation.inlineRefTable, generation.objectFormat);
       return this.put(generation, stored?.push(inline) ?? RefStack.of(inline, generation.objectFormat));
     });
   }
 
-  async #read(generation: Generation, known: Known | undefined, signal: AbortSignal): Promise<RefStack | undefined> {
+  async #read(generation: Generation, cached: CachedRefs | undefined, signal: AbortSignal): Promise<RefStack | undefined> {
     const { refTables, objectFormat, poolId } = generation;
-    const { common, stack: shared } = sharedPart(refTables, known);
+    const { common, stack: shared } = sharedPart(refTables, cached);
     let stack = shared;
     for (const artifact of refTables.slice(common)) {
       const table = parseRefTable(await readArtifact(this.#deps, poolId, artifact, signal), objectFormat);
@@ -81,12 +81,12 @@ export class RefTables {
   }
 }
 
-/** The lowest tables that are the same, and their part of the known stack. */
-function sharedPart(refTables: Generation["refTables"], known: Known | undefined): { common: number; stack: RefStack | undefined } {
-  const had = known?.generation.refTables ?? [];
-  const changed = refTables.findIndex(({ name }, i) => name !== had[i]?.name);
+/** The number of oldest tables that are unchanged, and their part of the cached stack. */
+function sharedPart(refTables: Generation["refTables"], cached: CachedRefs | undefined): { common: number; stack: RefStack | undefined } {
+  const cachedTables = cached?.generation.refTables ?? [];
+  const changed = refTables.findIndex(({ name }, i) => name !== cachedTables[i]?.name);
   const common = changed === -1 ? refTables.length : changed;
-  let stack = known?.stack.older;
-  for (let level = had.length; level > common; level--) stack = stack?.older;
+  let stack = cached?.stack.older;
+  for (let level = cachedTables.length; level > common; level--) stack = stack?.older;
   return { common, stack };
 }

@@ -6,21 +6,21 @@ import type { Artifact, Generation, Pack } from "./generation.ts";
 import { artifactNames } from "./generation-artifacts.ts";
 import { idByteCount } from "./keys.ts";
 import type { Content } from "./successor.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
-/** Packs that take the place of others. */
+/** Packs that replace others. */
 export interface PackReplacement {
   /** The generation whose packs and refs were read. */
   readonly base: Generation;
   readonly replaced: readonly Pack[];
   /** Packs with every object of the replaced ones; with `prunes`, with every object that a ref of `base` reaches. */
   readonly packs: readonly LocalPack[];
-  /** Whether objects are dropped that no ref of `base` reaches. Then `replaced` are all packs of `base`. */
+  /** Whether objects that are unreachable from the refs of `base` are dropped. Then `replaced` are all packs of `base`. */
   readonly prunes: boolean;
   /** The objects to drop. */
   readonly unreachable?: {
     readonly pack: LocalPack;
-    /** Whether a newer generation needs one of them. Then the pack stays, in front of the others. */
+    /** Whether a newer generation needs one of them. Then the pack is retained, before the others. */
     readonly isNeeded: (newest: Generation, signal: AbortSignal) => Promise<boolean>;
   };
   /** Git's commit-graph file for the new packs. Without it, only a merge of packs keeps the old one. */
@@ -30,8 +30,8 @@ export interface PackReplacement {
 }
 
 /**
- * Writes a generation in which new packs take the place of others. Undefined if another change got in the way: somebody else has replaced
- * the packs, or, with `prunes` and without `unreachable`, has changed a ref. What was uploaded is collected later.
+ * Writes a generation in which new packs replace others. Undefined on a conflict: another writer has replaced the packs, or, with `prunes`
+ * and without `unreachable`, has changed a ref. The uploads are then collected later.
  */
 export async function replacePacks(
   replacement: PackReplacement,
@@ -43,48 +43,48 @@ export async function replacePacks(
   if (prunes && replaced.length !== base.packs.length) throw new CodedError("internal", "only a replacement of all packs may prune");
   const scope = { ...base, txid: randomHex(deps.random, idByteCount) };
   const upload = (packs: readonly LocalPack[], limited: AbortSignal) =>
-    together(
+    allOrAbort(
       packs.map((pack) => (each: AbortSignal) => uploadPack(deps.store, scope, pack, each)),
       limited,
     );
   const packs = await upload(replacement.packs, signal);
   const commitGraph = commitGraphFile === undefined ? undefined : await uploadFile(deps.store, scope, "graph", commitGraphFile, signal);
   await replacement.onUploaded?.({ packs, commitGraph });
-  let kept: readonly Pack[] | undefined;
+  let retained: readonly Pack[] | undefined;
   const change = async (newest: Generation, limited: AbortSignal) => {
-    if (!isPossible(newest, replacement)) return undefined;
+    if (!canReplace(newest, replacement)) return undefined;
     // A new pack may hold a commit that reuses an object to drop, although no ref has changed.
     const hasNewPacks = unreachable !== undefined && newest.packs.length > base.packs.length;
     if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks)) return replaceIn(newest, replaced, { packs, commitGraph, prunes });
     if (!unreachable) return undefined;
     if (!(await unreachable.isNeeded(newest, limited))) return replaceIn(newest, replaced, { packs, commitGraph, prunes });
-    if (!kept) {
-      kept = await upload([unreachable.pack], limited);
-      await replacement.onUploaded?.({ packs: kept, commitGraph: undefined });
+    if (!retained) {
+      retained = await upload([unreachable.pack], limited);
+      await replacement.onUploaded?.({ packs: retained, commitGraph: undefined });
     }
-    return replaceIn(newest, replaced, { packs: [...kept, ...packs], commitGraph, prunes: false });
+    return replaceIn(newest, replaced, { packs: [...retained, ...packs], commitGraph, prunes: false });
   };
   const request = { path: base.path, kind: prunes ? "prune" : "compact", life: base, change };
   const { generation, written } = await changeRepository(request, options, deps, signal);
   return written ? generation : undefined;
 }
 
-function isPossible(newest: Generation, { base, replaced }: PackReplacement): boolean {
+function canReplace(newest: Generation, { base, replaced }: PackReplacement): boolean {
   const present = artifactNames(newest.packs);
   return newest.pruneEpoch === base.pruneEpoch && replaced.every(({ pack }) => present.has(pack.name));
 }
 
-/** The new packs stand where the first replaced one stood: what stands in front of a pack with a bitmap is not reachable. */
+/** The new packs take the position of the first replaced one: packs before one with a bitmap hold unreachable objects. */
 function replaceIn(
   newest: Generation,
   replaced: readonly Pack[],
   { packs, commitGraph, prunes }: { packs: readonly Pack[]; commitGraph: Artifact | undefined; prunes: boolean },
 ): Partial<Content> {
-  const gone = artifactNames(replaced);
-  const at = newest.packs.findIndex(({ pack }) => gone.has(pack.name));
-  const left = newest.packs.filter(({ pack }) => !gone.has(pack.name));
+  const removed = artifactNames(replaced);
+  const at = newest.packs.findIndex(({ pack }) => removed.has(pack.name));
+  const remaining = newest.packs.filter(({ pack }) => !removed.has(pack.name));
   return {
-    packs: [...left.slice(0, at), ...packs, ...left.slice(at)],
+    packs: [...remaining.slice(0, at), ...packs, ...remaining.slice(at)],
     // The old commit-graph may name commits that a prune has dropped, or that a new main pack lacks.
     commitGraph: commitGraph ?? (prunes || packs.some(({ bitmap }) => bitmap) ? undefined : newest.commitGraph),
     pruneEpoch: newest.pruneEpoch + (prunes ? 1 : 0),

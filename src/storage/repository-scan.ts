@@ -14,8 +14,8 @@ export interface ScannedRepository {
 }
 
 /**
- * Reads all repositories once, without a cache, so that a scan does not evict the repositories in use from a node's caches. Every answer
- * rests on a request that was sent after the call. Errors: `store_unavailable`; for single repositories `corrupt`, `artifact_missing` and
+ * Reads all repositories once, without a cache, so that a scan does not evict the repositories in use from a node's caches. Every result
+ * comes from a request that was sent after the call. Errors: `store_unavailable`; for single repositories `corrupt`, `artifact_missing` and
  * `failed_precondition`.
  */
 export class RepositoryScan {
@@ -23,7 +23,7 @@ export class RepositoryScan {
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
 
-  /** The store belongs to the caller. */
+  /** The caller owns the store. */
   constructor(deps: ArtifactDeps) {
     this.#store = deps.store;
     this.#reader = new GenerationReader({ knownGenerations: 1, knownGenerationsBytes: 1 }, deps);

@@ -1,10 +1,10 @@
 import type { ByteString, Code } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
-import type { Collected } from "./collect/collected.ts";
+import type { CollectResult } from "./collect/collected.ts";
 import type { ForkRequest } from "./fork.ts";
 import type { Artifact, Generation, Pack } from "./generation.ts";
 import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
-import type { PoolLife } from "./large-files/large-file-keys.ts";
+import type { PoolIncarnation } from "./large-files/large-file-keys.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
 import type { PackReplacement } from "./replace-packs.ts";
@@ -14,22 +14,22 @@ export interface PublishRequest {
   readonly path: string;
   /** The generation the caller checked its objects against. */
   readonly base: Generation;
-  /** Without any, the objects stay although no ref reaches them, until the repository is pruned. */
+  /** If empty, the objects are stored unreachable until the repository is pruned. */
   readonly updates: readonly RefUpdate[];
   /** All or none. */
   readonly atomic: boolean;
   readonly packs: readonly LocalPack[];
-  /** The user who pushes, as far as the node knows. */
+  /** The pushing user, if known. */
   readonly actor?: string;
-  /** Whether HEAD stays even if this brings the first branch. Default false. */
+  /** Whether HEAD is left unchanged even if this creates the first branch. Default false. */
   readonly keepsHead?: boolean;
   /** Whether it fails with `conflict` if a symbolic ref redirects an update in another way than in `base`. Default false. */
   readonly keepsTargets?: boolean;
-  /** How many pushes of clients the updates come from. Default 1. */
+  /** How many client pushes the updates come from. Default 1. */
   readonly pushes?: number;
   /**
-   * Returns the refs whose new value is not connected in `base`. Called before a commit after another generation than the request's
-   * `base`, if that one lost packs or was pruned since.
+   * Returns the refs whose new value is not connected in `base`. Called before committing on a generation other than the request's `base`,
+   * if that one has since lost packs or was pruned.
    */
   readonly disconnected: (base: Generation, updates: readonly RefUpdate[], signal: AbortSignal) => Promise<readonly ByteString[]>;
 }
@@ -39,7 +39,7 @@ export interface PublishResult {
   readonly generation: Generation;
   /** In the order of the request's updates. */
   readonly results: readonly RefResult[];
-  /** The request's packs as the store has them. */
+  /** The request's packs as stored. */
   readonly packs: readonly Pack[];
 }
 
@@ -49,8 +49,8 @@ export interface StoreHealth {
   /** Empty when proven. */
   readonly message: string;
   readonly code?: Code;
-  /** Why the last request since then failed; "" if it was answered. For people: no decision depends on it. */
-  readonly trouble?: string;
+  /** Why the last request since the probe failed; "" if it succeeded. For diagnostics only. */
+  readonly lastError?: string;
 }
 
 /** What a new repository starts with. */
@@ -59,13 +59,13 @@ export interface CreateOptions {
   /** A full ref name. */
   readonly head: ByteString;
   /**
-   * Whether the user chose `head`. Where not, the first push that brings branches sets HEAD: to `main`, else `master`, else the first branch
+   * Whether the user chose `head`. If not, the first push that creates branches sets HEAD: to `main`, else `master`, else the first branch
    * in byte order. Default false.
    */
   readonly headChosen?: boolean;
-  /** When the repository is to be removed, in milliseconds since 1970. Default: 0, which means never. */
+  /** When the repository expires, in milliseconds since 1970. Default: 0, which means never. */
   readonly expiresAtMs?: number;
-  /** The user who creates it, as far as the node knows. */
+  /** The creating user, if known. */
   readonly actor?: string;
   /** Default: the repository is empty. */
   readonly content?: InitialContent;
@@ -77,13 +77,13 @@ interface InitialContent {
   /** They hold the whole history of the refs. */
   readonly packs: readonly LocalPack[];
   /** Stores what belongs to the new life outside its generations. Called before the commit, and again after a lost race. */
-  readonly attach: (life: PoolLife, signal: AbortSignal) => Promise<void>;
+  readonly attach: (life: PoolIncarnation, signal: AbortSignal) => Promise<void>;
 }
 
 /**
- * The repositories of an object store. Every answer is linearizable: it rests on a request that was sent after the call. All methods
- * reject with `store_unavailable` if the store cannot answer, and with `failed_precondition` if a newer version of the node wrote
- * something that this one cannot read or, for writes, not keep.
+ * The repositories of an object store. Every result is linearizable: it comes from a request that was sent after the call. All methods
+ * reject with `store_unavailable` if the store does not respond, and with `failed_precondition` if a newer version wrote something that
+ * this one cannot read or, for writes, preserve.
  */
 export interface RepositoryStorage extends AsyncDisposable {
   readonly health: StoreHealth;
@@ -92,7 +92,7 @@ export interface RepositoryStorage extends AsyncDisposable {
   newest(path: string, signal: AbortSignal): Promise<Generation | undefined>;
 
   /**
-   * The newest generation that this node knows, without a look at the store, and how long ago it was last seen to be the newest, in
+   * The newest generation that this node knows, without a request to the store, and how long ago it was last confirmed as the newest, in
    * milliseconds. Undefined if the node knows none, or if it is in state `deleted`.
    */
   lastKnown(path: string): { readonly generation: Generation; readonly ageMs: number } | undefined;
@@ -113,23 +113,25 @@ export interface RepositoryStorage extends AsyncDisposable {
   setHead(path: string, head: ByteString, signal: AbortSignal): Promise<Generation>;
 
   /**
-   * Lets the symbolic ref `ref` lead to `target`, which need not exist; without a target, removes it. Errors: those of `planSymbolicRef`,
+   * Points the symbolic ref `ref` at `target`, which need not exist; without a target, removes it. Errors: those of `planSymbolicRef`,
    * `repository_not_found`, `store_refuses_writes`, `outcome_unknown`.
    */
   setSymbolicRef(path: string, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<Generation>;
 
-  /** Changes when the repository is removed; 0 means never. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
+  /** Changes when the repository expires; 0 means never. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   setExpiry(path: string, expiresAtMs: number, signal: AbortSignal): Promise<Generation>;
 
-  /** Changes the operator's settings; what is absent stays. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
+  /**
+   * Changes the operator's settings; omitted ones are unchanged. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`.
+   */
   changeSettings(path: string, settings: Partial<Generation["settings"]>, signal: AbortSignal): Promise<Generation>;
 
   /** Works even if the newest record is damaged. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   remove(path: string, signal: AbortSignal, actor?: string): Promise<Generation>;
 
   /**
-   * Removes the repository if its time is up on the store's clock: a node whose clock is ahead must not remove anything early. Returns undefined
-   * if it is not. Errors: those of `remove`.
+   * Removes the repository if it has expired by the store's clock: a node whose clock is ahead must not remove anything early. Returns
+   * undefined if it has not. Errors: those of `remove`.
    */
   removeExpired(path: string, signal: AbortSignal): Promise<Generation | undefined>;
 
@@ -140,7 +142,7 @@ export interface RepositoryStorage extends AsyncDisposable {
   fork(request: ForkRequest, signal: AbortSignal): Promise<Generation>;
 
   /**
-   * Gives a repository the refs and HEAD of an earlier generation, in a new generation. Creates it anew if it was removed. Errors:
+   * Restores the refs and HEAD of an earlier generation, in a new generation. Recreates the repository if it was removed. Errors:
    * `artifact_missing` if the earlier generation was collected; `store_refuses_writes`, `outcome_unknown`.
    */
   restore(request: RestoreRequest, signal: AbortSignal): Promise<Generation>;
@@ -167,14 +169,14 @@ export interface RepositoryStorage extends AsyncDisposable {
   paths(signal: AbortSignal): AsyncIterable<string>;
 }
 
-/** What keeps repositories small and the store free of garbage. Any node may do it at any time, also several at once. */
-export interface StorageUpkeep {
+/** Compaction, garbage collection, repair and purge. Any node may run them at any time, also concurrently. */
+export interface StorageHousekeeping {
   readonly repair: StoreRepair;
   readonly purge: StorePurge;
 
   /**
-   * Writes a generation in which new packs take the place of others. Undefined if another change got in the way; then look again at what the
-   * repository needs. Errors: `repository_not_found`, `conflict`, `store_refuses_writes`, `outcome_unknown`.
+   * Writes a generation in which new packs replace others. Undefined if a concurrent change conflicts; then plan again. Errors:
+   * `repository_not_found`, `conflict`, `store_refuses_writes`, `outcome_unknown`.
    */
   replacePacks(replacement: PackReplacement, signal: AbortSignal): Promise<Generation | undefined>;
 
@@ -187,22 +189,22 @@ export interface StorageUpkeep {
    */
   addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
 
-  /** Those of a pool's artifacts that the store has not had for `ageMs` yet, by its own clock. Errors: `store_unavailable`. */
+  /** Those of a pool's artifacts that are younger than `ageMs`, by the store's clock. Errors: `store_unavailable`. */
   recentArtifacts(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<readonly Artifact[]>;
 
   /** The ids of all pools, in pages of up to 1,000. */
   pools(signal: AbortSignal): AsyncIterable<readonly string[]>;
 
   /**
-   * Deletes what no repository of a pool needs. `atOnce` does not wait between the steps after which a running push can no longer use what it
-   * uploaded, so such a push may have to be repeated. Errors: `store_refuses_writes`, `store_unavailable`, `failed_precondition`, `corrupt`.
+   * Deletes what no repository of a pool needs. `forceStop` does not wait between the epoch bumps that fence a running push's uploads, so such
+   * a push may have to be retried. Errors: `store_refuses_writes`, `store_unavailable`, `failed_precondition`, `corrupt`.
    */
-  collect(poolId: string, request: CollectRequest, signal: AbortSignal): Promise<Collected>;
+  collect(poolId: string, request: CollectRequest, signal: AbortSignal): Promise<CollectResult>;
 }
 
 export interface CollectRequest {
   /** Does not wait for running pushes. */
   readonly atOnce: boolean;
-  /** The lives of this path have no retention: only a live newest generation is kept. */
+  /** The incarnations of this path have no retention: only a live newest generation is kept. */
   readonly purgedPath?: string | undefined;
 }

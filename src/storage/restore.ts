@@ -1,7 +1,7 @@
 import { CodedError, randomHex } from "../base/index.ts";
 import type { LocalPack, RefStack } from "../refs/index.ts";
 import { type UploadScope, uploadBytes, uploadPack } from "./artifacts.ts";
-import { beginLife } from "./begin-life.ts";
+import { beginIncarnation } from "./begin-life.ts";
 import type { ChangeDeps } from "./change-repository.ts";
 import { changeRepository } from "./change-repository.ts";
 import { readRetained } from "./collect/retained-names.ts";
@@ -12,15 +12,15 @@ import type { Generation, Pack } from "./generation.ts";
 import { artifactNames } from "./generation-artifacts.ts";
 import { checksumFormat, generationLimits } from "./generation-codec.ts";
 import { idByteCount } from "./keys.ts";
-import { LargeFiles } from "./large-files/large-files.ts";
-import { lastOfLife } from "./life-span.ts";
+import { LfsObjects } from "./large-files/large-files.ts";
+import { lastOfIncarnation } from "./life-span.ts";
 import type { RefTables } from "./ref-tables.ts";
-import { hasDamageSince, lackingObjects } from "./repair/check-artifact.ts";
+import { firstMissingArtifact, hasDamageSince } from "./repair/check-artifact.ts";
 import { basePastDamage } from "./repair/past-damage.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { storeRefs } from "./store-refs.ts";
 import { needsUpgrade } from "./successor.ts";
-import { together } from "./together.ts";
+import { allOrAbort } from "./together.ts";
 
 export interface RestoreOptions extends ForkOptions {
   /** How long a removed repository can be restored, in milliseconds. */
@@ -37,10 +37,10 @@ export interface RestoreRequest {
 }
 
 /**
- * Gives a repository the refs and HEAD that it had in an earlier generation, in a new generation. Objects that came later stay until they are
- * pruned. If the repository was removed, creates it anew. If the newest record is damaged or names lost or damaged files, keeps only copies of the earlier
- * generation's packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected;
- * `failed_precondition` if another repository has taken its place that cannot hold its content.
+ * Restores the refs and HEAD of an earlier generation, in a new generation. Newer objects stay until they are pruned. If the repository was
+ * removed, recreates it. If the newest record is damaged or references lost or damaged files, keeps only copies of the earlier generation's
+ * packs. Errors: `artifact_missing` if the earlier generation's artifacts were collected; `failed_precondition` if the path now has another
+ * repository that cannot hold its content.
  */
 export async function restoreRepository(
   request: RestoreRequest,
@@ -49,10 +49,10 @@ export async function restoreRepository(
   signal: AbortSignal,
 ): Promise<Generation> {
   const { path, earlier, actor = "" } = request;
-  // A field that this version does not know may name something that has to come back too.
+  // An unknown field may reference something that must be restored too.
   if (earlier.later) throw needsUpgrade(earlier);
   await checkUndamaged(earlier, deps, signal);
-  const refs = (await deps.refTables.of(earlier, signal)).fold(Number.POSITIVE_INFINITY);
+  const refs = (await deps.refTables.of(earlier, signal)).compact(Number.POSITIVE_INFINITY);
   const { head, headChosen, symbolicRefs, objectFormat } = earlier;
   const kind = "restore";
   const { generation: newest, isStandIn } = await basePastDamage(path, deps, signal);
@@ -61,17 +61,17 @@ export async function restoreRepository(
       await removePastDamage(path, actor, options, deps, signal);
       return await restoreRepository(request, options, deps, signal);
     }
-    const hasLargeFiles = newest !== undefined && (await new LargeFiles(deps).any(earlier, signal));
+    const hasLfsObjects = newest !== undefined && (await new LfsObjects(deps).hasAny(earlier, signal));
     const content = async (scope: UploadScope, limited: AbortSignal) => ({
       head,
       headChosen,
       symbolicRefs,
-      ...(hasLargeFiles ? { ancestors: await inheritRemoved(earlier, newest, scope, options, deps, limited) } : {}),
+      ...(hasLfsObjects ? { ancestors: await inheritRemoved(earlier, newest, scope, options, deps, limited) } : {}),
       ...(await upload(refs, earlier.packs, scope, request, options, deps, limited)),
     });
-    // Large files stay where they are, so the repository returns to its pool.
-    const poolId = hasLargeFiles ? { poolId: earlier.poolId } : {};
-    return await beginLife({ path, kind, actor, objectFormat, content, ...poolId }, options, deps, signal);
+    // LFS objects stay where they are, so the repository returns to its pool.
+    const poolId = hasLfsObjects ? { poolId: earlier.poolId } : {};
+    return await beginIncarnation({ path, kind, actor, objectFormat, content, ...poolId }, options, deps, signal);
   }
   if (!(await canHold(newest, earlier, deps, signal))) {
     throw new CodedError(
@@ -82,7 +82,7 @@ export async function restoreRepository(
   }
   const scope = { ...newest, txid: randomHex(deps.random, idByteCount) };
   const startsOver =
-    (await lackingObjects(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal));
+    (await firstMissingArtifact(deps.store, newest, signal)) !== undefined || (await hasDamageSince(deps.store, newest, earlier, signal));
   const { packs, ...stored } = await upload(
     refs,
     startsOver ? earlier.packs : missingPacks(newest, earlier),
@@ -93,7 +93,7 @@ export async function restoreRepository(
     signal,
   );
   const change = (base: Generation) => {
-    // What a prune has dropped since may be needed again, so the caller must look anew.
+    // Objects that a prune has dropped since may be needed again, so the restore starts over.
     if (base.pruneEpoch !== newest.pruneEpoch) return undefined;
     const objects = startsOver ? { packs, commitGraph: undefined, pruneEpoch: base.pruneEpoch + 1 } : { packs: [...base.packs, ...packs] };
     return { ...stored, head, headChosen, symbolicRefs, ...objects };
@@ -114,12 +114,14 @@ async function checkUndamaged({ path, n, format, digest }: Generation, { reader 
     throw damageError("the record of that generation is damaged", { relativePath: path, generation: n });
 }
 
-/** Refs and packs can come from another life of the path, but large files stay in their pool, and a repository has one object format. */
+/**
+ * Refs and packs can come from another incarnation of the path, but LFS objects stay in their pool, and a repository has one object format.
+ */
 async function canHold(newest: Generation, earlier: Generation, deps: ChangeDeps, signal: AbortSignal): Promise<boolean> {
-  return newest.objectFormat === earlier.objectFormat && (await new LargeFiles(deps).readsAllOf(newest, earlier, signal));
+  return newest.objectFormat === earlier.objectFormat && (await new LfsObjects(deps).readsAllOf(newest, earlier, signal));
 }
 
-/** Lets a restored repository read the large files of the removed one, which a collector keeps as long as its generations. */
+/** Lets a restored repository read the LFS objects of the removed one, which a collector keeps as long as its generations. */
 async function inheritRemoved(
   earlier: Generation,
   newest: Generation,
@@ -128,16 +130,17 @@ async function inheritRemoved(
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  // The marker is written. A collector that has not seen it began earlier, and keeps more by `restoreMarginMs`, so it kept what is kept now.
+  // The marker is written. A collector that has not seen it began earlier, and retains `restoreMarginMs` longer, so it retained everything
+  // that is retained now.
   const storeTime = await readStoreTime(deps, signal);
-  const last = (await lastOfLife(earlier, newest, deps, signal)) ?? earlier;
+  const last = (await lastOfIncarnation(earlier, newest, deps, signal)) ?? earlier;
   const { held } = await readRetained(last, newest, storeTime() - keepMs, deps, signal);
   if (!held) throw new CodedError("artifact_missing", "the generation is too old to be restored", { relativePath: earlier.path });
-  await new LargeFiles(deps).inherit(earlier, repoId, signal);
+  await new LfsObjects(deps).inherit(earlier, repoId, signal);
   return [earlier.repoId, ...earlier.ancestors].slice(0, generationLimits.ancestors);
 }
 
-/** Compaction keeps every object, so packs are missing only after a prune or in another life of the path. */
+/** Compaction keeps every object, so packs are missing only after a prune or in another incarnation of the path. */
 function missingPacks(newest: Generation, earlier: Generation): readonly Pack[] {
   if (newest.repoId === earlier.repoId && newest.pruneEpoch === earlier.pruneEpoch) return [];
   const present = artifactNames(newest.packs);
@@ -157,5 +160,5 @@ async function upload(
   const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, refs, inlineRefTableBytes, uploadTable);
   const local = packs.length === 0 ? [] : await copies(packs, signal);
   const uploads = local.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  return { refTables, inlineRefTable, packs: await together(uploads, signal) };
+  return { refTables, inlineRefTable, packs: await allOrAbort(uploads, signal) };
 }

@@ -1,7 +1,7 @@
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import type { Clock } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { isAboutCredentials } from "./s3-errors.ts";
+import { isCredentialsError } from "./s3-errors.ts";
 import type { S3Location } from "./s3-url.ts";
 
 export interface S3ClientDeps {
@@ -10,7 +10,7 @@ export interface S3ClientDeps {
 }
 
 const maxSockets = 128;
-const leastRefreshIntervalMs = 5000;
+const minRefreshIntervalMs = 5000;
 
 /** Creates the SDK's client for a bucket. */
 export function createS3Client(sdk: typeof import("@aws-sdk/client-s3"), location: S3Location, deps: S3ClientDeps): S3Client {
@@ -22,7 +22,7 @@ export function createS3Client(sdk: typeof import("@aws-sdk/client-s3"), locatio
     ...(location.endpoint === undefined ? {} : { endpoint: location.endpoint }),
     ...(location.credentials === undefined ? {} : { credentials: location.credentials }),
     forcePathStyle: location.forcePathStyle,
-    // A retry by the SDK could meet the object of its own first attempt and report "occupied". Our callers retry, and know that.
+    // A retry by the SDK could find the object of its own first attempt and report "occupied". Our callers retry, and handle that case.
     maxAttempts: 1,
     // Many stores refuse the newer checksum headers. The digests in artifact names guard integrity instead.
     requestChecksumCalculation: "WHEN_REQUIRED",
@@ -40,10 +40,7 @@ export function createS3Client(sdk: typeof import("@aws-sdk/client-s3"), locatio
   return new sdk.S3Client(config);
 }
 
-/**
- * Creates a client that only signs, for the endpoint by which others reach the bucket. It has the credentials of `client`, also after these were
- * replaced.
- */
+/** Creates a client that only signs, for the bucket's public endpoint. It shares the credentials of `client`, also after rotation. */
 export function createS3Signer(
   sdk: typeof import("@aws-sdk/client-s3"),
   { publicEndpoint, forcePathStyle }: S3Location,
@@ -63,15 +60,15 @@ export function createS3Signer(
 }
 
 /**
- * Makes the client read its credentials again when the store refuses them: they may have been replaced in their file. The refused request
- * fails, and the next one uses the new credentials. Requests that fail together share one refresh. Returns a function that does the same
- * for a request that is not one of the client's commands.
+ * Makes the client reload its credentials when the store refuses them: they may have been rotated in their file. The refused request fails,
+ * and the next one uses the new credentials. Concurrent failures share one refresh. Returns a wrapper that does the same for a request that
+ * is not one of the client's commands.
  */
 export function refreshRefusedCredentials(client: S3Client, clock: Clock): <T>(send: () => Promise<T>) => Promise<T> {
   let refreshing: Promise<unknown> | undefined;
   let refreshedMs = Number.NEGATIVE_INFINITY;
   const refresh = async (sentMs: number) => {
-    if (!refreshing && sentMs >= refreshedMs && clock.monotonic() - refreshedMs >= leastRefreshIntervalMs) {
+    if (!refreshing && sentMs >= refreshedMs && clock.monotonic() - refreshedMs >= minRefreshIntervalMs) {
       refreshing = client.config
         .credentials({ forceRefresh: true })
         .catch(() => {})
@@ -87,7 +84,7 @@ export function refreshRefusedCredentials(client: S3Client, clock: Clock): <T>(s
     try {
       return await send();
     } catch (error) {
-      if (isAboutCredentials(error)) await refresh(sentMs);
+      if (isCredentialsError(error)) await refresh(sentMs);
       throw error;
     }
   };
@@ -102,7 +99,7 @@ export function refreshRefusedCredentials(client: S3Client, clock: Clock): <T>(s
 function loggerForSdk(logger: Logger): NonNullable<S3ClientConfig["logger"]> {
   const ignore = () => {};
   const warn = (warning: unknown) => {
-    // The SDK logs this for every upload that fails. It does not know that the caller repeats the upload.
+    // The SDK logs this for every failed upload. It does not know that the caller retries.
     const level = String(warning).includes("non-retryable streaming request") ? "debug" : "warn";
     logger[level]("the S3 client warns", { warning: String(warning) });
   };

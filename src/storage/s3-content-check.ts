@@ -8,10 +8,10 @@ interface ContentCheckDeps {
 }
 
 /**
- * Tries whether the store refuses an upload whose content does not match the SHA-256 in its header. Many stores ignore the header. Writes to
- * `target` and removes it. Errors: `store_unavailable`.
+ * Tests whether the store refuses an upload whose content does not match the SHA-256 in its header. Many stores ignore the header. Writes
+ * to `target` and deletes it. Errors: `store_unavailable`.
  */
-export async function refusesWrongContent(
+export async function verifiesChecksums(
   target: { readonly Bucket: string; readonly Key: string },
   { sdk, client }: ContentCheckDeps,
   signal: AbortSignal,
@@ -20,7 +20,7 @@ export async function refusesWrongContent(
   const put = (Body: string): Promise<PutObjectCommandOutput> =>
     client.send(new sdk.PutObjectCommand({ ...target, Body, ContentLength: 5, ChecksumSHA256: digest }), { abortSignal: signal });
   try {
-    // A store that refuses every checksum does not check any.
+    // A store that refuses every checksum does not verify any.
     await put("right");
     await put("wrong");
     return false;

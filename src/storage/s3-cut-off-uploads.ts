@@ -7,27 +7,24 @@ import type {
   S3Client,
 } from "@aws-sdk/client-s3";
 
-export interface CutOffUploadsDeps {
+export interface StaleUploadsDeps {
   readonly sdk: typeof import("@aws-sdk/client-s3");
   readonly client: S3Client;
   readonly bucket: string;
 }
 
-/** An upload in progress stores a part every few minutes at the latest. */
-const cutOffAfterMs = 24 * 3_600_000;
+/** An upload in progress stores a part at least every few minutes. */
+const staleAfterMs = 24 * 3_600_000;
 
-/**
- * Removes the parts of all uploads below `prefix` to which no part was added for a day. Returns the number of such uploads. `nowMs` is the
- * store's time.
- */
-export async function removeCutOffUploads(deps: CutOffUploadsDeps, prefix: string, nowMs: number, signal: AbortSignal): Promise<number> {
+/** Aborts all multipart uploads below `prefix` to which no part was added for a day. Returns their number. `nowMs` is the store's time. */
+export async function removeStaleUploads(deps: StaleUploadsDeps, prefix: string, nowMs: number, signal: AbortSignal): Promise<number> {
   const { sdk, client, bucket } = deps;
-  const longAgo = (time: Date | undefined) => time !== undefined && time.getTime() < nowMs - cutOffAfterMs;
+  const isStale = (time: Date | undefined) => time !== undefined && time.getTime() < nowMs - staleAfterMs;
   let removed = 0;
-  for await (const { Key, UploadId, Initiated } of unfinished(deps, prefix, signal)) {
-    if (Key === undefined || UploadId === undefined || !longAgo(Initiated)) continue;
+  for await (const { Key, UploadId, Initiated } of listMultipartUploads(deps, prefix, signal)) {
+    if (Key === undefined || UploadId === undefined || !isStale(Initiated)) continue;
     const upload = { Bucket: bucket, Key, UploadId };
-    if (!(await everyPart(deps, upload, longAgo, signal))) continue;
+    if (!(await everyPart(deps, upload, isStale, signal))) continue;
     await client.send(new sdk.AbortMultipartUploadCommand(upload), { abortSignal: signal });
     removed++;
   }
@@ -35,23 +32,23 @@ export async function removeCutOffUploads(deps: CutOffUploadsDeps, prefix: strin
 }
 
 async function everyPart(
-  { sdk, client }: CutOffUploadsDeps,
+  { sdk, client }: StaleUploadsDeps,
   upload: ListPartsCommandInput,
-  holds: (stored: Date | undefined) => boolean,
+  predicate: (stored: Date | undefined) => boolean,
   signal: AbortSignal,
 ): Promise<boolean> {
   let next: ListPartsCommandInput | undefined = upload;
   while (next) {
     const page: ListPartsCommandOutput = await client.send(new sdk.ListPartsCommand(next), { abortSignal: signal });
-    if (!(page.Parts ?? []).every(({ LastModified }) => holds(LastModified))) return false;
+    if (!(page.Parts ?? []).every(({ LastModified }) => predicate(LastModified))) return false;
     // The SDK's paginator never ends if a store names a next part after the last one, as radosgw does.
     next = page.IsTruncated ? { ...upload, PartNumberMarker: page.NextPartNumberMarker } : undefined;
   }
   return true;
 }
 
-async function* unfinished(
-  { sdk, client, bucket }: CutOffUploadsDeps,
+async function* listMultipartUploads(
+  { sdk, client, bucket }: StaleUploadsDeps,
   prefix: string,
   signal: AbortSignal,
 ): AsyncGenerator<MultipartUpload> {

@@ -1,7 +1,7 @@
 import type { PutObjectCommandInput, S3Client } from "@aws-sdk/client-s3";
 import { type Clock, type Random, randomHex } from "../base/index.ts";
 import type { DirectAccess, SignedRequest, UploadContent } from "./object-store.ts";
-import { refusesWrongContent } from "./s3-content-check.ts";
+import { verifiesChecksums } from "./s3-content-check.ts";
 import { isNoSuchKey, translateS3Error } from "./s3-errors.ts";
 
 const digestHeader = "x-amz-checksum-sha256";
@@ -17,7 +17,7 @@ interface S3DirectAccessDeps {
   readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
 }
 
-/** Signed URLs of a bucket, and copies inside it. */
+/** Presigned URLs of a bucket, and server-side copies. */
 export class S3DirectAccess implements DirectAccess {
   readonly maxBytes: number;
   readonly #deps: S3DirectAccessDeps;
@@ -35,7 +35,7 @@ export class S3DirectAccess implements DirectAccess {
 
   async checksContent(signal: AbortSignal): Promise<boolean> {
     const { at, random } = this.#deps;
-    this.#checksContent ??= await refusesWrongContent(at(`probe/${randomHex(random, 16)}/content`), this.#deps, signal);
+    this.#checksContent ??= await verifiesChecksums(at(`probe/${randomHex(random, 16)}/content`), this.#deps, signal);
     return this.#checksContent;
   }
 
@@ -50,7 +50,7 @@ export class S3DirectAccess implements DirectAccess {
     };
     const url = await presigner.getSignedUrl(signer, new sdk.PutObjectCommand(input), {
       ...this.#validFor(expiresInMs),
-      // Moved to the URL, it would not be compared with the content.
+      // If hoisted into the URL, it would not be verified against the content.
       unhoistableHeaders: new Set([digestHeader]),
     });
     return { url, headers: { "If-None-Match": "*", ...(digest === undefined ? {} : { [digestHeader]: digest }) } };
@@ -70,7 +70,7 @@ export class S3DirectAccess implements DirectAccess {
     }
   }
 
-  /** The client learns from the store's answers how far this machine's clock is off. */
+  /** The client derives this machine's clock skew from the store's responses. */
   #validFor(ms: number): { readonly expiresIn: number; readonly signingDate: Date } {
     const { clock, client } = this.#deps;
     return { expiresIn: Math.ceil(ms / 1000), signingDate: new Date(clock.now() + client.config.systemClockOffset) };

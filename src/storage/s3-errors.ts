@@ -1,16 +1,16 @@
 import { CodedError, errnoOf } from "../base/index.ts";
 
-/** What an error of the SDK says; its message is left out, since some echo keys and signatures. */
+/** The status and name of an SDK error. Its message is omitted, since some echo keys and signatures. */
 interface S3Failure {
   readonly status: number | undefined;
   readonly name: string;
 }
 
-/** For callers of a store that does not say how long to wait. */
+/** The retry delay if the store does not specify one. */
 const defaultPauseMs = 1000;
 
-/** What people read if the store does not know who asks. That may pass: credentials are replaced, and clocks are set. */
-const identityProblems: Readonly<Record<string, string>> = {
+/** Messages for authentication failures. They may be transient: credentials are rotated, and clocks are corrected. */
+const authErrorMessages: Readonly<Record<string, string>> = {
   CredentialsProviderError: "this node finds no credentials for the object store",
   ExpiredToken: "this node's credentials for the object store have expired",
   InvalidAccessKeyId: "the object store does not know this node's access key",
@@ -20,10 +20,10 @@ const identityProblems: Readonly<Record<string, string>> = {
   TokenRefreshRequired: "this node's credentials for the object store have expired",
 };
 
-/** True if the store refused the request because of its credentials, which may have been replaced since they were read. */
-export function isAboutCredentials(error: unknown): boolean {
+/** True if the store refused the request because of its credentials, which may have been rotated since they were loaded. */
+export function isCredentialsError(error: unknown): boolean {
   const { name } = failureOf(error);
-  return name in identityProblems && name !== "RequestTimeTooSkewed";
+  return name in authErrorMessages && name !== "RequestTimeTooSkewed";
 }
 
 function failureOf(error: unknown): S3Failure {
@@ -41,14 +41,14 @@ export function isNoSuchKey(error: unknown): boolean {
   return status === 404 && name === "NoSuchKey";
 }
 
-/** True if an upload in parts is not open: it is complete, abandoned, or never was. */
+/** True if a multipart upload is not open: it was completed or aborted, or never existed. */
 export function isNoSuchUpload(error: unknown): boolean {
   const { status, name } = failureOf(error);
   return status === 404 && name === "NoSuchUpload";
 }
 
-/** True if the object ends before the requested range begins. */
-export function isBehindEnd(error: unknown): boolean {
+/** True if the requested range starts beyond the object's end. */
+export function isRangeNotSatisfiable(error: unknown): boolean {
   return failureOf(error).status === 416;
 }
 
@@ -58,13 +58,13 @@ export function isBadDigest(error: unknown): boolean {
   return status === 400 && (name === "BadDigest" || name === "XAmzContentChecksumMismatch");
 }
 
-/** The failure for people, for example `412 PreconditionFailed` or `ECONNRESET`. */
+/** The failure in human-readable form, for example `412 PreconditionFailed` or `ECONNRESET`. */
 export function describeS3Error(error: unknown): string {
   const { status, name } = failureOf(error);
   return status === undefined ? name : `${status} ${name}`;
 }
 
-/** True if a create-only write met an object. Some stores answer 304 instead of 412. */
+/** True if a create-only write found an existing object. Some stores respond with 304 instead of 412. */
 export function isOccupied(error: unknown): boolean {
   const { status } = failureOf(error);
   return status === 412 || status === 304;
@@ -73,13 +73,13 @@ export function isOccupied(error: unknown): boolean {
 /** True if the store understood the request and refuses it. */
 export function isRefusal(error: unknown): boolean {
   const { status, name } = failureOf(error);
-  // S3 answers 400 RequestTimeout if a body arrives too slowly.
-  if (status === undefined || name === "RequestTimeout" || name in identityProblems) return false;
+  // S3 responds with 400 RequestTimeout if a body arrives too slowly.
+  if (status === undefined || name === "RequestTimeout" || name in authErrorMessages) return false;
   return status === 501 || (status >= 400 && status < 500 && ![404, 408, 409, 412, 425, 429].includes(status));
 }
 
 /**
- * How long an overloaded store asks its callers to wait; 0 if it names no time, undefined if it is not overloaded. Retry-After holds seconds
+ * The retry delay that an overloaded store requests; 0 if it specifies none, undefined if it is not overloaded. Retry-After holds seconds
  * or a date. A date is compared with the store's own clock.
  */
 export function overloadPauseMs(error: unknown): number | undefined {
@@ -98,7 +98,7 @@ export function translateS3Error(error: unknown, op: string, key: string): Coded
   const pauseMs = overloadPauseMs(error);
   const fields = { op, key, answer, transient: !isRefusal(error), ...(pauseMs === undefined ? {} : { overloaded: true, pauseMs }) };
   const problem =
-    identityProblems[failureOf(error).name] ??
+    authErrorMessages[failureOf(error).name] ??
     (answer === "501 NotImplemented" ? "the object store does not implement this request" : "the object store is unavailable");
   return new CodedError("store_unavailable", problem, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }

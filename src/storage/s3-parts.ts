@@ -2,27 +2,27 @@ import type { S3Client } from "@aws-sdk/client-s3";
 import { CodedError, type Random, randomHex } from "../base/index.ts";
 import { withFileBody } from "./file-body.ts";
 import { isNoSuchUpload, translateS3Error } from "./s3-errors.ts";
-import type { FilePart, PartUpload, PartUploads } from "./store-driver.ts";
+import type { FilePart, MultipartUpload, MultipartUploads } from "./store-driver.ts";
 
-export interface S3PartsDeps {
+export interface S3MultipartDeps {
   readonly sdk: typeof import("@aws-sdk/client-s3");
   readonly client: S3Client;
   readonly random: Random;
-  /** Where the object of a key is. */
+  /** Maps a store key to its bucket and S3 key. */
   readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
 }
 
 const markName = "gitaly-upload";
 
 /** S3's multipart uploads. */
-export class S3Parts implements PartUploads {
-  readonly #deps: S3PartsDeps;
+export class S3Multipart implements MultipartUploads {
+  readonly #deps: S3MultipartDeps;
 
-  constructor(deps: S3PartsDeps) {
+  constructor(deps: S3MultipartDeps) {
     this.#deps = deps;
   }
 
-  async begin(key: string, signal: AbortSignal): Promise<PartUpload> {
+  async begin(key: string, signal: AbortSignal): Promise<MultipartUpload> {
     const { sdk, at, random } = this.#deps;
     const mark = randomHex(random, 16);
     const input = { ...at(key), Metadata: { [markName]: mark } };
@@ -33,7 +33,7 @@ export class S3Parts implements PartUploads {
     return { key, id, mark };
   }
 
-  async send(upload: PartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string> {
+  async send(upload: MultipartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string> {
     const { client, sdk, at } = this.#deps;
     const { ETag: tag } = await this.#run("part", upload.key, signal, () =>
       withFileBody(part, signal, onProgress, (body, limited) => {
@@ -45,7 +45,7 @@ export class S3Parts implements PartUploads {
     return tag;
   }
 
-  async complete(upload: PartUpload, tags: readonly string[], signal: AbortSignal): Promise<void> {
+  async complete(upload: MultipartUpload, tags: readonly string[], signal: AbortSignal): Promise<void> {
     const { client, sdk, at } = this.#deps;
     const Parts = tags.map((ETag, i) => ({ ETag, PartNumber: i + 1 }));
     const input = { ...at(upload.key), UploadId: upload.id, MultipartUpload: { Parts } };
@@ -54,14 +54,14 @@ export class S3Parts implements PartUploads {
         await client.send(new sdk.CompleteMultipartUploadCommand(input), { abortSignal: signal });
       } catch (error) {
         if (signal.aborted || !isNoSuchUpload(error)) throw error;
-        // An earlier attempt may have succeeded although its answer was lost.
+        // An earlier attempt may have succeeded although its response was lost.
         const { Metadata: found } = await client.send(new sdk.HeadObjectCommand(at(upload.key)), { abortSignal: signal });
         if (found?.[markName] !== upload.mark) throw error;
       }
     });
   }
 
-  async abandon(upload: Pick<PartUpload, "key" | "id">, signal: AbortSignal): Promise<void> {
+  async abort(upload: Pick<MultipartUpload, "key" | "id">, signal: AbortSignal): Promise<void> {
     const { client, sdk, at } = this.#deps;
     await this.#run("abandon", upload.key, signal, async () => {
       try {

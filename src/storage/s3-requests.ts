@@ -8,9 +8,9 @@ type Headers = Readonly<Record<string, string>>;
 export interface S3RequestsDeps {
   readonly sdk: typeof import("@aws-sdk/client-s3");
   readonly client: S3Client;
-  /** Sends a request, and reads the credentials again if the store refuses them. */
+  /** Sends a request, and reloads the credentials if the store refuses them. */
   readonly renewing: <T>(send: () => Promise<T>) => Promise<T>;
-  /** Where the object of a key is. */
+  /** Maps a store key to its bucket and S3 key. */
   readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
 }
 
@@ -21,7 +21,7 @@ interface Request {
   readonly body?: Uint8Array | Readable;
 }
 
-interface Answer {
+interface S3Response {
   readonly status: number;
   readonly headers: Headers;
   /** Must be read to its end or destroyed. */
@@ -37,12 +37,12 @@ interface Template {
   readonly signing: Readonly<Record<string, unknown>>;
 }
 
-/** Of an answer that is no object, only so much is read. */
+/** Read limit for a response body that is not an object. */
 const maxTextBytes = 64 * 1024;
 
 /**
- * Reads, writes and removes single objects. The SDK's commands do the same, but take several times the processor time. The SDK's client still
- * finds the endpoint and the credentials, signs, corrects the clock and keeps the connections. Errors look like those of the SDK.
+ * Gets, puts and deletes single objects. The SDK's commands do the same, but take several times the CPU time. The SDK's client still
+ * resolves the endpoint and credentials, signs, corrects clock skew and pools connections. Errors look like those of the SDK.
  */
 export class S3Requests {
   readonly #deps: S3RequestsDeps;
@@ -52,37 +52,37 @@ export class S3Requests {
     this.#deps = deps;
   }
 
-  get(key: string, headers: Headers, signal: AbortSignal): Promise<Answer> {
+  get(key: string, headers: Headers, signal: AbortSignal): Promise<S3Response> {
     return this.#deps.renewing(async () => {
-      const answer = await this.#send({ method: "GET", key, headers }, signal);
-      if (answer.status >= 300) throw await errorOf(answer);
-      return answer;
+      const response = await this.#send({ method: "GET", key, headers }, signal);
+      if (response.status >= 300) throw await errorOf(response);
+      return response;
     });
   }
 
   put(key: string, body: Uint8Array | Readable, headers: Headers, signal: AbortSignal): Promise<void> {
-    return this.#change({ method: "PUT", key, headers: { "content-type": "application/octet-stream", ...headers }, body }, signal);
+    return this.#mutate({ method: "PUT", key, headers: { "content-type": "application/octet-stream", ...headers }, body }, signal);
   }
 
   delete(key: string, signal: AbortSignal): Promise<void> {
-    return this.#change({ method: "DELETE", key }, signal);
+    return this.#mutate({ method: "DELETE", key }, signal);
   }
 
-  #change(request: Request, signal: AbortSignal): Promise<void> {
+  #mutate(request: Request, signal: AbortSignal): Promise<void> {
     return this.#deps.renewing(async () => {
-      const answer = await this.#send(request, signal);
-      if (answer.status >= 300) throw await errorOf(answer);
-      const text = await readText(answer.body);
+      const response = await this.#send(request, signal);
+      if (response.status >= 300) throw await errorOf(response);
+      const text = await readText(response.body);
       // S3 may send the status before it knows whether the request succeeds.
-      if (text.endsWith("</Error>")) throw errorFrom({ ...answer, status: 503 }, text);
+      if (text.endsWith("</Error>")) throw errorFrom({ ...response, status: 503 }, text);
     });
   }
 
-  async #send({ method, key, headers, body }: Request, signal: AbortSignal): Promise<Answer> {
+  async #send({ method, key, headers, body }: Request, signal: AbortSignal): Promise<S3Response> {
     const { config } = this.#deps.client;
     this.#template ??= await makeTemplate(this.#deps);
     const { request, root, signer, signing } = this.#template;
-    // The signer notes the time of the request here, to compare it with the time of the answer.
+    // The signer records the time of the request here, to compare it with the time of the response.
     const properties = { ...signing };
     const unsigned = { ...request, method, path: root + encodeKey(key), headers: { ...request.headers, ...headers }, body };
     const signed = await signer.sign(unsigned, {}, properties);
@@ -97,12 +97,12 @@ function encodeKey(key: string): string {
   return encodeURI(key).replace(/[!#$&'()*+,:;=?@]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 }
 
-async function errorOf(answer: Answer): Promise<Error> {
-  // The status counts even if the rest is cut off.
-  return errorFrom(answer, await readText(answer.body).catch(() => ""));
+async function errorOf(response: S3Response): Promise<Error> {
+  // The status applies even if the body is truncated.
+  return errorFrom(response, await readText(response.body).catch(() => ""));
 }
 
-function errorFrom({ status, headers }: Answer, text: string): Error {
+function errorFrom({ status, headers }: S3Response, text: string): Error {
   const name = /<Code>([^<]*)<\/Code>/.exec(text)?.[1];
   return Object.assign(new Error("the object store refuses a request"), {
     name,
@@ -111,7 +111,7 @@ function errorFrom({ status, headers }: Answer, text: string): Error {
   });
 }
 
-/** Lets the client prepare a request for the key `x`, and keeps it instead of sending it. */
+/** Lets the client build a request for the key `x`, and captures it instead of sending it. */
 function makeTemplate({ client, sdk, at }: S3RequestsDeps): Promise<Template> {
   const command = new sdk.HeadObjectCommand(at("x"));
   return new Promise((resolve, reject) => {

@@ -1,19 +1,19 @@
 import { CodedError } from "../base/index.ts";
 
-/** What an `s3://` url says. */
+/** A parsed `s3://` url. */
 export interface S3Location {
   readonly bucket: string;
   /** "" or a key prefix that ends in "/". */
   readonly prefix: string;
   readonly endpoint: string | undefined;
   readonly region: string | undefined;
-  /** The endpoint in URLs that clients get, if it is another one. */
+  /** The endpoint in URLs that clients get, if it differs. */
   readonly publicEndpoint?: string | undefined;
   /** Whether another program chooses the keys, so that the rules of `ObjectStore` for them do not apply. Default false. */
   readonly isForeign?: boolean;
   /** Default: true with an endpoint, false without. */
   readonly forcePathStyle: boolean;
-  /** From the url's user info; undefined means "as the AWS SDK finds them". */
+  /** From the url's user info; undefined means the AWS SDK's default provider chain. */
   readonly credentials: { readonly accessKeyId: string; readonly secretAccessKey: string } | undefined;
 }
 

@@ -8,7 +8,7 @@ import {
   type CreateResult,
   checkListRequest,
   checkRange,
-  checkRangeBegins,
+  checkRangeStart,
   checkStoreKey,
   continueAfter,
   type ListedObject,
@@ -18,20 +18,28 @@ import {
   type PutBody,
 } from "./object-store.ts";
 import { createS3Client, createS3Signer, refreshRefusedCredentials } from "./s3-client.ts";
-import { removeCutOffUploads } from "./s3-cut-off-uploads.ts";
+import { removeStaleUploads } from "./s3-cut-off-uploads.ts";
 import { S3DirectAccess } from "./s3-direct-access.ts";
-import { describeS3Error, isBehindEnd, isNoSuchKey, isOccupied, isRefusal, overloadPauseMs, translateS3Error } from "./s3-errors.ts";
-import { S3Parts } from "./s3-parts.ts";
+import {
+  describeS3Error,
+  isNoSuchKey,
+  isOccupied,
+  isRangeNotSatisfiable,
+  isRefusal,
+  overloadPauseMs,
+  translateS3Error,
+} from "./s3-errors.ts";
+import { S3Multipart } from "./s3-parts.ts";
 import { S3Requests } from "./s3-requests.ts";
 import type { S3Location } from "./s3-url.ts";
-import type { PartUploads, StoreDriver } from "./store-driver.ts";
+import type { MultipartUploads, StoreDriver } from "./store-driver.ts";
 
 type Sdk = typeof import("@aws-sdk/client-s3");
 type Presigner = typeof import("@aws-sdk/s3-request-presigner");
 
-/** The pause before a create-only write is sent again, if an overloaded store does not say how long to wait. */
+/** The delay before a create-only write is retried, if an overloaded store specifies none. */
 const minPauseMs = 500;
-/** The most that one request can write. */
+/** The maximum size of a single PUT. */
 const maxPutBytes = 5 * 1024 ** 3;
 
 export interface S3StoreDeps {
@@ -53,7 +61,7 @@ export async function openS3Store(location: S3Location, deps: S3StoreDeps): Prom
 export class S3Store implements StoreDriver {
   readonly description: string;
   readonly direct: S3DirectAccess;
-  readonly parts: PartUploads;
+  readonly parts: MultipartUploads;
   readonly #bucket: string;
   readonly #prefix: string;
   readonly #sdk: Sdk;
@@ -72,7 +80,7 @@ export class S3Store implements StoreDriver {
     this.#clock = deps.clock;
     const renewing = refreshRefusedCredentials(deps.client, deps.clock);
     this.#requests = new S3Requests({ ...deps, renewing, at: (key) => this.#at(key) });
-    this.parts = new S3Parts({ ...deps, at: (key) => this.#at(key) });
+    this.parts = new S3Multipart({ ...deps, at: (key) => this.#at(key) });
     const signer = createS3Signer(deps.sdk, location, deps.client);
     this.direct = new S3DirectAccess({ maxBytes: maxPutBytes }, { ...deps, signer, at: (key) => this.#at(key) });
   }
@@ -102,7 +110,7 @@ export class S3Store implements StoreDriver {
     const headers = whole ? {} : { range: `bytes=${range.from}-${range.to === undefined ? "" : range.to - 1}` };
     this.#checkKey(key);
     try {
-      const { headers: answered, body } = await this.#requests.get(key, headers, signal);
+      const { headers: responseHeaders, body } = await this.#requests.get(key, headers, signal);
       const onAbort = () => void body.destroy();
       // Without a listener, destroying an unread body would be an uncaught error.
       body.on("error", () => {});
@@ -112,7 +120,7 @@ export class S3Store implements StoreDriver {
         signal.removeEventListener("abort", onAbort);
         body.destroy();
       };
-      const length = answered["content-length"];
+      const length = responseHeaders["content-length"];
       if (length === undefined) {
         await close();
         throw new CodedError("store_unavailable", "the object store did not say how long the object is", {
@@ -121,18 +129,18 @@ export class S3Store implements StoreDriver {
           transient: true,
         });
       }
-      const chunks = translated(body, key, signal);
-      const partOf = /^bytes \d+-\d+\/(\d+)$/.exec(answered["content-range"] ?? "")?.[1];
+      const chunks = withTranslatedErrors(body, key, signal);
+      const totalSize = /^bytes \d+-\d+\/(\d+)$/.exec(responseHeaders["content-range"] ?? "")?.[1];
       return {
-        sizeBytes: Number(partOf ?? length),
+        sizeBytes: Number(totalSize ?? length),
         // A store that ignores ranges sends the whole object.
-        body: whole || partOf !== undefined ? chunks : cutOut(chunks, range),
+        body: whole || totalSize !== undefined ? chunks : sliceRange(chunks, range),
         [Symbol.asyncDispose]: close,
       };
     } catch (error) {
       signal.throwIfAborted();
       if (isNoSuchKey(error)) return undefined;
-      if (isBehindEnd(error)) checkRangeBegins(key, range, 0);
+      if (isRangeNotSatisfiable(error)) checkRangeStart(key, range, 0);
       throw translateS3Error(error, "get", key);
     }
   }
@@ -173,7 +181,7 @@ export class S3Store implements StoreDriver {
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
     const maxKeys = checkListRequest(this.#isForeign ? { ...request, prefix: "", startAfter: "" } : request);
     try {
-      const answer = await this.#client.send(
+      const response = await this.#client.send(
         new this.#sdk.ListObjectsV2Command({
           Bucket: this.#bucket,
           Prefix: this.#prefix + request.prefix,
@@ -183,14 +191,14 @@ export class S3Store implements StoreDriver {
         }),
         { abortSignal: signal },
       );
-      const objects: ListedObject[] = (answer.Contents ?? []).map((found) => ({
+      const objects: ListedObject[] = (response.Contents ?? []).map((found) => ({
         key: this.#relative(found.Key),
         sizeBytes: found.Size ?? 0,
         lastModifiedMs: found.LastModified?.getTime() ?? 0,
       }));
-      const prefixes = (answer.CommonPrefixes ?? []).map((found) => this.#relative(found.Prefix));
-      const next = answer.IsTruncated ? continueAfter(objects.at(-1)?.key, prefixes.at(-1)) : undefined;
-      if (answer.IsTruncated && next === undefined) {
+      const prefixes = (response.CommonPrefixes ?? []).map((found) => this.#relative(found.Prefix));
+      const next = response.IsTruncated ? continueAfter(objects.at(-1)?.key, prefixes.at(-1)) : undefined;
+      if (response.IsTruncated && next === undefined) {
         throw new CodedError("store_unavailable", "the object store cut a list off before its first entry", {
           op: "list",
           transient: true,
@@ -213,12 +221,12 @@ export class S3Store implements StoreDriver {
     }
   }
 
-  async removeCutOffUploads(signal: AbortSignal): Promise<number> {
-    // The client learns from the store's answers how far this machine's clock is off.
+  async removeStaleUploads(signal: AbortSignal): Promise<number> {
+    // The client derives this machine's clock skew from the store's responses.
     const nowMs = this.#clock.now() + this.#client.config.systemClockOffset;
     const deps = { sdk: this.#sdk, client: this.#client, bucket: this.#bucket };
     try {
-      return await removeCutOffUploads(deps, this.#prefix, nowMs, signal);
+      return await removeStaleUploads(deps, this.#prefix, nowMs, signal);
     } catch (error) {
       signal.throwIfAborted();
       throw translateS3Error(error, "list", "");
@@ -244,7 +252,7 @@ export class S3Store implements StoreDriver {
   }
 }
 
-async function* translated(body: Readable, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+async function* withTranslatedErrors(body: Readable, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   try {
     yield* body as AsyncIterable<Uint8Array>;
   } catch (error) {
@@ -255,7 +263,10 @@ async function* translated(body: Readable, key: string, signal: AbortSignal): As
   signal.throwIfAborted();
 }
 
-async function* cutOut(chunks: AsyncIterable<Uint8Array>, { from, to = Number.POSITIVE_INFINITY }: ByteRange): AsyncGenerator<Uint8Array> {
+async function* sliceRange(
+  chunks: AsyncIterable<Uint8Array>,
+  { from, to = Number.POSITIVE_INFINITY }: ByteRange,
+): AsyncGenerator<Uint8Array> {
   let at = 0;
   for await (const chunk of chunks) {
     const part = chunk.subarray(Math.max(0, from - at), Math.max(0, Math.min(chunk.length, to - at)));

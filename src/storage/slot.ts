@@ -5,8 +5,8 @@ import { brokenChain, type GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";
 import type { ObjectStore } from "./object-store.ts";
 
-const firstPauseMs = 50;
-const longestPauseMs = 1000;
+const initialBackoffMs = 50;
+const maxBackoffMs = 1000;
 
 export interface SlotDeps {
   readonly store: ObjectStore;
@@ -21,12 +21,12 @@ export interface SlotRecord {
   readonly generation: Generation;
 }
 
-/** Makes a record that every live node can read. Errors: `limit_exceeded`. */
+/** Encodes a record that every live node can read. Errors: `limit_exceeded`. */
 export type RecordEncoder = (draft: GenerationDraft) => SlotRecord;
 
 /**
- * What became of a record. `won` and `lost` (with the winner's record) are final. `refused` means that the record is not in the store and
- * can never arrive there. `unresolved` means that the signal aborted first: the record may be in the store or still arrive there.
+ * The outcome of a slot write. `won` and `lost` (with the winner's record) are final. `refused` means that the record is not in the store
+ * and never will be. `unresolved` means that the signal aborted first: the record may be in the store or still in flight.
  */
 export type SlotOutcome =
   | { readonly outcome: "won" }
@@ -35,21 +35,21 @@ export type SlotOutcome =
   | { readonly outcome: "unresolved"; readonly error: unknown };
 
 /**
- * Tries to put a record into its slot until the slot's owner is known. After any answer but "created" it reads the slot, which may hold
- * this very record: an earlier attempt may have written it although its answer was lost. While the slot is empty or cannot be read, the same
- * bytes are sent again to the same slot. Never rejects.
+ * Tries to write a record to its slot until the slot's owner is known. After any outcome but "created" it reads the slot, which may hold
+ * this very record: an earlier attempt may have written it although its response was lost. While the slot is empty or unreadable, it
+ * retries with the same bytes and slot. Never rejects.
  */
 export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: AbortSignal): Promise<SlotOutcome> {
   const { path, n } = record.generation;
   const key = slotKey(encodeRepositoryPath(path), n);
   let sent = false;
   for (let attempt = 1; ; attempt++) {
-    let askedMs = 0;
+    let retryAfterMs = 0;
     try {
       const result = await deps.store.createIfAbsent(key, record.bytes, signal);
       if (result.outcome === "created") return { outcome: "won" };
       sent = true;
-      if (result.outcome === "unknown") askedMs = result.pauseMs ?? 0;
+      if (result.outcome === "unknown") retryAfterMs = result.pauseMs ?? 0;
     } catch (error) {
       if (!sent) return { outcome: "refused", error };
     }
@@ -62,7 +62,10 @@ export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: Abort
       if (!CodedError.is(error, "store_unavailable")) return { outcome: "unresolved", error };
     }
     try {
-      await deps.clock.sleep(askedMs + withJitter(backoffMs(attempt, firstPauseMs, longestPauseMs), "centered", deps.random), signal);
+      await deps.clock.sleep(
+        retryAfterMs + withJitter(backoffMs(attempt, initialBackoffMs, maxBackoffMs), "centered", deps.random),
+        signal,
+      );
     } catch (error) {
       return { outcome: "unresolved", error };
     }

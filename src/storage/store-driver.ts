@@ -8,33 +8,33 @@ export interface FilePart {
   readonly sizeBytes: number;
 }
 
-/** An upload in parts that the store has begun. */
-export interface PartUpload {
+/** A multipart upload that the store has started. */
+export interface MultipartUpload {
   readonly key: string;
   readonly id: string;
-  /** Stands in the finished object, so that it can be told from others of the same key. */
+  /** Stored in the completed object's metadata, to distinguish it from others with the same key. */
   readonly mark: string;
 }
 
-/** Uploads in parts. Each method makes one attempt, may be repeated, and has the errors of `ObjectStore`. */
-export interface PartUploads {
-  begin(key: string, signal: AbortSignal): Promise<PartUpload>;
+/** Multipart uploads. Each method makes one attempt, may be retried, and has the errors of `ObjectStore`. */
+export interface MultipartUploads {
+  begin(key: string, signal: AbortSignal): Promise<MultipartUpload>;
 
-  /** Returns the tag that `complete` needs. Calls `onProgress` whenever the store has taken some more of the part. */
-  send(upload: PartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string>;
+  /** Returns the ETag that `complete` needs. Calls `onProgress` whenever the store consumes more of the part. */
+  send(upload: MultipartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string>;
 
-  /** Makes one object of the parts. Resolves also if an earlier attempt did so and its answer was lost. */
-  complete(upload: PartUpload, tags: readonly string[], signal: AbortSignal): Promise<void>;
+  /** Assembles the parts into one object. Also succeeds if an earlier attempt did so and its response was lost. */
+  complete(upload: MultipartUpload, tags: readonly string[], signal: AbortSignal): Promise<void>;
 
-  /** Removes the parts of an unfinished upload. Resolves also if there are none. */
-  abandon(upload: PartUpload, signal: AbortSignal): Promise<void>;
+  /** Aborts an unfinished upload and removes its parts. Succeeds if there are none. */
+  abort(upload: MultipartUpload, signal: AbortSignal): Promise<void>;
 }
 
 /** A store that makes one attempt for each call. `ManagedStore` adds deadlines and retries. */
 export interface StoreDriver extends ObjectStore {
-  /** Calls `onProgress`, if it can, whenever the store has taken some more of a file. */
+  /** Calls `onProgress`, if it can, whenever the store consumes more of a file. */
   put(key: string, body: PutBody, signal: AbortSignal, onProgress?: () => void): Promise<void>;
 
-  /** Undefined if the store takes files of any size at once. */
-  readonly parts?: PartUploads;
+  /** Undefined if the store accepts files of any size in one request. */
+  readonly parts?: MultipartUploads;
 }

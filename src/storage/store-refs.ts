@@ -1,13 +1,13 @@
 import type { RefStack } from "../refs/index.ts";
 import type { Artifact, Generation } from "./generation.ts";
 
-/** Most bytes that a push uploads only to keep the number of ref tables low. Maintenance merges larger tables. */
+/** Maximum bytes that a push uploads only to keep the number of ref tables low. Maintenance merges larger tables. */
 const maxFoldedBytes = 48 * 1024;
 /** With this many stored tables, a push merges all but the largest, whatever their size. */
 const maxTables = 32;
-/** No ref takes fewer bytes. */
+/** The minimum size of a ref entry. */
 const minRefBytes = 50;
-/** Maintenance leaves fewer tables alone. */
+/** Maintenance does not merge fewer tables than this. */
 const minTablesToMerge = 6;
 
 /** The refs of a new generation as its record names them. */
@@ -19,8 +19,8 @@ export interface StoredRefs {
 }
 
 /**
- * Decides where the refs of the generation after `base` are stored: in its record if the newest table is small enough, else in a new table,
- * which also takes in small older ones.
+ * Decides where the refs of the generation after `base` are stored: inline in its record if the newest table is small enough, else in a new
+ * table, into which small older ones are merged.
  */
 export async function storeRefs(
   base: Pick<Generation, "refTables">,
@@ -36,7 +36,7 @@ export async function storeRefs(
     base.refTables.map(({ sizeBytes }) => sizeBytes),
     text.length,
   );
-  const merged = stack.fold(folded + 1);
+  const merged = stack.compact(folded + 1);
   const kept = base.refTables.slice(0, base.refTables.length - folded);
   return {
     refTables: [...kept, await upload(merged.newest.toPackedRefs())],
@@ -53,13 +53,13 @@ function textOf({ newest }: RefStack): Uint8Array {
 /** The stack as one table, if the refs fit easily into the record, also again after many were deleted. */
 function smallStack(stack: RefStack, inlineBytes: number): RefStack | undefined {
   if (stack.size * minRefBytes > inlineBytes / 2) return undefined;
-  const flat = stack.fold(Number.POSITIVE_INFINITY);
+  const flat = stack.compact(Number.POSITIVE_INFINITY);
   return textOf(flat).length <= inlineBytes / 2 ? flat : undefined;
 }
 
 /**
- * How many of the newest stored tables a new table of `newBytes` takes in. Tables get geometrically larger with age, so that there are few
- * and each ref is written again only a few times.
+ * How many of the newest stored tables are merged into a new table of `newBytes`. Tables grow geometrically with age, so that there are few
+ * and each ref is rewritten only a few times.
  */
 export function tablesToFold(storedBytes: readonly number[], newBytes: number): number {
   let folded = 0;

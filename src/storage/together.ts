@@ -1,7 +1,7 @@
 import { linkSignals, sharedAbortController } from "../base/index.ts";
 
 /** Runs tasks in parallel. If one fails, aborts the others, waits for them, and throws the first failure. */
-export async function together<T>(tasks: readonly ((signal: AbortSignal) => Promise<T>)[], signal: AbortSignal): Promise<T[]> {
+export async function allOrAbort<T>(tasks: readonly ((signal: AbortSignal) => Promise<T>)[], signal: AbortSignal): Promise<T[]> {
   const failed = sharedAbortController();
   using linked = linkSignals(signal, failed.signal);
   const settled = await Promise.allSettled(

@@ -1,20 +1,20 @@
-import type { WebAnswer } from "./site.ts";
+import type { WebResponse } from "./site.ts";
 
-/** Makes an answer that reads from `held`, which is closed when the answer's last part is sent, or if something fails. */
-export async function answerFrom<H extends AsyncDisposable>(held: H, make: (held: H) => Promise<WebAnswer>): Promise<WebAnswer> {
-  let isSending = false;
+/** Builds a response that reads from `resource`, which is disposed after the last chunk is sent, or on error. */
+export async function responseFrom<H extends AsyncDisposable>(resource: H, make: (held: H) => Promise<WebResponse>): Promise<WebResponse> {
+  let isStreaming = false;
   try {
-    const answer = await make(held);
-    const { body } = answer;
-    if (typeof body === "string" || body instanceof Uint8Array) return answer;
-    isSending = true;
-    return { ...answer, body: closing(held, body) };
+    const response = await make(resource);
+    const { body } = response;
+    if (typeof body === "string" || body instanceof Uint8Array) return response;
+    isStreaming = true;
+    return { ...response, body: disposeAfter(resource, body) };
   } finally {
-    if (!isSending) await held[Symbol.asyncDispose]();
+    if (!isStreaming) await resource[Symbol.asyncDispose]();
   }
 }
 
-async function* closing<T>(held: AsyncDisposable, items: AsyncIterable<T>): AsyncGenerator<T> {
-  await using _held = held;
+async function* disposeAfter<T>(resource: AsyncDisposable, items: AsyncIterable<T>): AsyncGenerator<T> {
+  await using _resource = resource;
   yield* items;
 }

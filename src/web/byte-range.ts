@@ -1,14 +1,14 @@
-/** Bytes from `from` up to and without `to`. */
-export interface Part {
+/** A byte range: `from` is inclusive, `to` exclusive. */
+export interface ByteRange {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * Reads a `Range` header for a file of `sizeBytes`. Returns undefined if the client gets the whole file, which is also right for several
- * ranges, and "outside" if the file ends before the range begins.
+ * Parses a `Range` header for a file of `sizeBytes`. Returns undefined if the whole file is to be sent, as for multiple ranges, and
+ * "outside" if the range starts at or beyond the end of the file.
  */
-export function readRange(header: string | undefined, sizeBytes: number): Part | "outside" | undefined {
+export function parseRange(header: string | undefined, sizeBytes: number): ByteRange | "outside" | undefined {
   const [, first, last] = /^bytes=(\d{0,15})-(\d{0,15})$/.exec(header?.trim() ?? "") ?? [];
   if (first === undefined || last === undefined || (first === "" && last === "")) return undefined;
   const from = first === "" ? Math.max(0, sizeBytes - Number(last)) : Number(first);

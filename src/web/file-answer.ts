@@ -1,28 +1,28 @@
-import { type Part, readRange } from "./byte-range.ts";
-import { isKnown, notModified } from "./known-answer.ts";
-import type { WebAnswer, WebRequest } from "./site.ts";
+import { type ByteRange, parseRange } from "./byte-range.ts";
+import { matchesEtag, notModified } from "./known-answer.ts";
+import type { WebRequest, WebResponse } from "./site.ts";
 
-/** A file as an answer sends it. */
-export interface SentFile {
+/** A file to send in a response. */
+export interface ResponseFile {
   readonly sizeBytes: number;
-  /** Another one for every content, in quotation marks. */
+  /** Unique for each content, and quoted. */
   readonly etag: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Reads the bytes that are sent. */
-  readonly read: (part: Part) => Promise<WebAnswer["body"]>;
+  /** Reads the byte range to send. */
+  readonly read: (range: ByteRange) => Promise<WebResponse["body"]>;
 }
 
 /**
- * Sends a file, or the part of it that the header `Range` names. The status is 304 if the client has the file already, and 416 without a body if
- * the file ends before the range begins.
+ * Responds with a file, or with the range that the `Range` header requests. The status is 304 if `If-None-Match` matches, and 416 without a
+ * body if the range is unsatisfiable.
  */
-export async function fileAnswer(request: Pick<WebRequest, "headers">, file: SentFile): Promise<WebAnswer> {
+export async function fileResponse(request: Pick<WebRequest, "headers">, file: ResponseFile): Promise<WebResponse> {
   const { sizeBytes, etag } = file;
-  if (isKnown(request, etag)) return notModified(etag, file.headers);
+  if (matchesEtag(request, etag)) return notModified(etag, file.headers);
   const headers = { ...file.headers, "Accept-Ranges": "bytes", ETag: etag };
   const { range: wanted, "if-range": ifRange = etag } = request.headers;
-  // A client that goes on with an older version of the file gets all of the new one.
-  const range = ifRange === etag ? readRange(wanted, sizeBytes) : undefined;
+  // A client that resumes an older version of the file gets the whole new one.
+  const range = ifRange === etag ? parseRange(wanted, sizeBytes) : undefined;
   if (range === "outside") return { status: 416, headers: { ...headers, "Content-Range": `bytes */${sizeBytes}` }, body: "" };
   const { from, to } = range ?? { from: 0, to: sizeBytes };
   const partial = range && { "Content-Range": `bytes ${from}-${to - 1}/${sizeBytes}` };

@@ -1,7 +1,7 @@
-export { answerFrom } from "./answer-from.ts";
-export { type Part, readRange } from "./byte-range.ts";
-export { fileAnswer } from "./file-answer.ts";
-export { isKnown, notModified } from "./known-answer.ts";
+export { responseFrom } from "./answer-from.ts";
+export { type ByteRange, parseRange } from "./byte-range.ts";
+export { fileResponse } from "./file-answer.ts";
+export { matchesEtag, notModified } from "./known-answer.ts";
 export { decodeBytes, encodeBytes } from "./path-bytes.ts";
 export { encodeRepositoryPath, repositoryPath } from "./repository-path.ts";
-export type { WebAnswer, WebFailure, WebRequest, WebRoute, WebSite } from "./site.ts";
+export type { WebError, WebRequest, WebResponse, WebRoute, WebSite } from "./site.ts";

@@ -1,17 +1,17 @@
-import type { WebAnswer, WebRequest } from "./site.ts";
+import type { WebRequest, WebResponse } from "./site.ts";
 
-/** Whether the client has an answer with this tag already. */
-export function isKnown({ headers }: Pick<WebRequest, "headers">, etag: string): boolean {
-  const known = headers["if-none-match"]?.split(",").map((tag) => tag.trim().replace(/^W\//, ""));
-  return known !== undefined && (known.includes(etag) || known.includes("*"));
+/** Whether the request's `If-None-Match` matches this ETag. */
+export function matchesEtag({ headers }: Pick<WebRequest, "headers">, etag: string): boolean {
+  const etags = headers["if-none-match"]?.split(",").map((tag) => tag.trim().replace(/^W\//, ""));
+  return etags !== undefined && (etags.includes(etag) || etags.includes("*"));
 }
 
-/** Says that the client's answer is still right. A browser replaces the headers that it has kept, so `headers` are those of that answer. */
-export function notModified(etag: string, headers: Readonly<Record<string, string>>): WebAnswer {
-  // With a type, clients might try to parse the missing body.
+/** A 304 response. Browsers update their cached headers from it, so `headers` are those of the full response. */
+export function notModified(etag: string, headers: Readonly<Record<string, string>>): WebResponse {
+  // With a Content-Type, clients might try to parse the missing body.
   const { "Content-Type": _type, ...repeated } = headers;
-  // Text would get a length, which clients could take for that of the answer they have.
-  return { status: 304, headers: { ...repeated, ETag: etag }, body: nothing() };
+  // A string body would get a Content-Length, which clients could apply to their cached response.
+  return { status: 304, headers: { ...repeated, ETag: etag }, body: emptyBody() };
 }
 
-async function* nothing(): AsyncGenerator<Uint8Array> {}
+async function* emptyBody(): AsyncGenerator<Uint8Array> {}

@@ -9,42 +9,45 @@ export interface WebRequest extends AdmittedRequest {
   readonly path: string;
   readonly query: URLSearchParams;
   readonly headers: IncomingHttpHeaders;
-  /** Whether the node checks passwords. */
-  readonly isGuarded: boolean;
-  /** What the client's URLs on this node begin with, for example `http://127.0.0.1:8076`. */
+  /** Whether the node requires authentication. */
+  readonly requiresAuth: boolean;
+  /** The base URL under which the client reaches this node, for example `http://127.0.0.1:8076`. */
   readonly baseUrl: string;
-  /** Aborts when the node stops. An answer without an end of its own ends then. */
+  /** Aborts when the node stops. Event streams must end then. */
   readonly closing: AbortSignal;
   /** The body, inflated if it is compressed. */
   body(): AsyncIterable<Uint8Array>;
   /** Takes the request through the pipeline again, to create the repository that its body names. Errors: those of `Pipeline.run`. */
   create(policy: RoutePolicy, name: RepositoryName, work: (context: RequestContext) => Promise<void>): Promise<void>;
-  /** Whether the caller may do this too. Errors: `unauthenticated` for a wrong password, `node_unavailable` if nobody can decide now. */
+  /**
+   * Whether the caller has this access too. Errors: `unauthenticated` for a wrong password, `node_unavailable` if the authenticator is
+   * unavailable.
+   */
   may(access: "read" | "write", repository: KnownRepository): Promise<boolean>;
 }
 
 /** The response to a `WebRequest`. */
-export interface WebAnswer {
+export interface WebResponse {
   /** Default: 200. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** An iterator that has begun is always ended, so it can close what it reads from. */
+  /** A started iterator is always closed, so it can release its source. */
   readonly body: string | Uint8Array | AsyncIterable<Uint8Array>;
 }
 
-/** How one kind of request is answered. */
+/** Handles one kind of request. */
 export interface WebRoute {
   readonly policy: RoutePolicy;
   /**
-   * The answer has no end of its own: it goes on until the client leaves or `closing` aborts. Few of them run at once, and nobody waits for them.
-   * Default: false.
+   * The response is an event stream: it runs until the client disconnects or `closing` aborts. Few may run at once, and draining does not
+   * wait for them. Default: false.
    */
-  readonly endless?: boolean;
-  readonly serve: (request: WebRequest) => Promise<WebAnswer>;
+  readonly isEventStream?: boolean;
+  readonly serve: (request: WebRequest) => Promise<WebResponse>;
 }
 
-/** Why a request got no answer of its route. */
-export interface WebFailure {
+/** The error of a failed request. */
+export interface WebError {
   readonly status: number;
   readonly code: Code;
   /** One line that says what to do. */
@@ -54,10 +57,10 @@ export interface WebFailure {
 /** Pages or an API that the HTTP listener serves beside git. */
 export interface WebSite {
   /**
-   * Finds the route of a request. Undefined if the address belongs to another part of the node. `path` is that of `WebRequest`;
-   * `ofRepository` says whether a repository's path stands before it.
+   * Finds the route of a request. Undefined if the URL belongs to another part of the node. `path` is that of `WebRequest`; `hasRepository`
+   * says whether a repository path precedes it.
    */
-  find(method: string, path: string, ofRepository: boolean): WebRoute | undefined;
-  /** The answer to a request that failed or was refused. `request` lacks what was not known by then. */
-  explain(failure: WebFailure, request: Pick<WebRequest, "repository" | "path" | "headers">): Promise<WebAnswer>;
+  find(method: string, path: string, hasRepository: boolean): WebRoute | undefined;
+  /** The response to a failed or rejected request. `request` lacks what was not yet known at that point. */
+  errorResponse(error: WebError, request: Pick<WebRequest, "repository" | "path" | "headers">): Promise<WebResponse>;
 }

@@ -32,7 +32,7 @@ const startInObjectStore: StartHooked = async (options = {}, after) => {
   });
   const repositories = node.deps.repositories.value as ClusteredRepositories;
   const stopping = new AbortController();
-  const telling = repositories.tellHooks(stopping.signal);
+  const telling = repositories.runHookOutbox(stopping.signal);
   const stop = async () => {
     stopping.abort();
     await telling;

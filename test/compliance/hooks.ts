@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { identify } from "../../src/base/index.ts";
+import { identifyProcess } from "../../src/base/index.ts";
 import { type HookedRepositories, type StartHooked, writeHook } from "../support/hook-scenes.ts";
 import { repositoryScenes } from "../support/repository-scenes.ts";
 import { tempDir } from "../support/temp-dir.ts";
@@ -24,7 +24,7 @@ export function hooksCompliance(title: string, start: StartHooked): void {
 
     const { scene, refsOf } = repositoryScenes(() => kind);
     /** Also false for a dead process that nobody has reaped. */
-    const runs = (pid: number) => identify(pid).startTime !== "";
+    const runs = (pid: number) => identifyProcess(pid).startTime !== "";
     const note = (name: string) => join(notes.path, name);
     const noted = (name: string) => readFile(note(name), "utf8");
     const pushed = async (script: { readonly [hook: string]: string }, ...args: string[]) => {

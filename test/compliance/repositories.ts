@@ -83,7 +83,7 @@ export function repositoriesCompliance(title: string, start: () => Promise<Repos
         { name: "refs/heads/trunk", oid: newOid },
         { name: tag.ref, oid: tag.newOid, peeled: newOid },
       ]);
-      expect(await version.complaints(neverAborted)).toBe("");
+      expect(await version.fsck(neverAborted)).toBe("");
       expect(await repositories.customHooks.get(name, neverAborted)).toEqual(hooks);
     });
 

@@ -89,7 +89,7 @@ test("a scanner sees the same packets as a reader, and reports a border exactly 
         clean = false;
       }
       expect(seen).toEqual(expected);
-      expect(scanner.atBorder).toBe(clean);
+      expect(scanner.atPacketBoundary).toBe(clean);
     }),
     runs,
   );

@@ -10,7 +10,7 @@ import { readFetchRequest } from "../../src/git/fetch/fetch-request.ts";
 import { Negotiation, RequestSplitter, readArchiveRequest } from "../../src/git/index.ts";
 import { encodePkt } from "../../src/git/protocol/pkt-line.ts";
 import { requestFieldCounter, serviceDefinitions } from "../../src/proto/index.ts";
-import { OneRequest, RequestStream } from "../../src/rpc/requests.ts";
+import { RequestStream, UnaryRequest } from "../../src/rpc/requests.ts";
 import { frameOf } from "../../src/rpc/wire/message-reader.ts";
 import { readTreePageToken, writeTreePageToken } from "../../src/services/commit/tree-page-token.ts";
 import { pageTokenName } from "../../src/services/ref/page-token.ts";
@@ -94,8 +94,8 @@ test("any bytes of a gRPC stream are messages or a documented error, wherever th
 test("a unary gRPC call takes exactly the bytes that are one message of a stream", async () => {
   await fc.assert(
     fc.asyncProperty(calls, cuts, async (bytes, sizes) => {
-      const ready = new Promise<OneRequest>((resolve) => {
-        const request: OneRequest = new OneRequest(streamOf(cut(bytes, sizes)), format, new MemoryBudget(), () => resolve(request));
+      const ready = new Promise<UnaryRequest>((resolve) => {
+        const request: UnaryRequest = new UnaryRequest(streamOf(cut(bytes, sizes)), format, new MemoryBudget(), () => resolve(request));
       });
       using request = await ready;
       const taken = await Promise.resolve()
@@ -146,7 +146,7 @@ test("readers that look into a fetch request pass on its bytes unchanged", async
       expect(await buffer(request.body)).toEqual(bytes);
       expect(request.command?.digest).toBe((await readFetchRequest(Readable.from([bytes]), neverAborted)).command?.digest);
       const negotiation = new Negotiation();
-      expect(await buffer(negotiation.listen(source()))).toEqual(bytes);
+      expect(await buffer(negotiation.observe(source()))).toEqual(bytes);
       expect(negotiation.statistics.payloadBytes).toBeLessThanOrEqual(bytes.length);
     }),
     runs,

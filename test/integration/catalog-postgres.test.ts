@@ -3,7 +3,7 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import {
   compareUtf8,
   defaultPlacement,
-  Late,
+  LateInit,
   neverAborted,
   type Placement,
   systemClock,
@@ -41,7 +41,7 @@ async function open(
   servers?: Pick<Parameters<typeof createLoadBalancer>[0], "primary" | "sticking">,
 ) {
   const database = await createLoadBalancer(servers ?? { primary: cluster.primary.url, replicas: cluster.replicas.map((one) => one.url) });
-  const late = new Late<LoadBalancer>();
+  const late = new LateInit<LoadBalancer>();
   late.set(database);
   const deps = { database: late, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
   const catalog = await createCatalog({ maxRetryDelayMs: 200, healthIntervalMs: 100, ...options }, deps);

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
 import { encodePkt } from "../../src/git/protocol/pkt-line.ts";
-import { createConversations, type Repositories } from "../../src/repository/index.ts";
+import { createGitSessions, type Repositories } from "../../src/repository/index.ts";
 import { type GitDaemonFront, startGitDaemonFront } from "../support/git-daemon-front.ts";
 import { eventually, processesMentioning } from "../support/git-fixture-processes.ts";
 import { named, plain } from "../support/repository-scenes.ts";
@@ -35,7 +35,7 @@ describe.each(Object.keys(modes))("git over a connection that stays open, %s", (
   beforeAll(async () => {
     dir = await tempDir();
     node = await (modes[mode] as (typeof modes)[string])(dir.path);
-    front = await startGitDaemonFront(createConversations(node.repositories as never, { clock: systemClock }));
+    front = await startGitDaemonFront(createGitSessions(node.repositories as never, { clock: systemClock }));
   });
   afterAll(async () => {
     await front[Symbol.asyncDispose]();

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, packageRoot, systemClock, systemRandom, unknownCaller } from "../../src/base/index.ts";
 import { openClient } from "../../src/cli/open-client.ts";
-import type { Notice } from "../../src/hooks/index.ts";
+import type { OutboxEntry } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import { Attachments } from "../../src/repository/clustered/attachments.ts";
-import { StoredNotices } from "../../src/repository/clustered/stored-notices.ts";
+import { StoredOutbox } from "../../src/repository/clustered/stored-notices.ts";
 import { artifactsOf, attachmentKey, type Generation, type ObjectStore } from "../../src/storage/index.ts";
 import * as storeKeys from "../../src/storage/keys.ts";
 import { readOrCreateUrlSecret } from "../../src/storage/recorded-id.ts";
@@ -188,12 +188,13 @@ describe.each(damages)("other keys: %s", (how) => {
   test("a hook notice is not delivered with other content", async () => {
     const store: ObjectStore = new MemoryObjectStore();
     const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true };
-    const notices = new StoredNotices({ store, storage: provenStorage(store), clock: systemClock, logger: silentLogger, cluster });
-    const notice: Notice = {
+    const notices = new StoredOutbox({ store, storage: provenStorage(store), clock: systemClock, logger: silentLogger, cluster });
+    const notice: OutboxEntry = {
       ...{ id: "1", node: "n1", base: 1, writtenAtMs: 0, listeners: [], moved: true, caller: unknownCaller, commands: [] },
       ...{ pushOptions: ["x".repeat(1000)], repository: named("a.git").repository },
     };
-    const left = async () => await Promise.all((await readAll(notices.left(() => false, neverAborted))).map((read) => read(neverAborted)));
+    const left = async () =>
+      await Promise.all((await readAll(notices.pending(() => false, neverAborted))).map((read) => read(neverAborted)));
     await notices.put(notice, neverAborted);
     expect(await left()).toEqual([notice]);
     await damage(store, (await keysOf(store))[0] as string, how);

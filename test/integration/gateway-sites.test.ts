@@ -38,7 +38,7 @@ class EchoSite implements WebSite {
     };
   }
 
-  async explain({ status, message }: { readonly status: number; readonly message: string }) {
+  async errorResponse({ status, message }: { readonly status: number; readonly message: string }) {
     return { body: `${status}: ${message}` };
   }
 }

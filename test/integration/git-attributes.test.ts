@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { Attributes } from "../../src/content/index.ts";
-import type { ObjectWish } from "../../src/git/index.ts";
+import type { ReadObjectOptions } from "../../src/git/index.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "attributes-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -83,7 +83,7 @@ test("attributes are those that git finds, whatever the files say", async () => 
     fc.asyncProperty(file, file, file, async (root, middle, deep) => {
       const files: Record<string, string> = { ".gitattributes": root, "d/.gitattributes": middle, "d/e/.gitattributes": deep };
       for (const [path, content] of Object.entries(files)) writeFileSync(join(dir, path), content);
-      const readObject = async (oid: string, { path = "" }: ObjectWish) => {
+      const readObject = async (oid: string, { path = "" }: ReadObjectOptions) => {
         const content = Buffer.from(files[path] ?? "");
         return path in files ? { oid, type: "blob" as const, sizeBytes: content.length, content } : undefined;
       };

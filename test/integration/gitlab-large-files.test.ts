@@ -3,7 +3,7 @@ import type { ServerResponse } from "node:http";
 import { expect, test } from "vitest";
 import { startDownload } from "../../src/access/index.ts";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
-import { GitlabLargeFiles } from "../../src/hooks/index.ts";
+import { GitlabLfs } from "../../src/hooks/index.ts";
 import { readAll } from "../support/read-all.ts";
 import { startGitlab } from "../support/stub-gitlab.ts";
 
@@ -17,7 +17,7 @@ async function failure(send: (response: ServerResponse) => void, change: Partial
     closed = once(response, "close");
     send(response);
   });
-  const files = new GitlabLargeFiles({ ...settings, url: gitlab.url, ...change }, { get: startDownload, clock: systemClock });
+  const files = new GitlabLfs({ ...settings, url: gitlab.url, ...change }, { get: startDownload, clock: systemClock });
   const read = files.open("project-1", "abc", signal).then((file) => file && readAll(file.content));
   const error = await read.catch((reason: unknown) => reason);
   await closed;

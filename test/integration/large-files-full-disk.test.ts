@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { Inbox } from "../../src/lfs/inbox.ts";
+import { UploadSpool } from "../../src/lfs/inbox.ts";
 import { startLargeFileNode } from "../support/large-file-scene.ts";
 import { smallDisk, smallDiskMissing } from "../support/small-disk.ts";
 
@@ -16,14 +16,14 @@ const pointer = { oid: createHash("sha256").update(content).digest("hex"), size:
 describe.skipIf(missing !== undefined)("a large file on a full disk", () => {
   test("is refused before the client sends it, and leaves nothing if the disk fills up meanwhile", async () => {
     await using disk = await smallDisk(4_000_000);
-    const inbox = new Inbox({ dir: join(disk.path, "lfs"), keepPartsMs: 1000 }, { clock: systemClock, random: systemRandom });
+    const inbox = new UploadSpool({ dir: join(disk.path, "lfs"), keepPartsMs: 1000 }, { clock: systemClock, random: systemRandom });
     const full = { code: "limit_exceeded", message: "the node's disk has no space for the upload" };
-    await inbox.checkRoom(1_000_000);
-    await expect(inbox.checkRoom(pointer.size)).rejects.toMatchObject(full);
+    await inbox.checkFreeSpace(1_000_000);
+    await expect(inbox.checkFreeSpace(pointer.size)).rejects.toMatchObject(full);
     const body = (async function* () {
       for (let at = 0; at < content.length; at += 100_000) yield content.subarray(at, at + 100_000);
     })();
-    const incoming = { shelfId: "a".repeat(32), oid: pointer.oid, sizeBytes: pointer.size };
+    const incoming = { lfsStoreId: "a".repeat(32), oid: pointer.oid, sizeBytes: pointer.size };
     await expect(inbox.resume(incoming, 0, body, neverAborted)).rejects.toMatchObject(full);
     expect(readdirSync(join(disk.path, "lfs"))).toEqual([]);
   });

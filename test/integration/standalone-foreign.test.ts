@@ -218,7 +218,7 @@ test("what git fsck complains of is shown", async () => {
   const odd = onDisk("odd.git", "hash-object", "-t", "commit", "--literally", "-w", "commit");
   onDisk("odd.git", "update-ref", "refs/heads/odd", odd);
   await using version = await open("odd.git");
-  expect(await version.complaints(neverAborted)).toMatch(new RegExp(`^error in commit ${odd}: zeroPaddedDate: .*\n$`));
+  expect(await version.fsck(neverAborted)).toMatch(new RegExp(`^error in commit ${odd}: zeroPaddedDate: .*\n$`));
 });
 
 test("hooks of the repository are not run", async () => {

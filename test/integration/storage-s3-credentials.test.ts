@@ -66,7 +66,7 @@ test("refused credentials are an outage that names them, never an empty or a rea
   s3.accept("second");
   const problem = "the object store does not know this node's access key";
   await expect(s3.store.get("a", 1, neverAborted)).rejects.toMatchObject({ code: "store_unavailable", message: problem });
-  expect(s3.store.trouble).toBe(problem);
+  expect(s3.store.lastError).toBe(problem);
   const health = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 10_000 }, neverAborted);
   expect(health).toMatchObject({ state: "unproven", message: expect.stringContaining("403 InvalidAccessKeyId") });
 });
@@ -79,7 +79,7 @@ test("credentials that have expired are named, and requests succeed once they ar
   await expect(store.get("a", 1, neverAborted)).rejects.toMatchObject({ code: "store_unavailable", message: problem });
   fault = undefined;
   expect(await store.get("a", 1, neverAborted)).toBeUndefined();
-  expect(store.trouble).toBe("");
+  expect(store.lastError).toBe("");
 });
 
 test("a clock that is wrong by 20 minutes is corrected for all requests, also for those that run together", async () => {

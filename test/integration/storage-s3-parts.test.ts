@@ -140,7 +140,7 @@ test("parts that a killed node left are removed once nobody has added any for a 
     [25, 0],
   ] as const) {
     aheadMs = hours * 3_600_000;
-    expect(await later.removeCutOffUploads?.(neverAborted)).toBe(removed);
+    expect(await later.removeStaleUploads?.(neverAborted)).toBe(removed);
   }
   aheadMs = 0;
   expect(s3.front.unfinished()).toEqual([]);

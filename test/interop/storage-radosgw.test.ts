@@ -83,8 +83,8 @@ describe.skipIf(missing !== undefined)("Ceph's S3 server", () => {
     const dayLater = { ...deps, clock: { ...systemClock, now: () => systemClock.now() + 25 * 3_600_000 } };
     await using later = await openObjectStore(gateway.url, dayLater);
     // The caller may have left before the server had answered with the upload's id. Nothing else remains.
-    expect(await later.removeCutOffUploads?.(neverAborted)).toBeLessThanOrEqual(1);
-    expect(await later.removeCutOffUploads?.(neverAborted)).toBe(0);
+    expect(await later.removeStaleUploads?.(neverAborted)).toBeLessThanOrEqual(1);
+    expect(await later.removeStaleUploads?.(neverAborted)).toBe(0);
   });
 
   test("lets exactly one of 16 concurrent creates win, 50 times", async () => {

@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import { Late, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { LateInit, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { type Catalog, type CatalogEntry, createCatalog, type RepositorySource } from "../../src/catalog/index.ts";
 import { createLoadBalancer, type LoadBalancer } from "../../src/db/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
@@ -41,7 +41,7 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
   const use = <T extends AsyncDisposable>(part: T): T => closing.use("part", part, disposeAsync);
   use(dir);
   const database = use(await createLoadBalancer({ primary: cluster.primary.url }, parts));
-  const lateDatabase = new Late<LoadBalancer>();
+  const lateDatabase = new LateInit<LoadBalancer>();
   lateDatabase.set(database);
   const openStore = async () => use(await openObjectStore(pathToFileURL(`${dir.path}/objects`).href, parts));
   const openStorage = async () => use(provenStorage(await openStore()));

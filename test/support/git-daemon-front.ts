@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { CodedError } from "../../src/base/index.ts";
-import type { Conversations } from "../../src/repository/index.ts";
+import type { GitSessions } from "../../src/repository/index.ts";
 
 export interface GitDaemonFront extends AsyncDisposable {
   /** `git://HOST:PORT` */
@@ -10,7 +10,7 @@ export interface GitDaemonFront extends AsyncDisposable {
 }
 
 /** Lets stock git have its conversations over plain TCP, as with `git daemon`. That is the same as over SSH but for the first packet. */
-export async function startGitDaemonFront(conversations: Conversations): Promise<GitDaemonFront> {
+export async function startGitDaemonFront(conversations: GitSessions): Promise<GitDaemonFront> {
   const errors: unknown[] = [];
   const sockets = new Set<Socket>();
   const server = createServer({ allowHalfOpen: true }, (socket) => {
@@ -37,7 +37,7 @@ export async function startGitDaemonFront(conversations: Conversations): Promise
   };
 }
 
-async function converse(conversations: Conversations, socket: Socket, signal: AbortSignal): Promise<void> {
+async function converse(conversations: GitSessions, socket: Socket, signal: AbortSignal): Promise<void> {
   const stdin = socket.iterator({ destroyOnReturn: false }) as AsyncIterableIterator<Buffer>;
   let start = Buffer.alloc(0);
   while (start.length < 4 || start.length < lengthOf(start)) start = Buffer.concat([start, (await stdin.next()).value]);
@@ -51,7 +51,7 @@ async function converse(conversations: Conversations, socket: Socket, signal: Ab
   })();
   const method = { "git-upload-pack": "uploadPack", "git-receive-pack": "receivePack", "git-upload-archive": "uploadArchive" }[
     service as "git-upload-pack"
-  ] as keyof Conversations;
+  ] as keyof GitSessions;
   for await (const { to, bytes } of await conversations[method](request, rest)) if (to === "stdout") socket.write(bytes);
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { type Git, type GitService, isAnswered } from "../../src/git/index.ts";
+import { type Git, type GitService, isReportedToClient } from "../../src/git/index.ts";
 import type { GitFixture } from "./git-fixture.ts";
 
 /** Serves one fixture over git's smart HTTP protocol, on its own port. */
@@ -26,7 +26,7 @@ export class GitHttpFront implements AsyncDisposable {
     server.on("request", (request: IncomingMessage, response: ServerResponse) => {
       const call = this.#serve(request, response).catch((error: unknown) => {
         this.errors.push(error);
-        if (isAnswered(error)) response.end();
+        if (isReportedToClient(error)) response.end();
         else if (response.headersSent) response.destroy();
         else response.writeHead(500).end("failed");
       });

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createRepositoryCache, type RepositoryCache } from "../../src/cache/index.ts";
 import type { CheckedTogether, Git, GitOptions, SmallPush } from "../../src/git/index.ts";
-import { openWholePack } from "../../src/git/push/join-packs.ts";
+import { parseWholePack } from "../../src/git/push/join-packs.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { ObjectFormat, RefResult } from "../../src/refs/index.ts";
-import { JointPushes, type JointPushesOptions } from "../../src/repository/clustered/joint-pushes.ts";
+import { PushBatcher, type PushBatcherOptions } from "../../src/repository/clustered/joint-pushes.ts";
 import { LinkedPacks } from "../../src/repository/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../src/storage/index.ts";
 import { startGit } from "./git-fixture-start.ts";
@@ -39,7 +39,7 @@ interface SceneParts extends Pick<JointScene, "work" | "storage" | "store" | "ca
 /** The pushes of clients that one node serves together, on a store in memory. */
 export class JointScene implements AsyncDisposable {
   readonly work: TempRepo;
-  joint: JointPushes;
+  joint: PushBatcher;
   readonly storage: ProbedRepositoryStorage;
   readonly store: MemoryObjectStore;
   readonly cacheDir: string;
@@ -86,7 +86,7 @@ export class JointScene implements AsyncDisposable {
   }
 
   /** Changes the limits for the pushes that follow. */
-  async limit(options: Partial<JointPushesOptions>): Promise<void> {
+  async limit(options: Partial<PushBatcherOptions>): Promise<void> {
     await this.joint[Symbol.asyncDispose]();
     this.joint = this.#start(options);
   }
@@ -122,7 +122,7 @@ export class JointScene implements AsyncDisposable {
   }
 
   whole(pack: Buffer): SmallPush["pack"] {
-    const opened = openWholePack(pack, this.#format);
+    const opened = parseWholePack(pack, this.#format);
     if (!opened) throw new Error("the test made a broken pack");
     return opened;
   }
@@ -159,8 +159,8 @@ export class JointScene implements AsyncDisposable {
     for (const part of [this.joint, ...this.#parts.close]) await part[Symbol.asyncDispose]();
   }
 
-  #start(options: Partial<JointPushesOptions>): JointPushes {
-    return new JointPushes(options, {
+  #start(options: Partial<PushBatcherOptions>): PushBatcher {
+    return new PushBatcher(options, {
       ...this.#parts,
       linkedPacks: this.linkedPacks,
       git: {

@@ -10,7 +10,7 @@ import type {
   ObjectStream,
   PutBody,
 } from "../../src/storage/index.ts";
-import { checkListRequest, checkRange, checkRangeBegins, checkStoreKey, continueAfter } from "../../src/storage/object-store.ts";
+import { checkListRequest, checkRange, checkRangeStart, checkStoreKey, continueAfter } from "../../src/storage/object-store.ts";
 
 /**
  * The faults of a single request.
@@ -80,7 +80,7 @@ export class MemoryObjectStore implements ObjectStore {
     const fault = await this.#begin("open", key, signal);
     const found = this.objects.get(key);
     if (!found) return undefined;
-    checkRangeBegins(key, range, found.bytes.length);
+    checkRangeStart(key, range, found.bytes.length);
     const bytes = damaged(found.bytes.subarray(range.from, range.to), fault);
     const body = (async function* () {
       for (let at = 0; at < bytes.length; at += 64 * 1024) {

@@ -7,7 +7,7 @@ import { createProgram } from "../../src/cli/program.ts";
 import { ignoredEnv, ignoredKeys } from "../../src/config/ignored-keys.ts";
 import type { KeySpec } from "../../src/config/key-spec.ts";
 import { envName, type KeyName, keys } from "../../src/config/keys.ts";
-import { gitGuardSentence, notBuilt } from "../../src/config/not-built.ts";
+import { gitRestrictionMessage, notBuilt } from "../../src/config/not-built.ts";
 
 const kindNames: Readonly<Record<KeySpec["kind"], string>> = {
   string: "string",
@@ -67,10 +67,10 @@ export function configurationReference(): string {
     "| setting | message |",
     "|---|---|",
     ...notBuilt.map(
-      ({ key, values, sentence }) =>
-        `| \`${key}\`${values ? ` = ${values.map((value) => `\`${JSON.stringify(value)}\``).join(", ")}` : ""} | ${sentence} |`,
+      ({ key, values, message }) =>
+        `| \`${key}\`${values ? ` = ${values.map((value) => `\`${JSON.stringify(value)}\``).join(", ")}` : ""} | ${message} |`,
     ),
-    `| \`receive.*\`, \`transfer.*\`, \`uploadpack.*\` in \`[[git.config]]\` | ${gitGuardSentence} |`,
+    `| \`receive.*\`, \`transfer.*\`, \`uploadpack.*\` in \`[[git.config]]\` | ${gitRestrictionMessage} |`,
     "",
     "## Keys of Gitaly's without an effect",
     "",

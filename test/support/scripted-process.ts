@@ -8,7 +8,7 @@ export class ScriptedProcess implements NodeProcess {
   readonly #ready = deferred<NodeAddresses>();
   readonly #ended = deferred<string>();
   readonly ready = this.#ready.promise;
-  readonly ended = this.#ended.promise;
+  readonly exited = this.#ended.promise;
 
   becomeReady(node: string): void {
     this.#ready.resolve({ node, grpc: `${node}:1`, http: `${node}:2`, gossip: `${node}:3` });

@@ -1,18 +1,25 @@
 import { postJson, RepositoryTokens } from "../../src/access/index.ts";
-import { type Clock, CodedError, defaultPlacement, Late, MemoryBudget, systemClock, systemRandom } from "../../src/base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../src/cache/index.ts";
+import { type Clock, CodedError, defaultPlacement, LateInit, MemoryBudget, systemClock, systemRandom } from "../../src/base/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../src/cache/index.ts";
 import type { Catalog, CatalogEntry } from "../../src/catalog/index.ts";
 import type { Git, GitObject } from "../../src/git/index.ts";
 import { Hooks } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import type { Repository__Output } from "../../src/proto/gen/gitaly/Repository.ts";
 import type { RefEntry, RefTable } from "../../src/refs/index.ts";
-import { ClusteredRepositories, createConversations, createSmartHttp, LinkedPacks, type Repositories } from "../../src/repository/index.ts";
+import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks, type Repositories } from "../../src/repository/index.ts";
 import { Ring } from "../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../src/routing/index.ts";
 import { type CallContext, rpcNamesOf } from "../../src/rpc/index.ts";
 import { createServices, type DrainProgress, type NodeCheck, type PeerProbes, type ServicesDeps } from "../../src/services/index.ts";
-import type { Generation, PublishRequest, PublishResult, RepositoryStorage, StorageUpkeep, StoreHealth } from "../../src/storage/index.ts";
+import type {
+  Generation,
+  PublishRequest,
+  PublishResult,
+  RepositoryStorage,
+  StorageHousekeeping,
+  StoreHealth,
+} from "../../src/storage/index.ts";
 import { memberInfo } from "./member-view.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
 
@@ -116,10 +123,10 @@ export class ServicesFixture {
   cacheDir = "/";
   tokenKeys: readonly string[] = [];
   asksForPasswords = false;
-  readonly probes = new Late<PeerProbes>();
+  readonly probes = new LateInit<PeerProbes>();
   git: Partial<Git> = {};
   cache: Partial<RepositoryCache> = {};
-  storage: Partial<RepositoryStorage & StorageUpkeep> = {};
+  storage: Partial<RepositoryStorage & StorageHousekeeping> = {};
   catalog: Partial<Catalog> = {};
   #view = fakeView([fakeMember("n1")]);
 
@@ -142,7 +149,7 @@ export class ServicesFixture {
   }
 
   get deps(): ServicesDeps {
-    const repositories = new Late<Repositories>();
+    const repositories = new LateInit<Repositories>();
     repositories.set(this.clustered());
     return {
       tokens: new RepositoryTokens(this.tokenKeys, this.clock),
@@ -152,7 +159,7 @@ export class ServicesFixture {
       smartHttp: createSmartHttp(repositories),
       openLargeFile: async () => undefined,
       asksForPasswords: () => this.asksForPasswords,
-      conversations: createConversations(repositories, { clock: this.clock }),
+      conversations: createGitSessions(repositories, { clock: this.clock }),
       standalone: false,
       storageNames: ["default"],
       openStorage: () => {
@@ -171,7 +178,7 @@ export class ServicesFixture {
         drainProgress: () => this.drainProgress,
         startedAtMs: this.clock.monotonic() - 90_500,
         clusterId: () => "cluster-1",
-        places: () => ({ objectStorage: "file:///objects", database: "postgres://db" }),
+        locations: () => ({ objectStorage: "file:///objects", database: "postgres://db" }),
         state: () => this.nodeState,
       },
       view: () => this.#view,
@@ -209,13 +216,13 @@ export class ServicesFixture {
     );
   }
 
-  lease(path: string): RepositoryLease {
+  lease(path: string): RepositoryPin {
     const repository = this.repositories.get(path);
     if (!repository) throw new CodedError("repository_not_found", "repository not found");
     return this.#leaseOf(repository.generation, repository.refs);
   }
 
-  #leaseOf(generation: Generation, refs: readonly RefEntry[]): RepositoryLease {
+  #leaseOf(generation: Generation, refs: readonly RefEntry[]): RepositoryPin {
     this.openLeases++;
     const table: RefTable = {
       size: refs.length,
@@ -252,7 +259,7 @@ export class ServicesFixture {
     };
   }
 
-  #storage(): RepositoryStorage & StorageUpkeep {
+  #storage(): RepositoryStorage & StorageHousekeeping {
     const missing = () => new CodedError("repository_not_found", "repository not found");
     const notFaked = async () => {
       throw new CodedError("internal", "this test has no such storage method");
@@ -275,9 +282,9 @@ export class ServicesFixture {
         mark: notFaked,
         artifacts: notFaked,
         fetch: notFaked,
-        deleteLargeFiles: notFaked,
+        deleteLfsObjects: notFaked,
         storedNames: notFaked,
-        lives: notFaked,
+        incarnations: notFaked,
       },
       health: this.storeHealth,
       newest: async (path) => this.repositories.get(path)?.generation,
@@ -347,13 +354,13 @@ export class ServicesFixture {
       mergePacks: none,
       repack: none,
       packRecent: none,
-      ...{ holdsExactly: none, historyBytes: none, packHistory: none, findComplaints: none, indexPackFile: none },
+      ...{ holdsExactly: none, historyBytes: none, packHistory: none, fsck: none, indexPackFile: none },
       parseConfig: none,
       runHook: none,
       listRefs: none,
       writeSymbolicRef: none,
       startRefTransaction: none,
-      ...{ tidy: none, openRemote: none, filterHistory: none, unsetConfig: none },
+      ...{ gc: none, openRemote: none, filterHistory: none, unsetConfig: none },
       [Symbol.asyncDispose]: async () => {},
       ...this.git,
     };

@@ -1,16 +1,16 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { postJson } from "../../src/access/index.ts";
-import { type Caller, type Clock, Late, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
+import { type Caller, type Clock, LateInit, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createRepositoryCache } from "../../src/cache/index.ts";
 import type { CatalogEntry } from "../../src/catalog/index.ts";
 import { createGit, type GitOptions } from "../../src/git/index.ts";
 import { Hooks, type HooksOptions } from "../../src/hooks/index.ts";
 import { type Metrics, noMetrics, silentLogger } from "../../src/observability/index.ts";
 import {
+  ClusteredHousekeeping,
   ClusteredRepositories,
-  ClusteredUpkeep,
-  createConversations,
+  createGitSessions,
   createSmartHttp,
   LinkedPacks,
   type Repositories,
@@ -38,10 +38,10 @@ export interface ServicesNode extends AsyncDisposable {
   readonly cacheDir: string;
   /** Undefined without `publicUrl`. */
   readonly publicObjects: PublicObjects | undefined;
-  readonly upkeep: ClusteredUpkeep;
+  readonly upkeep: ClusteredHousekeeping;
   readonly linkedPacks: LinkedPacks;
   /** An upkeep that calls `beforeWrite` when its packs are uploaded, before it writes the generation that names them. */
-  upkeepWith(beforeWrite: () => Promise<void>): ClusteredUpkeep;
+  upkeepWith(beforeWrite: () => Promise<void>): ClusteredHousekeeping;
   /** The entries that the catalog received. */
   readonly recorded: readonly CatalogEntry[];
   /** The root URL of a plain HTTP front for stock git. */
@@ -76,7 +76,7 @@ export async function startServicesNode(
   const cache = await createRepositoryCache({ dir: cacheDir, minFreeBytes: 0 }, { ...shared, clock: change.clock ?? systemClock, storage });
   const git = await createGit(change.git ?? {}, shared);
   const linkedPacks = new LinkedPacks();
-  const upkeep = new ClusteredUpkeep({ ...shared, storage: probed, cache, git, linkedPacks });
+  const upkeep = new ClusteredHousekeeping({ ...shared, storage: probed, cache, git, linkedPacks });
   const fetches = new SharedFetches(change.fetches ?? { maxDiskBytes: 0 }, { ...shared, metrics: change.metrics ?? noMetrics, cache, git });
   const publicObjects = change.publicUrl === undefined ? undefined : openPublicObjects(change.publicUrl, { ...shared, store });
   const fixture = new ServicesFixture();
@@ -92,10 +92,10 @@ export async function startServicesNode(
       optimize: (path, wish, signal) => upkeep.optimize(path, wish, signal),
     },
   );
-  const repositories = new Late<Repositories>();
+  const repositories = new LateInit<Repositories>();
   repositories.set(clustered);
   const smartHttp = createSmartHttp(repositories);
-  const conversations = createConversations(repositories, { clock: systemClock });
+  const conversations = createGitSessions(repositories, { clock: systemClock });
   const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, conversations, filterHistory: git.filterHistory };
   const front = await startSmartHttpFront(smartHttp, change.caller);
   return {
@@ -112,7 +112,7 @@ export async function startServicesNode(
         return await cache.adopt(...args);
       };
       const slow = new Proxy(cache, { get: (target, key) => (key === "adopt" ? adopt : boundMember(target, key)) });
-      return new ClusteredUpkeep({ ...shared, storage: probed, cache: slow, git, linkedPacks });
+      return new ClusteredHousekeeping({ ...shared, storage: probed, cache: slow, git, linkedPacks });
     },
     recorded: fixture.recorded,
     url: front.url,

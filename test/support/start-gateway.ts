@@ -1,4 +1,4 @@
-import { defaultPlacement, Late, systemClock } from "../../src/base/index.ts";
+import { defaultPlacement, LateInit, systemClock } from "../../src/base/index.ts";
 import { createGateway, type Gateway, type GatewayDeps, type GatewayOptions } from "../../src/gateway/index.ts";
 import { CallLimits, noCallLimits } from "../../src/limits/index.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
@@ -20,7 +20,7 @@ export async function makeGateway(
     {
       smartHttp,
       access: deps.access ?? (await openAccess(["x"])),
-      largeFiles: new Late(),
+      lfs: new LateInit(),
       view: () => memberView(name, [memberInfo(name)], [name]),
       placementOf: () => defaultPlacement,
       ready: () => ({ ready: true, reason: "" }),

@@ -32,7 +32,7 @@ export class TraceReceiver implements AsyncDisposable {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** The spans of the trace that has a span for which `isWanted` holds. Empty if there is none yet. */
+  /** The spans of the trace that has a span for which `wantsData` holds. Empty if there is none yet. */
   traceWith(isWanted: (span: ReceivedSpan) => boolean): readonly ReceivedSpan[] {
     const found = this.spans.find(isWanted);
     return this.spans.filter(({ traceId }) => traceId === found?.traceId);

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { forEachInSlices, neverAborted, runInSlices, sortSteps } from "../../src/base/index.ts";
-import { OpenTree } from "../../src/edits/files/open-tree.ts";
+import { MutableTree } from "../../src/edits/files/open-tree.ts";
 import { TreeDraft } from "../../src/edits/files/tree-draft.ts";
 import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
 import { PktReader } from "../../src/git/protocol/pkt-line.ts";
@@ -114,7 +114,7 @@ test("changing files", async () => {
 
 test("writing trees", async () => {
   const share = await largestShare((tick) => {
-    const tree = new OpenTree();
+    const tree = new MutableTree();
     for (let at = 0; at < count; at++) tree.set(`${at}`, watched({ name: `${at}`, mode: 0o100644, oid }, tick));
     return tree.write("sha1", new Map());
   });

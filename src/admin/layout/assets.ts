@@ -18,7 +18,7 @@ const files = new Map(
   }),
 );
 
-/** The address of a file that pages load. It changes with the file, so browsers keep it. */
+/** The URL of a static asset. It includes a content hash, so browsers can cache it forever. */
 export function assetUrl(name: string): string {
   return `/-/assets/${files.get(name)?.version}/${name}`;
 }
@@ -30,7 +30,7 @@ export const assetPages: Pages = {
       const name = rest.slice(rest.indexOf("/") + 1);
       const file = files.get(name);
       if (!file) throw new CodedError("not_found", "not found");
-      // A page of a newer node may have asked an older one.
+      // A page from a newer node may request the asset from an older one.
       const isCurrent = rest.startsWith(`${file.version}/`);
       const cache = isCurrent ? "public, max-age=31536000, immutable" : "no-cache";
       return { headers: { "Content-Type": types[name] ?? "", "Cache-Control": cache, Pragma: "", Expires: "" }, body: file.content };

@@ -5,7 +5,7 @@ interface CommandProps {
   readonly text: string;
 }
 
-/** A text that people copy into their terminal. */
+/** A shell command with a copy button. */
 export function Command({ label, text }: CommandProps): Child {
   return (
     <div class="command">

@@ -1,22 +1,25 @@
 import { promisify } from "node:util";
 import { constants, createGzip, gzip } from "node:zlib";
-import { through } from "../../base/index.ts";
-import type { WebAnswer, WebRequest } from "../../web/index.ts";
+import { pipeThrough } from "../../base/index.ts";
+import type { WebRequest, WebResponse } from "../../web/index.ts";
 
-const zip = promisify(gzip);
-/** Smaller answers fit into a packet or two anyway. */
+const gzipAsync = promisify(gzip);
+/** Smaller responses fit in a packet or two anyway. */
 const minBytes = 1400;
 
-/** Compresses an answer that is text, if the browser takes that. Each part of a page that is sent in parts can be read as soon as it comes. */
-export async function compressed({ headers: asked }: Pick<WebRequest, "headers">, answer: WebAnswer): Promise<WebAnswer> {
-  const { headers = {}, body } = answer;
+/** Gzips a text response if the client accepts that. A streamed page is flushed after each chunk. */
+export async function compressResponse(
+  { headers: requestHeaders }: Pick<WebRequest, "headers">,
+  response: WebResponse,
+): Promise<WebResponse> {
+  const { headers = {}, body } = response;
   const isText = /^text\/(?:html|css|javascript)\b/.test(headers["Content-Type"] ?? "");
-  const isAccepted = /\bgzip\b(?!;q=0(?:\.0*)?(?:,|$))/.test(String(asked["accept-encoding"]));
-  // The size of a compressed page tells those who only see its length something about its secrets, such as the token of a form.
-  if (!isText || !isAccepted || headers["Set-Cookie"] !== undefined) return answer;
-  const all = { ...headers, "Content-Encoding": "gzip", Vary: "Accept-Encoding" };
+  const isAccepted = /\bgzip\b(?!;q=0(?:\.0*)?(?:,|$))/.test(String(requestHeaders["accept-encoding"]));
+  // Pages with a CSRF token are not compressed, because the compressed length leaks secrets (BREACH).
+  if (!isText || !isAccepted || headers["Set-Cookie"] !== undefined) return response;
+  const gzipHeaders = { ...headers, "Content-Encoding": "gzip", Vary: "Accept-Encoding" };
   if (typeof body !== "string" && !(body instanceof Uint8Array)) {
-    return { ...answer, headers: all, body: through(body, createGzip({ flush: constants.Z_SYNC_FLUSH })) };
+    return { ...response, headers: gzipHeaders, body: pipeThrough(body, createGzip({ flush: constants.Z_SYNC_FLUSH })) };
   }
-  return body.length < minBytes ? answer : { ...answer, headers: all, body: await zip(body) };
+  return body.length < minBytes ? response : { ...response, headers: gzipHeaders, body: await gzipAsync(body) };
 }

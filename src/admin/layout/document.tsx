@@ -1,11 +1,11 @@
 import { type Child, Fragment } from "hono/jsx";
 import type { KnownRepository } from "../../base/index.ts";
-import type { WebAnswer } from "../../web/index.ts";
+import type { WebResponse } from "../../web/index.ts";
 import { assetUrl } from "./assets.ts";
 import { pageUrl } from "./page-url.ts";
 
-/** What a browser may do for a page: load the node's own style, script and images, and send forms to the node. */
-const pageSecurity = [
+/** Allows only the node's own styles, scripts and images, and form submissions to the node. */
+const contentSecurityPolicy = [
   "default-src 'none'",
   ...["style-src 'self'", "script-src 'self'", "img-src 'self' data:", "connect-src 'self'"],
   ...["form-action 'self'", "base-uri 'none'", "frame-ancestors 'none'"],
@@ -20,19 +20,19 @@ export interface DocumentOptions {
 }
 
 /** Renders a whole page. */
-export async function documentAnswer(options: DocumentOptions, content: Child): Promise<WebAnswer> {
+export async function documentResponse(options: DocumentOptions, content: Child): Promise<WebResponse> {
   const { status = 200, headers } = options;
   return { status, headers: { ...documentHeaders, ...headers }, body: `<!doctype html>${await renderPart(frame(options, content))}` };
 }
 
-/** The place of a page's content, if it is sent in parts. */
-const gap = "\0";
+/** Marks where the content of a streamed page goes. */
+const placeholder = "\0";
 
-/** Sends a page whose content comes in parts, each as soon as it is there. */
-export function streamedAnswer(options: DocumentOptions, parts: AsyncIterable<Child>): WebAnswer {
+/** Streams a page, sending each part as soon as it is ready. */
+export function streamedResponse(options: DocumentOptions, parts: AsyncIterable<Child>): WebResponse {
   const { status = 200, headers } = options;
   async function* body(): AsyncGenerator<Uint8Array> {
-    const [head = "", foot = ""] = (await renderPart(frame(options, gap))).split(gap);
+    const [head = "", foot = ""] = (await renderPart(frame(options, placeholder))).split(placeholder);
     yield Buffer.from("<!doctype html>");
     let pending = head;
     for await (const part of parts) {
@@ -44,12 +44,12 @@ export function streamedAnswer(options: DocumentOptions, parts: AsyncIterable<Ch
   return { status, headers: { ...documentHeaders, ...headers }, body: body() };
 }
 
-/** Renders a part of a page. Text is escaped wherever it stands. */
+/** Renders a part of a page. All text is escaped. */
 export async function renderPart(content: Child): Promise<string> {
   return String(await (<Fragment>{content}</Fragment>).toString());
 }
 
-const documentHeaders = { "Content-Type": "text/html; charset=utf-8", "Content-Security-Policy": pageSecurity };
+const documentHeaders = { "Content-Type": "text/html; charset=utf-8", "Content-Security-Policy": contentSecurityPolicy };
 
 function frame({ title, repository }: DocumentOptions, content: Child): Child {
   return (

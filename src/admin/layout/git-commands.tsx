@@ -6,14 +6,14 @@ import type { LinkedRepository } from "./page-url.ts";
 interface GitCommandsProps {
   readonly repository: LinkedRepository;
   readonly branch: string;
-  /** What the client's URLs on this node begin with. */
+  /** The base URL under which the client reaches this node. */
   readonly baseUrl: string;
 }
 
 /** The commands that clone a repository and push to it. */
 export function GitCommands({ repository, branch, baseUrl }: GitCommandsProps): Child {
   const url = cloneUrl(baseUrl, repository);
-  // People paste this into a shell, and the names of branches may have characters that mean something there.
+  // Users paste this into a shell, and branch names may contain shell metacharacters.
   const pushed = /^[\w.][\w./-]*$/.test(branch) ? branch : "HEAD";
   return (
     <div class="commands">
@@ -23,11 +23,11 @@ export function GitCommands({ repository, branch, baseUrl }: GitCommandsProps): 
   );
 }
 
-/** The URL of a repository for git, without characters that mean something to a shell. */
+/** The clone URL of a repository, with shell metacharacters percent-encoded. */
 export function cloneUrl(baseUrl: string, repository: LinkedRepository): string {
   const path = repositoryPath(repository, repository.namesStorage).replace(
     /[!'()*]/g,
-    (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+    (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
   return `${baseUrl.replace(/\/+$/, "")}${path}`;
 }

@@ -9,33 +9,33 @@ const units = [
   ["hour", 3600],
   ["minute", 60],
 ] as const;
-/** The dates that JavaScript knows end here. */
-const latestSeconds = 8_640_000_000_000;
+/** The limit of JavaScript's `Date`. */
+const maxSeconds = 8_640_000_000_000;
 
-interface MomentOptions {
-  /** Seconds since 1970, as a commit has them: any number, or none. */
+interface RelativeTimeProps {
+  /** Unix time in seconds, as in a commit: any number, or none. */
   readonly seconds: number | undefined;
   /** For example "+0900". Default: UTC. */
   readonly timezone?: string;
   readonly nowMs: number;
 }
 
-/** A time as people say it, for example "2 days ago", with its date for those who point at it. */
-export function Moment({ seconds, timezone = "", nowMs }: MomentOptions): Child {
-  if (seconds === undefined || !(Math.abs(seconds) < latestSeconds)) return <span>no date</span>;
-  const passed = seconds - nowMs / 1000;
-  const [unit, length] = units.find(([, least]) => Math.abs(passed) >= least) ?? ["minute", 60];
+/** A relative time, for example "2 days ago", with the full date as a tooltip. */
+export function RelativeTime({ seconds, timezone = "", nowMs }: RelativeTimeProps): Child {
+  if (seconds === undefined || !(Math.abs(seconds) < maxSeconds)) return <span>no date</span>;
+  const deltaSeconds = seconds - nowMs / 1000;
+  const [unit, length] = units.find(([, unitSeconds]) => Math.abs(deltaSeconds) >= unitSeconds) ?? ["minute", 60];
   return (
-    <time datetime={new Date(seconds * 1000).toISOString()} title={dateText(seconds, timezone)}>
-      {Math.abs(passed) < 60 ? "just now" : relative.format(Math.trunc(passed / length), unit)}
+    <time datetime={new Date(seconds * 1000).toISOString()} title={formatDate(seconds, timezone)}>
+      {Math.abs(deltaSeconds) < 60 ? "just now" : relative.format(Math.trunc(deltaSeconds / length), unit)}
     </time>
   );
 }
 
-/** A date and time of day in the zone of whoever wrote it. */
-function dateText(seconds: number, timezone: string): string {
+/** The date and time in the given UTC offset. */
+function formatDate(seconds: number, timezone: string): string {
   const [, sign = "+", hours = "00", minutes = "00"] = /^([+-])(\d\d)(\d\d)$/.exec(timezone) ?? [];
   const offset = Number(`${sign}1`) * (Number(hours) * 3600 + Number(minutes) * 60);
-  const local = new Date(Math.max(-latestSeconds, Math.min(seconds + offset, latestSeconds)) * 1000).toISOString();
+  const local = new Date(Math.max(-maxSeconds, Math.min(seconds + offset, maxSeconds)) * 1000).toISOString();
   return `${local.replace(/\..*/, "").replace("T", " ")} ${sign}${hours}${minutes}`;
 }

@@ -1,14 +1,14 @@
 import type { ByteString, KnownRepository } from "../../base/index.ts";
 import { encodeBytes, repositoryPath } from "../../web/index.ts";
 
-/** A repository as pages lead to it. */
+/** A repository as the target of links. */
 export interface LinkedRepository extends KnownRepository {
-  /** Whether its URLs name its storage. The node's first storage needs no name. */
+  /** Whether its URLs include the storage name. That of the node's first storage may be omitted. */
   readonly namesStorage?: boolean;
 }
 
 /**
- * The address of a repository's page, for example `/demo/app.git/-/tree/main/src`. `parts` are names of refs or files: bytes, which need not be
+ * The URL of a repository's page, for example `/demo/app.git/-/tree/main/src`. `parts` are names of refs or files: bytes, which need not be
  * valid UTF-8.
  */
 export function pageUrl(repository: LinkedRepository, name = "", ...parts: readonly ByteString[]): string {

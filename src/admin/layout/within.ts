@@ -1,7 +1,7 @@
 import { type Clock, startDeadline } from "../../base/index.ts";
 
-/** Runs `work` for at most `ms` milliseconds. Undefined if that is not enough, so that a page can leave it out. */
-export async function within<T>(
+/** Runs `work` with a timeout of `ms`. Undefined on timeout, so that a page can omit the result. */
+export async function withTimeLimit<T>(
   { clock }: { readonly clock: Clock },
   ms: number,
   work: (signal: AbortSignal) => Promise<T>,

@@ -1,15 +1,15 @@
 import type { RepositoryName } from "../../base/index.ts";
 
-/** What a node says about itself when it is asked. */
+/** A node's status report. */
 export interface NodeReport {
   /** The same on all nodes that see the same ring. "" outside of a cluster. */
   readonly ringFingerprint: string;
   readonly uptimeSeconds: number;
-  /** Bytes of repositories that it can fetch again. */
+  /** Bytes of cached repositories, which it can fetch again. */
   readonly cacheBytes: number;
   readonly disks: readonly { readonly name: string; readonly roomBytes: number; readonly sizeBytes: number }[];
   readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly message: string }[];
-  /** How far it is with its drain. Undefined if it does not drain. */
+  /** The progress of its drain. Undefined if it is not draining. */
   readonly drain: { readonly step: string; readonly runningCalls: number } | undefined;
 }
 
@@ -23,17 +23,17 @@ export interface ClusterNode {
   readonly zone: string;
   readonly version: string;
   readonly weight: number;
-  /** How busy it is. Undefined if its version does not say. */
+  /** Undefined if its version does not report load. */
   readonly loadPercent: number | undefined;
-  /** Why it owns no repositories, or fewer than its weight asks for; else "". */
+  /** Why it owns no repositories, or fewer than its weight implies; else "". */
   readonly note: string;
-  /** The part of all repositories that it owns, from 0 to 1. */
+  /** The fraction of all repositories that it owns, from 0 to 1. */
   readonly share: number;
-  /** The part that it will own once it is ready. Undefined if it does not start. */
+  /** The fraction that it will own once it is ready. Undefined unless it is starting. */
   readonly nextShare: number | undefined;
-  /** Whether it answered when it was asked last. Undefined if it was not asked. */
+  /** Whether it responded to the last status request. Undefined if none was sent. */
   readonly answers: boolean | undefined;
-  /** What it said last. */
+  /** Its last report. */
   readonly report: NodeReport | undefined;
 }
 
@@ -52,35 +52,35 @@ export interface DatabaseServer {
 export interface ClusterSnapshot {
   /** The name of that node. */
   readonly self: string;
-  /** "" for a node that serves its own disks. */
+  /** "" in standalone mode. */
   readonly clusterId: string;
-  /** How many nodes own a repository if it says nothing else. */
+  /** The default number of owners per repository. */
   readonly replicas: number;
   /** Sorted by name. */
   readonly nodes: readonly ClusterNode[];
   /** Undefined while the node knows no database. */
   readonly database: readonly DatabaseServer[] | undefined;
-  /** What happened to the nodes, the newest first. */
+  /** Membership events, newest first. */
   readonly events: readonly { readonly atMs: number; readonly node: string; readonly what: string }[];
 }
 
 /** Where a repository is served, and why. */
 export interface RepositoryOwners {
-  /** The first one takes the writes. */
+  /** The first one handles writes. */
   readonly owners: readonly {
     readonly name: string;
     readonly httpUrl: string;
     readonly zone: string;
     readonly status: string;
     readonly weight: number;
-    /** The lower, the better. It follows from the names of repository and node, and from the weight. */
+    /** Lower is better. Derived from the repository name, the node name and the weight. */
     readonly cost: number;
-    /** Who takes over if this node leaves; "" if nobody is left. */
+    /** The node that takes over if this one leaves; "" if there is none. */
     readonly successor: string;
   }[];
-  /** How many owners it is to have. */
+  /** The target number of owners. */
   readonly replicas: number;
-  /** The same while few calls read it at once. */
+  /** The number of owners while the repository is not hot. */
   readonly usualReplicas: number;
   /** The zone that it prefers; "" for none. */
   readonly zone: string;
@@ -88,9 +88,9 @@ export interface RepositoryOwners {
   readonly pinned: boolean;
 }
 
-/** What the pages about the cluster ask. All answers come from memory. */
-export interface ClusterFacts {
-  /** While somebody reads, the other nodes are asked about themselves in the background. */
+/** The data source of the cluster pages. All results come from memory. */
+export interface ClusterStatusSource {
+  /** While it is being called, the other nodes are polled for their reports in the background. */
   read(): Promise<ClusterSnapshot>;
   ownersOf(name: RepositoryName): RepositoryOwners;
 }

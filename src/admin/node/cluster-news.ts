@@ -1,20 +1,20 @@
 import { type Clock, linkSignals } from "../../base/index.ts";
 import type { WebRequest } from "../../web/index.ts";
 import { renderPart } from "../layout/document.tsx";
-import type { ClusterFacts, ClusterSnapshot } from "./cluster-facts.ts";
+import type { ClusterSnapshot, ClusterStatusSource } from "./cluster-facts.ts";
 import { clusterParts } from "./cluster-parts.tsx";
 
-const lookEveryMs = 1000;
-/** Proxies close connections on which nothing comes. */
+const pollIntervalMs = 1000;
+/** Proxies close idle connections. */
 const heartbeatMs = 15_000;
 
 const rendered = new WeakMap<ClusterSnapshot, Promise<ReadonlyMap<string, string>>>();
 
-/** The HTML of the page's parts by their ids. Pages that are open at once share the work. */
+/** The HTML of the page's parts by id. Cached per snapshot, so that open pages share the rendering. */
 function renderParts(snapshot: ClusterSnapshot): Promise<ReadonlyMap<string, string>> {
-  const known = rendered.get(snapshot) ?? renderEach(snapshot);
-  rendered.set(snapshot, known);
-  return known;
+  const rendering = rendered.get(snapshot) ?? renderEach(snapshot);
+  rendered.set(snapshot, rendering);
+  return rendering;
 }
 
 async function renderEach(snapshot: ClusterSnapshot): Promise<ReadonlyMap<string, string>> {
@@ -22,22 +22,22 @@ async function renderEach(snapshot: ClusterSnapshot): Promise<ReadonlyMap<string
   return new Map(await Promise.all(parts.map(async ([id, part]) => [id, await renderPart(part)] as const)));
 }
 
-/** Sends the parts of the page about the cluster as server-sent events: all at first, then each when it has changed. Ends when the node stops. */
-export async function* clusterNews(
+/** Streams the parts of the cluster page as server-sent events: all at first, then each one that changes. Ends when the node stops. */
+export async function* clusterEvents(
   { signal, closing }: Pick<WebRequest, "signal" | "closing">,
-  { cluster, clock }: { readonly cluster: Pick<ClusterFacts, "read">; readonly clock: Clock },
+  { cluster, clock }: { readonly cluster: Pick<ClusterStatusSource, "read">; readonly clock: Clock },
 ): AsyncGenerator<Uint8Array> {
   using ended = linkSignals(signal, closing);
   const sent = new Map<string, string>();
   let sentAtMs = clock.monotonic();
   while (!ended.signal.aborted) {
-    const news = [...(await renderParts(await cluster.read()))].filter(([id, html]) => sent.get(id) !== html);
-    const isLate = clock.monotonic() - sentAtMs >= heartbeatMs;
-    if (news.length > 0 || isLate) {
-      yield Buffer.from(news.map(([id, html]) => `data: ${JSON.stringify({ id, html })}\n\n`).join("") || ":\n\n");
+    const changed = [...(await renderParts(await cluster.read()))].filter(([id, html]) => sent.get(id) !== html);
+    const isHeartbeatDue = clock.monotonic() - sentAtMs >= heartbeatMs;
+    if (changed.length > 0 || isHeartbeatDue) {
+      yield Buffer.from(changed.map(([id, html]) => `data: ${JSON.stringify({ id, html })}\n\n`).join("") || ":\n\n");
       sentAtMs = clock.monotonic();
     }
-    for (const [id, html] of news) sent.set(id, html);
-    await clock.sleep(lookEveryMs, ended.signal).catch(() => {});
+    for (const [id, html] of changed) sent.set(id, html);
+    await clock.sleep(pollIntervalMs, ended.signal).catch(() => {});
   }
 }

@@ -1,13 +1,13 @@
 import type { Child } from "hono/jsx";
 import { CodedError, checkRelativePath } from "../../base/index.ts";
 import { localRead } from "../../policy/index.ts";
-import type { WebAnswer, WebRequest } from "../../web/index.ts";
-import { documentAnswer } from "../layout/document.tsx";
+import type { WebRequest, WebResponse } from "../../web/index.ts";
+import { documentResponse } from "../layout/document.tsx";
 import { pageUrl } from "../layout/page-url.ts";
 import { plainText } from "../layout/plain-text.ts";
 import type { Pages } from "../page.ts";
 import type { PagesDeps } from "../pages-deps.ts";
-import { clusterNews } from "./cluster-news.ts";
+import { clusterEvents } from "./cluster-news.ts";
 import { clusterParts } from "./cluster-parts.tsx";
 import { OwnersView } from "./owners-view.tsx";
 
@@ -16,19 +16,19 @@ export const clusterPages: Pages = {
   cluster: { policy: localRead, serve: clusterPage },
   events: {
     policy: localRead,
-    endless: true,
+    isEventStream: true,
     serve: async (request, _rest, deps) => ({
       headers: { "Content-Type": "text/event-stream", "X-Accel-Buffering": "no" },
-      body: clusterNews(request, deps),
+      body: clusterEvents(request, deps),
     }),
   },
   route: { policy: localRead, serve: routePage },
 };
 
-async function clusterPage(_request: WebRequest, _rest: string, { cluster }: PagesDeps): Promise<WebAnswer> {
+async function clusterPage(_request: WebRequest, _rest: string, { cluster }: PagesDeps): Promise<WebResponse> {
   const snapshot = await cluster.read();
   const { verdict, nodes, checks, database, events } = clusterParts(snapshot);
-  return await documentAnswer(
+  return await documentResponse(
     { title: "Cluster · gitaly" },
     <div data-news="/-/events">
       <h1>Cluster</h1>
@@ -68,18 +68,18 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
   );
 }
 
-async function routePage({ query }: WebRequest, _rest: string, { cluster, storageNames }: PagesDeps): Promise<WebAnswer> {
+async function routePage({ query }: WebRequest, _rest: string, { cluster, storageNames }: PagesDeps): Promise<WebResponse> {
   const path = query.get("path") ?? "";
   const [storageName = ""] = storageNames;
-  const problem = path === "" ? "" : problemOf(path);
-  const isAnswered = path !== "" && problem === "";
-  return await documentAnswer(
-    { title: "Repository lookup · gitaly", ...(problem !== "" && { status: 400 }) },
+  const pathError = path === "" ? "" : pathErrorOf(path);
+  const isValid = path !== "" && pathError === "";
+  return await documentResponse(
+    { title: "Repository lookup · gitaly", ...(pathError !== "" && { status: 400 }) },
     <>
       <h1>Repository lookup</h1>
       <RouteForm path={path} />
-      {problem !== "" && <p class="bad">{problem}</p>}
-      {isAnswered && (
+      {pathError !== "" && <p class="bad">{pathError}</p>}
+      {isValid && (
         <>
           <h2>
             <a href={pageUrl({ storageName, relativePath: path })}>{plainText(path)}</a>
@@ -91,7 +91,7 @@ async function routePage({ query }: WebRequest, _rest: string, { cluster, storag
   );
 }
 
-function problemOf(path: string): string {
+function pathErrorOf(path: string): string {
   try {
     checkRelativePath(path);
     return "";

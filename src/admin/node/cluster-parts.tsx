@@ -1,14 +1,14 @@
 import type { Child } from "hono/jsx";
 import { plainText } from "../layout/plain-text.ts";
-import { sizeText } from "../layout/size-text.ts";
+import { formatSize } from "../layout/size-text.ts";
 import { TableHead } from "../layout/table-head.tsx";
 import type { ClusterNode, ClusterSnapshot, DatabaseServer } from "./cluster-facts.ts";
-import { checkSummaries, isGone, nodeState, pageOnNode, percentText, ringVerdict } from "./cluster-texts.ts";
+import { checkSummaries, formatPercent, isGone, nodeState, pageOnNode, ringHealth } from "./cluster-texts.ts";
 
-/** The parts of the page about the cluster by their ids. Each is sent again when it changes. */
+/** The parts of the cluster page by id. Each is sent again when it changes. */
 export function clusterParts(snapshot: ClusterSnapshot) {
   return {
-    verdict: <Verdict snapshot={snapshot} />,
+    verdict: <HealthSummary snapshot={snapshot} />,
     nodes: <Nodes snapshot={snapshot} />,
     checks: <Checks nodes={snapshot.nodes} />,
     database: <Database servers={snapshot.database} />,
@@ -18,9 +18,9 @@ export function clusterParts(snapshot: ClusterSnapshot) {
 
 const maxEvents = 30;
 
-function Verdict({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
+function HealthSummary({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
   if (snapshot.clusterId === "") return "Standalone mode. This node serves repositories from its own disks and is not part of a cluster.";
-  const { isGood, text } = ringVerdict(snapshot);
+  const { isGood, text } = ringHealth(snapshot);
   return <span class={isGood ? "good" : "warn"}>{plainText(text)}</span>;
 }
 
@@ -42,14 +42,14 @@ function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf
   const report = answers ? node.report : undefined;
   const url = pageOnNode(httpUrl, "/-/cluster");
   const { state, remark } = nodeState(node);
-  const facts = [isSelf ? "this node" : "", zone === "" ? "" : `zone ${zone}`, version].filter((fact) => fact !== "");
+  const details = [isSelf ? "this node" : "", zone === "" ? "" : `zone ${zone}`, version].filter((fact) => fact !== "");
   const head = (
     <th scope="row">
       {url && !isSelf && !isGone(node) ? <a href={url}>{plainText(name)}</a> : plainText(name)}
-      <small>{plainText(facts.join(" · "))}</small>
+      <small>{plainText(details.join(" · "))}</small>
     </th>
   );
-  const now = (
+  const stateCell = (
     <td>
       <span class={`state ${state}`}>{state}</span>
       <small>{plainText(remark)}</small>
@@ -59,7 +59,7 @@ function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf
     return (
       <tr>
         {head}
-        {now}
+        {stateCell}
         <td colspan={4} />
       </tr>
     );
@@ -67,14 +67,14 @@ function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf
   return (
     <tr>
       {head}
-      {now}
+      {stateCell}
       <td data-head="Ring share">
         <Share node={node} />
       </td>
       <td data-head="Load">
         <Load percent={node.loadPercent} />
       </td>
-      <td data-head="Cache">{report && sizeText(report.cacheBytes)}</td>
+      <td data-head="Cache">{report && formatSize(report.cacheBytes)}</td>
       <td data-head="Disk">
         {report?.disks.map((disk) => (
           <Disk {...disk} />
@@ -85,21 +85,21 @@ function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf
 }
 
 function Load({ percent }: { readonly percent: number | undefined }): Child {
-  return percent === undefined ? "" : <Amount part={percent / 100} text={`${percent} %`} />;
+  return percent === undefined ? "" : <Gauge part={percent / 100} text={`${percent} %`} />;
 }
 
 function Share({ node: { share, nextShare, weight } }: { readonly node: ClusterNode }): Child {
   if (nextShare !== undefined) {
     return (
       <>
-        <Amount part={nextShare} text="0 %" kind="next" />
-        <small>{percentText(nextShare)} when ready</small>
+        <Gauge part={nextShare} text="0 %" kind="next" />
+        <small>{formatPercent(nextShare)} when ready</small>
       </>
     );
   }
   return (
     <>
-      <Amount part={share} text={percentText(share)} />
+      <Gauge part={share} text={formatPercent(share)} />
       {share > 0 && <small>weight {Number(weight.toPrecision(3))}</small>}
     </>
   );
@@ -109,16 +109,16 @@ function Disk({ name, roomBytes, sizeBytes }: { readonly name: string; readonly 
   const used = sizeBytes > 0 ? Math.min(1, Math.max(0, 1 - roomBytes / sizeBytes)) : 0;
   return (
     <>
-      <Amount part={used} text={`${sizeText(roomBytes)} free`} kind={used > 0.9 ? "full" : ""} />
+      <Gauge part={used} text={`${formatSize(roomBytes)} free`} kind={used > 0.9 ? "full" : ""} />
       <small>
-        {plainText(name)}, {sizeText(sizeBytes)}
+        {plainText(name)}, {formatSize(sizeBytes)}
       </small>
     </>
   );
 }
 
-/** A bar with its text. */
-function Amount({ part, text, kind = "" }: { readonly part: number; readonly text: string; readonly kind?: string }): Child {
+/** A gauge with its label. */
+function Gauge({ part, text, kind = "" }: { readonly part: number; readonly text: string; readonly kind?: string }): Child {
   return (
     <span class="amount">
       <svg class={`gauge ${kind}`} viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
@@ -163,7 +163,7 @@ function Database({ servers }: { readonly servers: readonly DatabaseServer[] | u
             <td>{role}</td>
             <td class={usable ? "good" : "bad"}>{usable ? "in use" : plainText(reason.replaceAll("_", " ")) || "not in use"}</td>
             <td>
-              {[lagBytes === null ? "" : sizeText(lagBytes), lagSeconds === null ? "" : `${Math.round(lagSeconds)} s`]
+              {[lagBytes === null ? "" : formatSize(lagBytes), lagSeconds === null ? "" : `${Math.round(lagSeconds)} s`]
                 .filter(Boolean)
                 .join(", ")}
             </td>

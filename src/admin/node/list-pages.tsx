@@ -2,12 +2,12 @@ import type { Child } from "hono/jsx";
 import { CodedError } from "../../base/index.ts";
 import { openPolicy } from "../../policy/index.ts";
 import type { RepositoryInfo } from "../../repository/index.ts";
-import type { WebAnswer, WebRequest } from "../../web/index.ts";
-import { documentAnswer } from "../layout/document.tsx";
-import { formToken } from "../layout/form-token.ts";
-import { Moment } from "../layout/moment.tsx";
+import type { WebRequest, WebResponse } from "../../web/index.ts";
+import { documentResponse } from "../layout/document.tsx";
+import { csrfToken } from "../layout/form-token.ts";
+import { RelativeTime } from "../layout/moment.tsx";
 import { pageUrl } from "../layout/page-url.ts";
-import { sizeText } from "../layout/size-text.ts";
+import { formatSize } from "../layout/size-text.ts";
 import { TableHead } from "../layout/table-head.tsx";
 import type { Pages } from "../page.ts";
 import type { PagesDeps } from "../pages-deps.ts";
@@ -18,26 +18,26 @@ import { type VisibleRepositories, visibleRepositories } from "./visible-reposit
 const pageSize = 100;
 const title = "Repositories · gitaly";
 
-/** The first page of a node: the repositories that the caller may read. */
-async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
+/** The node's start page: the repositories that the caller may read. */
+async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
   const { query, headers } = request;
-  const isStranger = headers.authorization === undefined;
-  if (isStranger && query.has("sign-in")) throw passwordNeeded();
+  const isAnonymous = headers.authorization === undefined;
+  if (isAnonymous && query.has("sign-in")) throw signInRequired();
   const storageName = storageOf(query, deps.storageNames);
   const prefix = query.get("search") ?? "";
   const after = query.get("after") ?? "";
-  // This refuses a wrong password before the search, so that the refusal says nothing about what the search finds.
+  // Rejects a wrong password before the search, so that the rejection reveals nothing about the results.
   const mayReadExample = await request.may("read", { storageName, relativePath: "demo/app.git" });
   const found = await visibleRepositories(request, { storageName, prefix, after, count: pageSize }, deps).catch((error: unknown) => {
     if (!CodedError.is(error, "database_unavailable")) throw error;
     return undefined;
   });
-  if (!found) return await withoutDatabase();
-  const isEmpty = found.shown.length === 0 && found.end === "last" && prefix === "" && after === "";
-  if (isEmpty && isStranger && !mayReadExample) throw passwordNeeded();
-  const last = found.shown.at(-1);
-  const token = formToken(request, deps.random);
-  return await documentAnswer(
+  if (!found) return await databaseUnavailablePage();
+  const isEmpty = found.visible.length === 0 && found.end === "last" && prefix === "" && after === "";
+  if (isEmpty && isAnonymous && !mayReadExample) throw signInRequired();
+  const last = found.visible.at(-1);
+  const token = csrfToken(request, deps.random);
+  return await documentResponse(
     { title, headers: token.headers },
     isEmpty && !found.hidesSome ? (
       <FirstSteps>
@@ -48,7 +48,7 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
         <div class="bar">
           <h1>Repositories</h1>
           <nav aria-label="Actions">
-            {isStranger && request.isGuarded && <a href="/?sign-in">Sign in to see more</a>}
+            {isAnonymous && request.requiresAuth && <a href="/?sign-in">Sign in to see more</a>}
             <a class="button" href={`/-/new?${new URLSearchParams({ storage: storageName })}`}>
               New repository
             </a>
@@ -69,9 +69,9 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
   );
 }
 
-/** A node that has just started waits for its database too, so the browser tries again. */
-async function withoutDatabase(): Promise<WebAnswer> {
-  return await documentAnswer(
+/** The page refreshes itself, because a node that has just started may still be waiting for its database. */
+async function databaseUnavailablePage(): Promise<WebResponse> {
+  return await documentResponse(
     { title, status: 503, headers: { Refresh: "5" } },
     <>
       <h1>Repository list unavailable</h1>
@@ -83,7 +83,7 @@ async function withoutDatabase(): Promise<WebAnswer> {
   );
 }
 
-function passwordNeeded(): CodedError {
+function signInRequired(): CodedError {
   return new CodedError("unauthenticated", "sign in to see repositories");
 }
 
@@ -132,8 +132,8 @@ interface RepositoryTableProps {
   readonly deps: PagesDeps;
 }
 
-function RepositoryTable({ storageName, found: { shown }, deps: { clock, storageNames } }: RepositoryTableProps): Child {
-  if (shown.length === 0) return <p class="quiet">The search found no repository that you may read.</p>;
+function RepositoryTable({ storageName, found: { visible }, deps: { clock, storageNames } }: RepositoryTableProps): Child {
+  if (visible.length === 0) return <p class="quiet">The search found no repository that you may read.</p>;
   const row = ({ path, sizeBytes, updatedAtMs }: RepositoryInfo) => (
     <tr>
       <td>
@@ -141,16 +141,16 @@ function RepositoryTable({ storageName, found: { shown }, deps: { clock, storage
           <bdi>{path}</bdi>
         </a>
       </td>
-      <td>{sizeText(sizeBytes)}</td>
+      <td>{formatSize(sizeBytes)}</td>
       <td>
-        <Moment seconds={updatedAtMs / 1000} nowMs={clock.now()} />
+        <RelativeTime seconds={updatedAtMs / 1000} nowMs={clock.now()} />
       </td>
     </tr>
   );
   return (
     <table class="list repositories">
       <TableHead columns={["Repository", "Size", "Last change"]} />
-      <tbody>{shown.map(row)}</tbody>
+      <tbody>{visible.map(row)}</tbody>
     </table>
   );
 }

@@ -2,19 +2,19 @@ import type { Child } from "hono/jsx";
 import { CodedError, checkRelativePath, displayText } from "../../base/index.ts";
 import { writePolicy } from "../../policy/index.ts";
 import { defaultHead } from "../../refs/index.ts";
-import type { WebAnswer, WebRequest } from "../../web/index.ts";
-import { documentAnswer } from "../layout/document.tsx";
-import { formToken, readForm } from "../layout/form-token.ts";
+import type { WebRequest, WebResponse } from "../../web/index.ts";
+import { documentResponse } from "../layout/document.tsx";
+import { csrfToken, readForm } from "../layout/form-token.ts";
 import { GitCommands } from "../layout/git-commands.tsx";
 import { pageUrl } from "../layout/page-url.ts";
-import { within } from "../layout/within.ts";
+import { withTimeLimit } from "../layout/within.ts";
 import type { PagesDeps } from "../pages-deps.ts";
 import { storageOf } from "./storage-of.ts";
 
 interface NewRepositoryProps {
   readonly storageName: string;
   readonly token: string;
-  /** What the field has at first. */
+  /** The initial value of the field. */
   readonly path?: string;
   /** Why the last attempt failed. */
   readonly problem?: string;
@@ -42,8 +42,8 @@ export function NewRepository({ storageName, token, path = "", problem }: NewRep
   );
 }
 
-/** Asks for the path of a new repository. */
-export async function newPage(request: WebRequest, _rest: string, { storageNames, random }: PagesDeps): Promise<WebAnswer> {
+/** The page with the form for a new repository. */
+export async function newPage(request: WebRequest, _rest: string, { storageNames, random }: PagesDeps): Promise<WebResponse> {
   return await formPage(request, { storageName: storageOf(request.query, storageNames) }, random);
 }
 
@@ -52,9 +52,9 @@ async function formPage(
   props: Omit<NewRepositoryProps, "token">,
   random: PagesDeps["random"],
   status = 200,
-): Promise<WebAnswer> {
-  const token = formToken(request, random);
-  return await documentAnswer(
+): Promise<WebResponse> {
+  const token = csrfToken(request, random);
+  return await documentResponse(
     { title: "New repository · gitaly", status, headers: token.headers },
     <>
       <h1>New repository</h1>
@@ -63,11 +63,11 @@ async function formPage(
   );
 }
 
-/** After a change, the list of repositories has it within this time, unless the database is slow. */
+/** How long to wait for the catalog to list the new repository. Enough unless the database is slow. */
 const settleMs = 500;
 
 /** Creates the repository that the form names, and shows how to use it. */
-export async function createPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
+export async function createPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
   const { signal, baseUrl } = request;
   const repositories = deps.repositories.value;
   const form = await readForm(request);
@@ -80,14 +80,14 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
       repositories.create(name, { objectFormat: "sha1", head: defaultHead, headChosen: false }, signal, caller),
     );
   } catch (error) {
-    const problem = problemWith(error);
+    const problem = formErrorMessage(error);
     if (problem === undefined) throw error;
     return await formPage(request, { storageName: name.storageName, path, problem }, deps.random, 409);
   }
   const token = repositories.openToken([]);
-  if (token) await within(deps, settleMs, (inTime) => repositories.settle(name, token, inTime), signal);
+  if (token) await withTimeLimit(deps, settleMs, (deadlineSignal) => repositories.settle(name, token, deadlineSignal), signal);
   const repository = { ...name, namesStorage: name.storageName !== deps.storageNames[0] };
-  return await documentAnswer(
+  return await documentResponse(
     { title: `${path} · gitaly`, status: 201, repository },
     <>
       <h1>Created {path}</h1>
@@ -99,8 +99,8 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
   );
 }
 
-/** What people can mend by another path. */
-function problemWith(error: unknown): string | undefined {
+/** The message for errors that the user can fix by choosing another path. */
+function formErrorMessage(error: unknown): string | undefined {
   if (CodedError.is(error, "repository_exists")) return "A repository with this path already exists.";
   return CodedError.is(error, "invalid_path") ? `Choose another path: ${error.message}.` : undefined;
 }

@@ -41,7 +41,7 @@ function NodeLink({ name, httpUrl }: { readonly name: string; readonly httpUrl: 
   return url ? <a href={url}>{plainText(name)}</a> : plainText(name);
 }
 
-/** What decides about the number and the place of the owners, a sentence each. */
+/** What determines the number and placement of the owners, one sentence each. */
 export function ownerReasons({ owners, replicas, usualReplicas, zone, pinned }: RepositoryOwners): string[] {
   const nodes = (count: number) => `${count} ${count === 1 ? "node" : "nodes"}`;
   const missing = owners.length < replicas ? `; only ${nodes(owners.length)} available` : "";

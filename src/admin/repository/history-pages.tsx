@@ -6,7 +6,7 @@ import { commitsPage } from "./history/commits-page.tsx";
 import { comparePage } from "./history/compare-page.tsx";
 import { refsPage } from "./history/refs-page.tsx";
 
-/** The pages that show how a repository came to be what it is. */
+/** The pages about a repository's history. */
 export const historyPages: Pages = {
   commits: { policy: readPolicy("CommitService/ListCommits"), serve: commitsPage },
   commit: { policy: readPolicy("DiffService/CommitDiff"), serve: commitPage },

@@ -1,7 +1,7 @@
 import { unlimitedRead } from "../../policy/index.ts";
 import { openForRead } from "../../repository/index.ts";
-import type { WebAnswer, WebRequest } from "../../web/index.ts";
-import { documentAnswer } from "../layout/document.tsx";
+import type { WebRequest, WebResponse } from "../../web/index.ts";
+import { documentResponse } from "../layout/document.tsx";
 import { OwnersView } from "../node/owners-view.tsx";
 import type { Pages } from "../page.ts";
 import type { PagesDeps } from "../pages-deps.ts";
@@ -11,13 +11,13 @@ import { repositoryOf } from "./repository-view.ts";
 /** The page that says which nodes serve a repository. */
 export const ownersPages: Pages = { owners: { policy: unlimitedRead, serve: ownersPage } };
 
-async function ownersPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
+async function ownersPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
   const repository = repositoryOf(request);
-  // Nobody learns from this page whether a repository exists.
+  // Opens the repository first, so that this page does not reveal whether one exists.
   await using _version = await openForRead(deps, repository, request);
   const { cluster } = deps;
   const { clusterId } = await cluster.read();
-  return await documentAnswer(
+  return await documentResponse(
     { title: `Owners · ${repository.relativePath}`, repository },
     <RepositoryFrame repository={repository} tab="Owners">
       <h1>Owners</h1>

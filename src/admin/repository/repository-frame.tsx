@@ -2,7 +2,7 @@ import type { Child, PropsWithChildren } from "hono/jsx";
 import { type ByteString, displayText, type KnownRepository } from "../../base/index.ts";
 import { pageUrl } from "../layout/page-url.ts";
 import { plainText } from "../layout/plain-text.ts";
-import { firstNames } from "./first-names.ts";
+import { firstRefNames } from "./first-names.ts";
 import type { RepositoryView } from "./repository-view.ts";
 
 /** The tabs of a repository, each with the name of its page and whether the page shows one revision. */
@@ -15,8 +15,8 @@ const tabs = {
   Owners: ["owners", false],
 } as const;
 
-/** So many branches and tags are offered. Their pages have all of them. */
-const maxOffered = 50;
+/** The maximum number of branches, and of tags, in the revision menu. Their own pages list all of them. */
+const maxMenuRefs = 50;
 
 interface RepositoryFrameProps {
   readonly repository: KnownRepository;
@@ -27,14 +27,14 @@ interface RepositoryFrameProps {
   readonly page?: string;
 }
 
-/** What all pages of a repository have: tabs, and a choice of the revision. */
+/** The layout of all repository pages: tabs and the revision menu. */
 export function RepositoryFrame({ repository, tab, view, page, children }: PropsWithChildren<RepositoryFrameProps>): Child {
   return (
     <>
       <div class="repository">
         <nav class="tabs" aria-label="Repository">
-          {Object.entries(tabs).map(([name, [to, ofRevision]]) => (
-            <a href={pageUrl(repository, to, ofRevision && view ? view.revision : "")} aria-current={name === tab ? "page" : undefined}>
+          {Object.entries(tabs).map(([name, [to, hasRevision]]) => (
+            <a href={pageUrl(repository, to, hasRevision && view ? view.revision : "")} aria-current={name === tab ? "page" : undefined}>
               {name}
             </a>
           ))}
@@ -59,17 +59,17 @@ function RevisionSwitch({ view, page }: { readonly view: RepositoryView; readonl
       </summary>
       <div>
         {kinds.map(([title, all, prefix]) => {
-          const names = firstNames(version.refs, prefix, maxOffered + 1);
+          const names = firstRefNames(version.refs, prefix, maxMenuRefs + 1);
           return (
             names.length > 0 && (
               <section>
                 <h2>{title}</h2>
-                {names.slice(0, maxOffered).map((name) => (
+                {names.slice(0, maxMenuRefs).map((name) => (
                   <a class="choice" href={pageUrl(repository, page, name, path)} aria-current={name === revision ? "true" : undefined}>
                     {plainText(displayText(name))}
                   </a>
                 ))}
-                {names.length > maxOffered && (
+                {names.length > maxMenuRefs && (
                   <a class="choice" href={pageUrl(repository, all)}>
                     All {title.toLowerCase()}
                   </a>
@@ -83,7 +83,7 @@ function RevisionSwitch({ view, page }: { readonly view: RepositoryView; readonl
   );
 }
 
-/** The name of a branch or tag, or the beginning of a commit's id. */
+/** The name of a branch or tag, or an abbreviated commit id. */
 export function shortRevision(revision: ByteString): string {
   return /^[0-9a-f]{40,64}$/.test(revision) ? revision.slice(0, 10) : plainText(displayText(revision));
 }

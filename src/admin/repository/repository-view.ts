@@ -1,24 +1,26 @@
-import { type ByteString, CodedError, type KnownRepository, type Late } from "../../base/index.ts";
+import { type ByteString, CodedError, type KnownRepository, type LateInit } from "../../base/index.ts";
 import { splitRefAndPath } from "../../content/index.ts";
 import { openForRead, type Repositories, type RepositoryVersion } from "../../repository/index.ts";
 import { decodeBytes, type WebRequest } from "../../web/index.ts";
 
-/** The newest version of a repository, and what an address such as `main/src/a.c` names in it. Dispose it when the page is made. */
+/**
+ * The newest version of a repository, and what a URL path such as `main/src/a.c` resolves to in it. Dispose it when the page is rendered.
+ */
 export interface RepositoryView extends AsyncDisposable {
   readonly repository: KnownRepository;
   readonly version: RepositoryVersion;
-  /** As the address has it, for links to other pages. The default branch if the address names none. */
+  /** As in the URL, for links to other pages. The default branch if the URL names none. */
   readonly revision: ByteString;
   /** The full name of the branch or tag, else `revision`. */
   readonly fullName: ByteString;
-  /** Without slashes at its ends; "" for the root. */
+  /** Without leading or trailing slashes; "" for the root. */
   readonly path: ByteString;
   /** Undefined if nothing was pushed yet. */
   readonly commitOid: string | undefined;
 }
 
 interface OpenDeps {
-  readonly repositories: Pick<Late<Repositories>, "value">;
+  readonly repositories: Pick<LateInit<Repositories>, "value">;
 }
 
 /** Opens the repository of a request. `rest` is `REVISION/PATH` as it stands in the address. Errors: `not_found`, those of `openForRead`. */
@@ -41,7 +43,7 @@ export async function openView(request: WebRequest, rest: string, deps: OpenDeps
   }
 }
 
-/** The repository of a page that is about one. */
+/** The repository of a request for a repository page. */
 export function repositoryOf({ repository }: WebRequest): KnownRepository {
   if (!repository) throw new CodedError("internal", "a repository's page was asked for without a repository");
   return repository;

@@ -1,6 +1,6 @@
 import { readPolicy } from "../../policy/index.ts";
 import type { Pages } from "../page.ts";
-import { archiveAnswer } from "./files/archive-answer.ts";
+import { archiveResponse } from "./files/archive-answer.ts";
 import { blamePage } from "./files/blame-page.tsx";
 import { directoryPage } from "./files/directory-page.tsx";
 import { filePage } from "./files/file-page.tsx";
@@ -11,6 +11,6 @@ export const treePages: Pages = {
   tree: { policy: readPolicy("CommitService/GetTreeEntries"), serve: directoryPage },
   blob: { policy: readPolicy("CommitService/TreeEntry"), serve: filePage },
   blame: { policy: readPolicy("CommitService/RawBlame"), serve: blamePage },
-  archive: { policy: readPolicy("RepositoryService/GetArchive"), serve: archiveAnswer },
+  archive: { policy: readPolicy("RepositoryService/GetArchive"), serve: archiveResponse },
   raw: { policy: readPolicy("CommitService/TreeEntry"), serve: rawPage },
 };

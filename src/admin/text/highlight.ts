@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 
-/** The parts of highlight.js that are used. With its own types, all of the project would take the browser's globals for its own. */
+/** The parts of highlight.js that are used. Its own types would add the DOM globals to the whole project. */
 interface Highlighter {
   configure(options: { readonly classPrefix: string }): void;
   getLanguage(name: string): object | undefined;
@@ -11,7 +11,7 @@ const hljs = createRequire(import.meta.url)("highlight.js") as Highlighter;
 const openTag = '<span class="hl-';
 hljs.configure({ classPrefix: "hl-" });
 
-/** Languages of files whose names have no telling end. */
+/** Languages of files that their extension does not identify. */
 const byName: Readonly<Record<string, string>> = {
   "cmakelists.txt": "cmake",
   containerfile: "dockerfile",
@@ -43,7 +43,7 @@ function languageOf(fileName: string, text: string): string | undefined {
   return [byName[name], extension, name, interpreter].find((one) => one !== undefined && hljs.getLanguage(one));
 }
 
-/** An element that goes on over the end of a line is closed there and opened again. */
+/** An element that spans lines is closed at each line end and reopened on the next line. */
 function splitLines(html: string): string[] {
   const lines: string[] = [];
   const open: string[] = [];

@@ -9,7 +9,7 @@ import type { MarkdownTask } from "./text-task.ts";
 
 const markdown = new MarkdownIt({ html: true, linkify: true, highlight: highlightBlock });
 
-/** GitHub's list of what is harmless, without what loads images from other places, and with the classes of highlighted code. */
+/** GitHub's sanitization allowlist, minus the elements that load external images, plus the classes of highlighted code. */
 const schema: Schema = {
   ...defaultSchema,
   tagNames: (defaultSchema.tagNames ?? []).filter((name) => name !== "picture" && name !== "source"),
@@ -20,40 +20,40 @@ const schema: Schema = {
   },
 };
 
-/** Stands for the repository while addresses are resolved. */
-const here = "http://repository.invalid";
+/** A placeholder origin for the repository while URLs are resolved. */
+const placeholderOrigin = "http://repository.invalid";
 
 type Urls = Pick<MarkdownTask, "directory" | "urls">;
 
-/** Turns Markdown into HTML. Nothing in it runs, and it loads nothing but images of the repository. */
+/** Renders Markdown to sanitized HTML: no scripts run, and only the repository's images load. */
 export function renderMarkdown({ text, ...urls }: MarkdownTask): string {
   const tree = sanitize(fromParse5(parseFragment(markdown.render(text), { scriptingEnabled: false })), schema);
-  finish(tree as Root, urls, new Set(), false);
+  rewriteElements(tree as Root, urls, new Set(), false);
   return toHtml(tree);
 }
 
-/** Gives headings their names, and leads links and images to the repository's pages. */
-function finish(parent: Root | Element, urls: Urls, ids: Set<string>, inLink: boolean): void {
+/** Adds ids to headings, and rewrites links and images to the repository's pages. */
+function rewriteElements(parent: Root | Element, urls: Urls, ids: Set<string>, inLink: boolean): void {
   parent.children = parent.children.map((node) => {
     if (node.type !== "element") return node;
     if (/^h[1-6]$/.test(node.tagName)) node.properties["id"] ??= idFor(textOf(node), ids);
-    // Long lines scroll, and people without a mouse have to reach them.
+    // Long lines scroll, so keyboard users must be able to focus the block.
     if (node.tagName === "pre") node.properties["tabIndex"] = 0;
-    if (node.tagName === "a") finishLink(node, urls);
-    if (node.tagName === "img") return finishImage(node, urls, inLink);
-    finish(node, urls, ids, inLink || node.tagName === "a");
+    if (node.tagName === "a") rewriteLink(node, urls);
+    if (node.tagName === "img") return rewriteImage(node, urls, inLink);
+    rewriteElements(node, urls, ids, inLink || node.tagName === "a");
     return node;
   }) as Element["children"];
 }
 
-function finishLink({ properties }: Element, { directory, urls }: Urls): void {
+function rewriteLink({ properties }: Element, { directory, urls }: Urls): void {
   const href = String(properties["href"] ?? "");
   delete properties["href"];
-  const url = resolved(href, directory);
+  const url = resolveUrl(href, directory);
   if (!url) return;
-  // The ids of a document have this beginning, so that they do not meet those of the page.
-  if (href.startsWith("#")) properties["href"] = `#user-content-${decoded(href.slice(1)).toLowerCase()}`;
-  else if (url.origin === here) {
+  // A document's ids have this prefix, so that they do not collide with the page's own.
+  if (href.startsWith("#")) properties["href"] = `#user-content-${tryDecode(href.slice(1)).toLowerCase()}`;
+  else if (url.origin === placeholderOrigin) {
     properties["href"] = `${url.pathname.endsWith("/") ? urls.tree : urls.blob}${url.pathname}${url.hash}`;
   } else if (/^(?:https?|mailto):$/.test(url.protocol)) {
     properties["href"] = url.href;
@@ -61,13 +61,13 @@ function finishLink({ properties }: Element, { directory, urls }: Urls): void {
   }
 }
 
-/** An image of another site would tell it who reads the page, so a link stands there instead. */
-function finishImage(node: Element, { directory, urls }: Urls, inLink: boolean): Nodes {
+/** An external image would reveal the reader to its host, so it is replaced by a link. */
+function rewriteImage(node: Element, { directory, urls }: Urls, inLink: boolean): Nodes {
   const { properties } = node;
   const src = String(properties["src"] ?? "");
-  const url = src === "" ? undefined : resolved(src, directory);
+  const url = src === "" ? undefined : resolveUrl(src, directory);
   const alt = String(properties["alt"] ?? "");
-  if (url?.origin === here) {
+  if (url?.origin === placeholderOrigin) {
     Object.assign(properties, { alt, src: `${urls.raw}${url.pathname}`, loading: "lazy" });
     return node;
   }
@@ -76,13 +76,13 @@ function finishImage(node: Element, { directory, urls }: Urls, inLink: boolean):
   return { type: "element", tagName: "a", properties: { href: url.href, rel: ["nofollow", "noreferrer"] }, children: [text] };
 }
 
-/** Undefined if this is no address. */
-function resolved(address: string, directory: string): URL | undefined {
-  const base = `${here}/${directory}${directory === "" ? "" : "/"}`;
-  return URL.canParse(address, base) ? new URL(address, base) : undefined;
+/** Undefined if it is not a valid URL. */
+function resolveUrl(href: string, directory: string): URL | undefined {
+  const base = `${placeholderOrigin}/${directory}${directory === "" ? "" : "/"}`;
+  return URL.canParse(href, base) ? new URL(href, base) : undefined;
 }
 
-function decoded(text: string): string {
+function tryDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -91,13 +91,13 @@ function decoded(text: string): string {
 }
 
 function idFor(title: string, ids: Set<string>): string {
-  const words = title
+  const slug = title
     .toLowerCase()
     .trim()
     .replace(/[^\p{L}\p{N}\s_-]/gu, "")
     .replace(/\s/g, "-");
-  let id = words;
-  for (let count = 1; ids.has(id); count++) id = `${words}-${count}`;
+  let id = slug;
+  for (let count = 1; ids.has(id); count++) id = `${slug}-${count}`;
   ids.add(id);
   return `user-content-${id}`;
 }

@@ -8,11 +8,11 @@ import type { Logger } from "../../observability/index.ts";
 import type { TextResult, TextTask } from "./text-task.ts";
 
 export interface TextRendererOptions {
-  /** How long one text may take. Default: 800 ms. */
+  /** The timeout of one task. Default: 800 ms. */
   readonly timeoutMs: number;
   /** How long the thread may take to load its libraries. Default: 10 s. */
   readonly startTimeoutMs: number;
-  /** The thread ends after it had nothing to do for this long. Default: 60 s. */
+  /** The thread is stopped after being idle for this long. Default: 60 s. */
   readonly idleMs: number;
 }
 
@@ -23,20 +23,20 @@ export interface TextRendererDeps {
   readonly logger: Logger;
 }
 
-/** So many texts wait for their turn. */
+/** The maximum number of queued tasks. */
 const maxQueue = 32;
 const maxHeapMegabytes = 256;
 
 /**
- * Highlights source text and renders Markdown in a thread of its own, because some texts keep the libraries busy for hours. The thread runs only
- * while pages need it.
+ * Highlights source text and renders Markdown in a worker thread, because some inputs keep the libraries busy for hours. The thread runs
+ * only while pages need it.
  */
 export class TextRenderer implements AsyncDisposable {
   readonly #options: TextRendererOptions;
   readonly #deps: TextRendererDeps;
-  readonly #turns = new Semaphore(1, maxQueue);
+  readonly #permits = new Semaphore(1, maxQueue);
   #thread: Promise<Worker> | undefined;
-  #idle: Disposable | undefined;
+  #idleTimer: Disposable | undefined;
   #isClosed = false;
 
   constructor(options: Partial<TextRendererOptions>, deps: TextRendererDeps) {
@@ -47,12 +47,12 @@ export class TextRenderer implements AsyncDisposable {
   /** Resolves with undefined if the text takes too long or too much memory. Errors: the signal's reason. */
   async render(task: TextTask, signal: AbortSignal): Promise<TextResult | undefined> {
     try {
-      using _turn = await this.#turn(signal);
-      this.#idle?.[Symbol.dispose]();
+      using _permit = await this.#acquirePermit(signal);
+      this.#idleTimer?.[Symbol.dispose]();
       try {
-        return await this.#ask(await abortable(this.#ready(), signal), task, signal);
+        return await this.#runTask(await abortable(this.#ready(), signal), task, signal);
       } finally {
-        this.#idle = this.#deps.clock.timer(this.#options.idleMs, () => void this.#stop());
+        this.#idleTimer = this.#deps.clock.timer(this.#options.idleMs, () => void this.#stop());
       }
     } catch (error) {
       signal.throwIfAborted();
@@ -63,14 +63,14 @@ export class TextRenderer implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#isClosed = true;
-    this.#idle?.[Symbol.dispose]();
+    this.#idleTimer?.[Symbol.dispose]();
     await this.#stop();
   }
 
-  /** Slow texts of others must not keep a page waiting. */
-  async #turn(signal: AbortSignal): Promise<Disposable> {
+  /** The wait is bounded, so that other requests' slow tasks cannot stall a page. */
+  async #acquirePermit(signal: AbortSignal): Promise<Disposable> {
     using deadline = startDeadline(this.#deps.clock, this.#options.timeoutMs, signal);
-    return await this.#turns.acquire(deadline.signal);
+    return await this.#permits.acquire(deadline.signal);
   }
 
   #ready(): Promise<Worker> {
@@ -88,18 +88,18 @@ export class TextRenderer implements AsyncDisposable {
     if (entry === undefined) throw new CodedError("failed_precondition", "the program was not built");
     const worker = new Worker(entry, { env: {}, execArgv: [], resourceLimits: { maxOldGenerationSizeMb: maxHeapMegabytes } });
     worker.unref();
-    // Whoever waits for an answer hears of the error too.
+    // The caller that awaits a message gets the error too.
     worker.on("error", () => {});
     worker.once("exit", onExit);
-    await this.#message(worker, this.#options.startTimeoutMs, neverAborted);
+    await this.#nextMessage(worker, this.#options.startTimeoutMs, neverAborted);
     return worker;
   }
 
-  async #ask(worker: Worker, task: TextTask, signal: AbortSignal): Promise<TextResult> {
-    const answer = this.#message(worker, this.#options.timeoutMs, signal);
+  async #runTask(worker: Worker, task: TextTask, signal: AbortSignal): Promise<TextResult> {
+    const result = this.#nextMessage(worker, this.#options.timeoutMs, signal);
     worker.postMessage(task);
     try {
-      return (await answer) as TextResult;
+      return (await result) as TextResult;
     } catch (error) {
       // The next page should not have to wait for a new thread.
       if (!this.#isClosed) this.#ready().catch(() => {});
@@ -107,8 +107,8 @@ export class TextRenderer implements AsyncDisposable {
     }
   }
 
-  /** The next message. If there is none in time, the thread ends, because nothing else stops its work. */
-  async #message(worker: Worker, timeoutMs: number, signal: AbortSignal): Promise<unknown> {
+  /** Awaits the next message. On timeout the thread is terminated, because nothing else stops its work. */
+  async #nextMessage(worker: Worker, timeoutMs: number, signal: AbortSignal): Promise<unknown> {
     using deadline = startDeadline(this.#deps.clock, timeoutMs, signal);
     try {
       const [message] = (await once(worker, "message", { signal: deadline.signal })) as [unknown];
@@ -127,6 +127,6 @@ export class TextRenderer implements AsyncDisposable {
 }
 
 function entryPath(): string | undefined {
-  const beside = fileURLToPath(new URL("./text-worker.js", import.meta.url));
-  return [beside, join(packageRoot, "dist", "src", "admin", "text", "text-worker.js")].find((path) => existsSync(path));
+  const siblingPath = fileURLToPath(new URL("./text-worker.js", import.meta.url));
+  return [siblingPath, join(packageRoot, "dist", "src", "admin", "text", "text-worker.js")].find((path) => existsSync(path));
 }

@@ -1,7 +1,7 @@
-/** Turns source text into HTML with a colour for each kind of word. */
+/** Renders source text as syntax-highlighted HTML. */
 interface HighlightTask {
   readonly kind: "highlight";
-  /** The name of the file, which tells its language. */
+  /** The file name, which determines the language. */
   readonly fileName: string;
   readonly text: string;
 }
@@ -12,12 +12,12 @@ export interface MarkdownTask {
   readonly text: string;
   /** The directory of the file in the repository, percent-encoded; "" for the root. Relative links start there. */
   readonly directory: string;
-  /** Addresses before the path of a file or a directory: of the pages that show them, and of the raw file for images. */
+  /** The URL prefixes of file and directory pages, and of raw files for images. */
   readonly urls: { readonly blob: string; readonly tree: string; readonly raw: string };
 }
 
-/** Work on text that may take long. */
+/** A rendering task that may be slow. */
 export type TextTask = HighlightTask | MarkdownTask;
 
-/** The HTML of each line of source text; for Markdown, one element with everything. Empty if nothing can be made of the text. */
+/** The HTML of each line of source text; for Markdown, a single element. Empty if the text cannot be rendered. */
 export type TextResult = readonly string[];

@@ -2,38 +2,38 @@ import { z } from "zod";
 import { readCommits, readMailmap, toCommit, walkCommits } from "../../content/index.ts";
 import { readPolicy } from "../../policy/index.ts";
 import { openForRead } from "../../repository/index.ts";
-import { jsonAnswer } from "../json-answer.ts";
+import { jsonResponse } from "../json-answer.ts";
 import { operation } from "../operation.ts";
-import { cursorAt, cursorInOne, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
-import { placeOf } from "../place.ts";
-import { commitShape, listedCommit, listedCommitShape, wholeCommit } from "../shapes/commit.ts";
-import { commitAt, foundAt } from "./open.ts";
+import { decodeCursor, encodeCursor, oneObjectCursor, pageHeaders, pageQuery, pageResponse } from "../page.ts";
+import { parseRevisionAndPath } from "../place.ts";
+import { commitSchema, formatCommit, formatListedCommit, listedCommitSchema } from "../shapes/commit.ts";
+import { commitAt, findOrThrow } from "./open.ts";
 
-/** Lists a history. */
+/** Lists the commits of a revision. */
 export const listCommits = operation({
   id: "listCommits",
   policy: readPolicy("CommitService/ListCommits"),
   method: "GET",
-  address: "/commits/{revision}/{path}",
+  pathTemplate: "/commits/{revision}/{path}",
   pathIsOptional: true,
   summary: "List the commits of a revision, or those that changed a path",
-  query: z.strictObject(pageQuery(cursorInOne)),
-  answers: { 200: { meaning: "The commits, newest first.", schema: z.array(listedCommitShape), headers: pageHeaders } },
+  query: z.strictObject(pageQuery(oneObjectCursor)),
+  responses: { 200: { meaning: "The commits, newest first.", schema: z.array(listedCommitSchema), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
     await using version = await openForRead(deps, request.repository, request);
-    const { revision, path } = placeOf(version, request.rest);
-    const { oids: [known] = [], offset: skip } = placeAt(query.cursor);
+    const { revision, path } = parseRevisionAndPath(version, request.rest);
+    const { oids: [known] = [], offset: skip } = decodeCursor(query.cursor);
     const { oid } = await commitAt(version, known ?? revision, signal);
     const paths = path === "" ? {} : { paths: [path], literalPaths: true };
     const walk = walkCommits(version, new Set([oid]), { maxCount: query.limit + 1, skip, ...paths }, signal);
-    const commits: ReturnType<typeof listedCommit>[] = [];
+    const commits: ReturnType<typeof formatListedCommit>[] = [];
     const mailmap = await readMailmap(version, signal);
     for await (const found of readCommits(version, walk, signal)) {
-      for (const { object } of found) if (object) commits.push(listedCommit(toCommit(object, mailmap)));
+      for (const { object } of found) if (object) commits.push(formatListedCommit(toCommit(object, mailmap)));
     }
-    const next = commits.length > query.limit ? cursorAt({ oids: [oid], offset: skip + query.limit }) : undefined;
-    return pageAnswer(request, commits.slice(0, query.limit), next, deps);
+    const next = commits.length > query.limit ? encodeCursor({ oids: [oid], offset: skip + query.limit }) : undefined;
+    return pageResponse(request, commits.slice(0, query.limit), next, deps);
   },
 });
 
@@ -42,13 +42,13 @@ export const readCommit = operation({
   id: "readCommit",
   policy: readPolicy("CommitService/FindCommit"),
   method: "GET",
-  address: "/commit/{revision}",
+  pathTemplate: "/commit/{revision}",
   summary: "Show a commit",
-  answers: { 200: { meaning: "The commit.", schema: commitShape } },
+  responses: { 200: { meaning: "The commit.", schema: commitSchema } },
   serve: async (request, deps) => {
     await using version = await openForRead(deps, request.repository, request);
-    const place = placeOf(version, request.rest.replaceAll("/", "%2F"));
-    const commit = await foundAt(place, ({ revision }) => version.readObject(revision, { as: "commit" }, request.signal));
-    return jsonAnswer(wholeCommit(toCommit(commit, await readMailmap(version, request.signal))));
+    const location = parseRevisionAndPath(version, request.rest.replaceAll("/", "%2F"));
+    const commit = await findOrThrow(location, ({ revision }) => version.readObject(revision, { as: "commit" }, request.signal));
+    return jsonResponse(formatCommit(toCommit(commit, await readMailmap(version, request.signal))));
   },
 });

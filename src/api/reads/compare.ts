@@ -1,28 +1,28 @@
 import { z } from "zod";
-import { type ChangedFile, changedFiles, rawDifferences } from "../../content/index.ts";
+import { type ChangedFile, changedFiles, streamRawDiff } from "../../content/index.ts";
 import { readPolicy } from "../../policy/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { operation } from "../operation.ts";
-import { cursorAt, cursorInTwo, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
-import { oidShape } from "../shapes/commit.ts";
-import { shownMode } from "../shapes/entry.ts";
-import { shownText, textShape } from "../shapes/text.ts";
+import { decodeCursor, encodeCursor, pageHeaders, pageQuery, pageResponse, twoObjectCursor } from "../page.ts";
+import { oidSchema } from "../shapes/commit.ts";
+import { formatMode } from "../shapes/entry.ts";
+import { formatText, textSchema } from "../shapes/text.ts";
 import { type ComparedTrees, rangeDoc, treeOidAt, treesOf } from "./range.ts";
 
 const statuses = { A: "added", C: "copied", D: "deleted", M: "modified", R: "renamed", T: "retyped" } as const;
 
 const sideDoc = "Zeros where there is no file.";
-const { path: oldPath, path_base64: oldBytes } = textShape("path", "The path before the change.");
-const changeShape = z
+const { path: oldPath, path_base64: oldBytes } = textSchema("path", "The path before the change.");
+const changeSchema = z
   .object({
     status: z.enum(statuses).describe("`retyped`: a file became a symlink or a submodule, or the reverse."),
-    ...textShape("path", "The path after the change."),
+    ...textSchema("path", "The path after the change."),
     old_path: oldPath.optional().describe("The path before, if the file was renamed."),
     old_path_base64: oldBytes,
     mode: z.string().describe(`Git's mode. ${sideDoc}`),
     old_mode: z.string(),
-    id: oidShape(`The id of the blob. ${sideDoc}`),
-    old_id: oidShape("The blob id before the change."),
+    id: oidSchema(`The id of the blob. ${sideDoc}`),
+    old_id: oidSchema("The blob id before the change."),
   })
   .meta({ id: "Change", description: "A changed file." });
 
@@ -31,41 +31,41 @@ export const compare = operation({
   id: "compare",
   policy: readPolicy("DiffService/FindChangedPaths"),
   method: "GET",
-  address: "/compare/{range}/{path}",
+  pathTemplate: "/compare/{range}/{path}",
   pathIsOptional: true,
   summary: "List the files that changed",
   description: rangeDoc,
-  query: z.strictObject(pageQuery(cursorInTwo)),
-  answers: { 200: { meaning: "The files, sorted by path.", schema: z.array(changeShape), headers: pageHeaders } },
+  query: z.strictObject(pageQuery(twoObjectCursor)),
+  responses: { 200: { meaning: "The files, sorted by path.", schema: z.array(changeSchema), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
     await using version = await openForRead(deps, request.repository, request);
-    const { oids, offset } = placeAt(query.cursor);
+    const { oids, offset } = decodeCursor(query.cursor);
     const found = await treesOf(version, request.rest, signal);
     const [oldTree = found.oldTree, newTree = found.newTree] = await Promise.all(oids.map((oid) => treeOidAt(version, oid, signal)));
     const trees = { oldTree, newTree };
-    const files: z.input<typeof changeShape>[] = [];
+    const files: z.input<typeof changeSchema>[] = [];
     let seen = 0;
     for await (const file of changedFiles(version, [trees], { renamedFrom: 50, ...pathsOf(found) }, signal)) {
       if (++seen <= offset) continue;
-      const next = cursorAt({ oids: [trees.oldTree, trees.newTree], offset: offset + query.limit });
-      if (files.length === query.limit) return pageAnswer(request, files, next, deps);
-      files.push(shownChange(file));
+      const next = encodeCursor({ oids: [trees.oldTree, trees.newTree], offset: offset + query.limit });
+      if (files.length === query.limit) return pageResponse(request, files, next, deps);
+      files.push(formatChange(file));
     }
-    return pageAnswer(request, files, undefined, deps);
+    return pageResponse(request, files, undefined, deps);
   },
 });
 
-/** Shows what changed in files. */
+/** Returns the diff as a patch. */
 export const diff = operation({
   id: "diff",
   policy: readPolicy("DiffService/RawDiff"),
   method: "GET",
-  address: "/diff/{range}/{path}",
+  pathTemplate: "/diff/{range}/{path}",
   pathIsOptional: true,
   summary: "Get a diff, as `git diff` prints it",
   description: rangeDoc,
-  answers: { 200: { meaning: "A patch for `git apply`." } },
+  responses: { 200: { meaning: "A patch for `git apply`." } },
   serve: async (request, deps) => {
     const version = await openForRead(deps, request.repository, request);
     try {
@@ -79,23 +79,23 @@ export const diff = operation({
   },
 });
 
-/** Sends the whole patch, and closes the version then. */
+/** Streams the whole patch, then closes the version. */
 async function* patchOf(opened: RepositoryVersion, trees: ComparedTrees, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   await using version = opened;
-  yield* rawDifferences(version, { ...trees, ...pathsOf(trees) }, signal);
+  yield* streamRawDiff(version, { ...trees, ...pathsOf(trees) }, signal);
 }
 
 function pathsOf({ path }: ComparedTrees): { readonly paths?: readonly string[] } {
   return path === "" ? {} : { paths: [`:(literal)${path}`] };
 }
 
-function shownChange(file: ChangedFile): z.input<typeof changeShape> {
+function formatChange(file: ChangedFile): z.input<typeof changeSchema> {
   return {
     status: statuses[file.status],
-    ...shownText("path", file.path),
-    ...(file.oldPath === file.path ? {} : shownText("old_path", file.oldPath)),
-    mode: shownMode(file.mode),
-    old_mode: shownMode(file.oldMode),
+    ...formatText("path", file.path),
+    ...(file.oldPath === file.path ? {} : formatText("old_path", file.oldPath)),
+    mode: formatMode(file.mode),
+    old_mode: formatMode(file.oldMode),
     id: file.oid,
     old_id: file.oldOid,
   };

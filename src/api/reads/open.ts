@@ -1,38 +1,38 @@
 import { CodedError, toByteString } from "../../base/index.ts";
 import type { ObjectInfo } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { ApiFailure } from "../api-failure.ts";
-import { type Place, revisionNamed } from "../place.ts";
-import { shownText } from "../shapes/text.ts";
+import { ApiError } from "../api-failure.ts";
+import { qualifyRevision, type RevisionAndPath } from "../place.ts";
+import { formatText } from "../shapes/text.ts";
 
-/** The failure for a name that leads to nothing. */
-function nothingAt({ revision, path }: Place): ApiFailure {
+/** The 404 error for a revision or path that does not resolve. */
+function notFoundError({ revision, path }: RevisionAndPath): ApiError {
   const message = path === "" ? "no branch, tag or commit has this name" : "there is no such revision, or it has nothing at this path";
-  return new ApiFailure(404, message, { details: { ...shownText("revision", revision), ...(path === "" ? {} : shownText("path", path)) } });
+  return new ApiError(404, message, { details: { ...formatText("revision", revision), ...(path === "" ? {} : formatText("path", path)) } });
 }
 
-/** Runs `find` on a place in a repository. Errors: `ApiFailure` if that finds nothing. */
-export async function foundAt<T>(place: Place, find: (place: Place) => Promise<T | undefined>): Promise<T> {
-  const found = await find(place).catch((error: unknown) => {
-    // A name with spaces, for example, cannot be one of a revision.
+/** Runs `find` on a revision and path. Errors: `ApiError` if it finds nothing. */
+export async function findOrThrow<T>(location: RevisionAndPath, find: (place: RevisionAndPath) => Promise<T | undefined>): Promise<T> {
+  const found = await find(location).catch((error: unknown) => {
+    // A name with spaces, for example, cannot be a revision.
     if (!CodedError.is(error, "invalid_argument")) throw error;
     return undefined;
   });
-  if (found === undefined) throw nothingAt(place);
+  if (found === undefined) throw notFoundError(location);
   return found;
 }
 
-/** Refuses what is no directory. Errors: `ApiFailure`. */
+/** Errors: `ApiError` if the object is not a tree. */
 export function checkTree({ type }: Pick<ObjectInfo, "type">): void {
-  if (type !== "tree") throw new ApiFailure(404, "this is not a directory; `raw` reads files");
+  if (type !== "tree") throw new ApiError(404, "this is not a directory; `raw` reads files");
 }
 
-/** Finds the commit that a revision leads to. Errors: `ApiFailure`. */
+/** Resolves a revision to a commit. Errors: `ApiError`. */
 export async function commitAt(version: RepositoryVersion, revision: string, signal: AbortSignal): Promise<ObjectInfo> {
-  return await foundAt({ revision, path: "" }, (place) => version.describeObject(place.revision, { as: "commit" }, signal));
+  return await findOrThrow({ revision, path: "" }, (location) => version.describeObject(location.revision, { as: "commit" }, signal));
 }
 
-/** The id of the commit that a text in a request means. Errors: `ApiFailure`. */
-export async function commitNamed(version: RepositoryVersion, text: string, signal: AbortSignal): Promise<string> {
-  return (await commitAt(version, revisionNamed(version, toByteString(text)), signal)).oid;
+/** Resolves a revision from a request to a commit id. Errors: `ApiError`. */
+export async function resolveCommitId(version: RepositoryVersion, text: string, signal: AbortSignal): Promise<string> {
+  return (await commitAt(version, qualifyRevision(version, toByteString(text)), signal)).oid;
 }

@@ -1,45 +1,45 @@
 import { z } from "zod";
-import { endOfTurn } from "../../base/index.ts";
+import { afterPollPhase } from "../../base/index.ts";
 import { parseTree, typeOfMode } from "../../git/index.ts";
 import { readPolicy } from "../../policy/index.ts";
 import { openForRead } from "../../repository/index.ts";
 import { operation } from "../operation.ts";
-import { cursorAt, cursorInOne, pageAnswer, pageHeaders, pageQuery, placeAt } from "../page.ts";
-import { placeOf } from "../place.ts";
-import { entryShape, shownEntry } from "../shapes/entry.ts";
-import { checkTree, foundAt } from "./open.ts";
+import { decodeCursor, encodeCursor, oneObjectCursor, pageHeaders, pageQuery, pageResponse } from "../page.ts";
+import { parseRevisionAndPath } from "../place.ts";
+import { entrySchema, formatEntry } from "../shapes/entry.ts";
+import { checkTree, findOrThrow } from "./open.ts";
 
-/** So many entries are read before others have their turn. */
-const entriesPerTurn = 4096;
+/** Yields to the event loop after this many entries. */
+const entriesPerYield = 4096;
 
 /** Lists a directory. */
 export const listTree = operation({
   id: "listTree",
   policy: readPolicy("CommitService/GetTreeEntries"),
   method: "GET",
-  address: "/tree/{revision}/{path}",
+  pathTemplate: "/tree/{revision}/{path}",
   pathIsOptional: true,
   summary: "List a directory",
-  query: z.strictObject(pageQuery(cursorInOne)),
-  answers: { 200: { meaning: "The entries, in git's order.", schema: z.array(entryShape), headers: pageHeaders } },
+  query: z.strictObject(pageQuery(oneObjectCursor)),
+  responses: { 200: { meaning: "The entries, in git's order.", schema: z.array(entrySchema), headers: pageHeaders } },
   serve: async (request, deps) => {
     const { signal, query } = request;
     await using version = await openForRead(deps, request.repository, request);
-    const place = placeOf(version, request.rest);
-    const { oids: [known] = [], offset } = placeAt(query.cursor);
-    const wish = known === undefined ? ({ as: "tree", path: place.path } as const) : ({ as: "tree" } as const);
-    const tree = await foundAt(place, ({ revision }) => version.readObject(known ?? revision, wish, signal));
+    const location = parseRevisionAndPath(version, request.rest);
+    const { oids: [known] = [], offset } = decodeCursor(query.cursor);
+    const options = known === undefined ? ({ as: "tree", path: location.path } as const) : ({ as: "tree" } as const);
+    const tree = await findOrThrow(location, ({ revision }) => version.readObject(known ?? revision, options, signal));
     checkTree(tree);
-    const entries: ReturnType<typeof shownEntry>[] = [];
+    const entries: ReturnType<typeof formatEntry>[] = [];
     let seen = 0;
     for (const { name, mode, oid } of parseTree(tree.content, tree.oid.length)) {
-      if (++seen % entriesPerTurn === 0) await endOfTurn();
+      if (++seen % entriesPerYield === 0) await afterPollPhase();
       if (seen <= offset) continue;
-      const next = cursorAt({ oids: [tree.oid], offset: offset + query.limit });
-      if (entries.length === query.limit) return pageAnswer(request, entries, next, deps);
-      const path = place.path === "" ? name : `${place.path}/${name}`;
-      entries.push(shownEntry({ path, mode, type: typeOfMode(mode), oid }));
+      const next = encodeCursor({ oids: [tree.oid], offset: offset + query.limit });
+      if (entries.length === query.limit) return pageResponse(request, entries, next, deps);
+      const path = location.path === "" ? name : `${location.path}/${name}`;
+      entries.push(formatEntry({ path, mode, type: typeOfMode(mode), oid }));
     }
-    return pageAnswer(request, entries, undefined, deps);
+    return pageResponse(request, entries, undefined, deps);
   },
 });

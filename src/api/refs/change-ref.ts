@@ -2,8 +2,8 @@ import { CodedError } from "../../base/index.ts";
 import type { NewObject } from "../../git/index.ts";
 import type { RefProblem, RefUpdate } from "../../refs/index.ts";
 import { HooksRefused, pushRef, RefRefused, type RepositoryWrite } from "../../repository/index.ts";
-import { ApiFailure } from "../api-failure.ts";
-import { shownText } from "../shapes/text.ts";
+import { ApiError } from "../api-failure.ts";
+import { formatText } from "../shapes/text.ts";
 
 const problems: Readonly<Record<RefProblem, readonly [status: number, message: string]>> = {
   exists: [409, "this ref already exists; use PATCH to move it"],
@@ -17,7 +17,7 @@ const problems: Readonly<Record<RefProblem, readonly [status: number, message: s
   other: [409, "the ref cannot be updated"],
 };
 
-/** Moves a ref as a push does. Errors: `ApiFailure`, those of `pushRef`. */
+/** Updates a ref as a push does. Errors: `ApiError`, those of `pushRef`. */
 export async function changeRef(
   write: RepositoryWrite,
   update: RefUpdate,
@@ -26,27 +26,27 @@ export async function changeRef(
   options?: Parameters<typeof pushRef>[4],
 ): Promise<void> {
   await pushRef(write, update, objects, signal, options).catch((error: unknown) => {
-    throw explained(error);
+    throw toApiError(error);
   });
 }
 
-/** Turns an error of `pushRef` into one that says what to do. */
-export function explained(error: unknown): unknown {
-  if (error instanceof HooksRefused) return ofHooks(error);
+/** Converts an error of `pushRef` to an `ApiError` that says what to do. Unknown errors are returned unchanged. */
+export function toApiError(error: unknown): unknown {
+  if (error instanceof HooksRefused) return hookRejectionError(error);
   if (error instanceof RefRefused) {
     const [status, message] = problems[error.problem];
     const { reason } = error.fields;
-    return new ApiFailure(status, message, {
+    return new ApiError(status, message, {
       ...(error.problem === "exists" && { code: "already_exists" }),
-      details: { ...shownText("ref", error.update.ref), ...(reason ? { reason } : {}) },
+      details: { ...formatText("ref", error.update.ref), ...(reason ? { reason } : {}) },
     });
   }
   if (!CodedError.is(error, "outcome_unknown")) return error;
-  return new ApiFailure(503, "outcome unknown; read the ref before you retry", { code: error.code });
+  return new ApiError(503, "outcome unknown; read the ref before you retry", { code: error.code });
 }
 
-function ofHooks({ refusal, update, text }: HooksRefused): ApiFailure {
-  const details = { ...shownText("ref", update.ref), reason: text.trim() };
-  if (refusal.by === "busy gitlab") return new ApiFailure(429, "GitLab is overloaded; try again in a moment", { details });
-  return new ApiFailure(403, "rejected by a hook, as the same push would be", { details });
+function hookRejectionError({ refusal, update, text }: HooksRefused): ApiError {
+  const details = { ...formatText("ref", update.ref), reason: text.trim() };
+  if (refusal.by === "busy gitlab") return new ApiError(429, "GitLab is overloaded; try again in a moment", { details });
+  return new ApiError(403, "rejected by a hook, as the same push would be", { details });
 }

@@ -1,10 +1,10 @@
-import { type ByteString, endOfTurn } from "../../base/index.ts";
+import { afterPollPhase, type ByteString } from "../../base/index.ts";
 import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { nameFilter } from "../name-filter.ts";
 
-/** So many names are compared before others have their turn. */
-const namesPerTurn = 4096;
+/** Yields to the event loop after this many names. */
+const namesPerYield = 4096;
 
 interface RefQuery {
   readonly limit: number;
@@ -12,7 +12,7 @@ interface RefQuery {
   readonly name?: string | undefined;
 }
 
-/** A part of the refs whose names begin with `prefix`, and the cursor of the next part. */
+/** One page of the refs whose names start with `prefix`, and the cursor of the next page. */
 export async function readRefs(
   { refs }: Pick<RepositoryVersion, "refs">,
   prefix: ByteString,
@@ -23,7 +23,7 @@ export async function readRefs(
   const found: RefEntry[] = [];
   let seen = 0;
   for (const ref of refs.withPrefix(prefix)) {
-    if (++seen % namesPerTurn === 0) await endOfTurn();
+    if (++seen % namesPerYield === 0) await afterPollPhase();
     if (ref.name <= after || !isWanted(ref.name.slice(prefix.length))) continue;
     if (found.length === limit) {
       const last = found.at(-1)?.name.slice(prefix.length) ?? "";

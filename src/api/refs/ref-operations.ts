@@ -2,21 +2,21 @@ import { z } from "zod";
 import { readPolicy, writePolicy } from "../../policy/index.ts";
 import { type RefEntry, zeroOid } from "../../refs/index.ts";
 import { openForRead, openForWrite, type RepositoryVersion } from "../../repository/index.ts";
-import { ApiFailure } from "../api-failure.ts";
-import { jsonAnswer } from "../json-answer.ts";
+import { ApiError } from "../api-failure.ts";
+import { jsonResponse } from "../json-answer.ts";
 import { nameDoc } from "../name-filter.ts";
 import { type Operation, operation } from "../operation.ts";
-import { pageAnswer, pageHeaders, pageQuery } from "../page.ts";
-import { oidShape } from "../shapes/commit.ts";
+import { pageHeaders, pageQuery, pageResponse } from "../page.ts";
+import { oidSchema } from "../shapes/commit.ts";
 import { changeRef } from "./change-ref.ts";
 import { readRefs } from "./read-refs.ts";
 import { type RefKind, refAt, targetOf } from "./ref-kind.ts";
 
-/** Branches or tags, with what an answer says about one. */
+/** Branches or tags, with their response format. */
 export interface DescribedKind extends RefKind {
   readonly title: "Branch" | "Tag";
   readonly shape: z.ZodType;
-  show(version: Pick<RepositoryVersion, "head">, ref: RefEntry): object;
+  format(version: Pick<RepositoryVersion, "head">, ref: RefEntry): object;
 }
 
 const expectedDoc = "The expected current id; on a mismatch the request fails with 409. Default: any.";
@@ -27,31 +27,31 @@ export function listRefs(kind: DescribedKind): Operation {
     id: kind.title === "Branch" ? "listBranches" : "listTags",
     policy: readPolicy(kind.title === "Branch" ? "RefService/FindLocalBranches" : "RefService/FindAllTags"),
     method: "GET",
-    address: `/${kind.address}`,
+    pathTemplate: `/${kind.address}`,
     summary: `List ${kind.address}`,
     query: z.strictObject({ ...pageQuery(/^[\w-]*$/), name: z.string().max(1000).optional().describe(nameDoc) }),
-    answers: { 200: { meaning: "Sorted by name.", schema: z.array(kind.shape), headers: pageHeaders } },
+    responses: { 200: { meaning: "Sorted by name.", schema: z.array(kind.shape), headers: pageHeaders } },
     serve: async (request, deps) => {
       await using version = await openForRead(deps, request.repository, request);
       const { found, next } = await readRefs(version, kind.prefix, request.query);
-      const shown = found.map((ref) => kind.show(version, ref));
-      return pageAnswer(request, shown, next, deps);
+      const formatted = found.map((ref) => kind.format(version, ref));
+      return pageResponse(request, formatted, next, deps);
     },
   });
 }
 
-/** Lets a ref of one kind lead elsewhere. */
+/** Updates the target of a ref of one kind. */
 export function moveRef(kind: DescribedKind): Operation {
   const target = z.string().max(4096).describe("The new target: any revision.");
   return operation({
     id: `move${kind.title}`,
     policy: writePolicy(kind.title === "Branch" ? "OperationService/UserUpdateBranch" : "RefService/UpdateReferences"),
     method: "PATCH",
-    address: `/${kind.address}/{name}`,
+    pathTemplate: `/${kind.address}/{name}`,
     summary: `Move a ${kind.title.toLowerCase()}`,
     description: "Commits that become unreachable are eventually garbage-collected.",
-    body: z.strictObject({ target, expected_target: oidShape(expectedDoc).optional() }),
-    answers: { 200: { meaning: "The updated ref.", schema: kind.shape } },
+    body: z.strictObject({ target, expected_target: oidSchema(expectedDoc).optional() }),
+    responses: { 200: { meaning: "The updated ref.", schema: kind.shape } },
     serve: async (request, deps) => {
       const { body, signal } = request;
       await using write = await openForWrite(deps, request.repository, request);
@@ -59,7 +59,7 @@ export function moveRef(kind: DescribedKind): Operation {
       checkTarget(ref, body.expected_target);
       const { oid } = await targetOf(write.base, kind, body.target, signal);
       if (oid !== ref.oid) await changeRef(write, { ref: ref.name, oldOid: ref.oid, newOid: oid }, [], signal);
-      return jsonAnswer(kind.show(write.base, { name: ref.name, oid }));
+      return jsonResponse(kind.format(write.base, { name: ref.name, oid }));
     },
   });
 }
@@ -70,23 +70,23 @@ export function deleteRef(kind: DescribedKind): Operation {
     id: `delete${kind.title}`,
     policy: writePolicy(`OperationService/UserDelete${kind.title}`),
     method: "DELETE",
-    address: `/${kind.address}/{name}`,
+    pathTemplate: `/${kind.address}/{name}`,
     summary: `Delete a ${kind.title.toLowerCase()}`,
-    query: z.strictObject({ expected_target: oidShape(expectedDoc).optional() }),
-    answers: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.shape } },
+    query: z.strictObject({ expected_target: oidSchema(expectedDoc).optional() }),
+    responses: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.shape } },
     serve: async (request, deps) => {
       await using write = await openForWrite(deps, request.repository, request);
       const { base } = write;
       const ref = refAt(base, kind, request.rest);
       checkTarget(ref, request.query.expected_target);
-      if (ref.name === base.head) throw new ApiFailure(409, "the default branch cannot be deleted");
+      if (ref.name === base.head) throw new ApiError(409, "the default branch cannot be deleted");
       await changeRef(write, { ref: ref.name, oldOid: ref.oid, newOid: zeroOid(base.objectFormat) }, [], request.signal);
-      return jsonAnswer(kind.show(base, ref));
+      return jsonResponse(kind.format(base, ref));
     },
   });
 }
 
 function checkTarget({ oid }: RefEntry, expected: string | undefined): void {
   if (expected === undefined || expected === oid) return;
-  throw new ApiFailure(409, "the ref is not at the expected id; read it again before you retry", { details: { target: oid } });
+  throw new ApiError(409, "the ref is not at the expected id; read it again before you retry", { details: { target: oid } });
 }

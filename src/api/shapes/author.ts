@@ -2,12 +2,12 @@ import { z } from "zod";
 import { type Clock, toByteString } from "../../base/index.ts";
 import type { Signature } from "../../edits/index.ts";
 
-/** Git takes these away at both ends of a name. */
+/** Matches a character that git does not strip from the ends of a name. */
 const visible = /[^\s,:;<>"\\']/;
 const text = z.string().max(1000).regex(visible, "must contain more than characters that git strips");
 
 /** The schema of a person in a request. */
-export const authorShape = z
+export const authorSchema = z
   .strictObject({
     name: text.describe("For example `Ada Lovelace`."),
     email: text.describe("For example `ada@example.com`."),
@@ -15,9 +15,9 @@ export const authorShape = z
   })
   .meta({ id: "Author", description: "The author or committer of a change." });
 
-/** The person as a commit or tag has it. */
-export function signatureBy({ name, email, date }: z.output<typeof authorShape>, clock: Clock): Signature {
-  const moment = date === undefined ? clock.now() : Date.parse(date);
+/** Converts a person to the signature of a commit or tag. */
+export function toSignature({ name, email, date }: z.output<typeof authorSchema>, clock: Clock): Signature {
+  const timeMs = date === undefined ? clock.now() : Date.parse(date);
   const [, zone = "+00:00"] = /([+-]\d\d:\d\d)$/.exec(date ?? "") ?? [];
-  return { name: toByteString(name), email: toByteString(email), date: `${Math.floor(moment / 1000)} ${zone.replace(":", "")}` };
+  return { name: toByteString(name), email: toByteString(email), date: `${Math.floor(timeMs / 1000)} ${zone.replace(":", "")}` };
 }

@@ -1,75 +1,75 @@
 import { z } from "zod";
-import { type ByteString, withoutEnd } from "../../base/index.ts";
+import { type ByteString, trimTrailing } from "../../base/index.ts";
 import { commitFiles, NewContents } from "../../edits/index.ts";
 import { writePolicy } from "../../policy/index.ts";
 import { zeroOid } from "../../refs/index.ts";
 import { openForWrite, type RepositoryVersion } from "../../repository/index.ts";
-import { ApiFailure } from "../api-failure.ts";
+import { ApiError } from "../api-failure.ts";
 import { operation } from "../operation.ts";
-import { commitNamed } from "../reads/open.ts";
-import { explained } from "../refs/change-ref.ts";
+import { resolveCommitId } from "../reads/open.ts";
+import { toApiError } from "../refs/change-ref.ts";
 import { maxItems } from "../request-body.ts";
-import { authorShape, signatureBy } from "../shapes/author.ts";
+import { authorSchema, toSignature } from "../shapes/author.ts";
 import { maxMessageBytes } from "../shapes/commit.ts";
-import { givenBytes, givenText, oneForm } from "../shapes/text.ts";
-import { explainedFile, fileChangeShape, fileChanges } from "./file-changes.ts";
-import { checkParent, newCommit, newCommitShape } from "./new-commit.ts";
+import { textInputBytes, textInputSchema, textOrBase64 } from "../shapes/text.ts";
+import { fileChangeSchema, fileChanges, toFileApiError } from "./file-changes.ts";
+import { checkParent, newCommitResponse, newCommitSchema } from "./new-commit.ts";
 
 const parentDoc =
   "The expected parent: any revision. If the branch is at another commit, the request fails with 409. A new branch starts here. Default: the branch head.";
 
-const request = z.strictObject({
-  ...givenText("branch", "The target branch, without `refs/heads/`.", 4096),
+const bodySchema = z.strictObject({
+  ...textInputSchema("branch", "The target branch, without `refs/heads/`.", 4096),
   parent: z.string().max(4096).optional().describe(parentDoc),
-  ...givenText("message", "The commit message.", maxMessageBytes),
-  author: authorShape,
-  committer: authorShape.optional().describe("Default: the author, now."),
-  changes: z.array(fileChangeShape).max(maxItems).describe("The changes, applied as one commit."),
+  ...textInputSchema("message", "The commit message.", maxMessageBytes),
+  author: authorSchema,
+  committer: authorSchema.optional().describe("Default: the author, now."),
+  changes: z.array(fileChangeSchema).max(maxItems).describe("The changes, applied as one commit."),
 });
 
-/** Commits changes of files. */
+/** Commits file changes. */
 export const createCommit = operation({
   id: "createCommit",
   policy: writePolicy("OperationService/UserCommitFiles"),
   method: "POST",
-  address: "/commits",
+  pathTemplate: "/commits",
   summary: "Change files in a commit",
   description: "It is as durable as a push, and the same hooks run. The request body is limited to 16 MiB.",
-  body: oneForm(request, ["branch", "message"]),
-  answers: { 201: { meaning: "The commit was added to the branch.", schema: newCommitShape, headers: ["Location"] } },
+  body: textOrBase64(bodySchema, ["branch", "message"]),
+  responses: { 201: { meaning: "The commit was added to the branch.", schema: newCommitSchema, headers: ["Location"] } },
   serve: async (request, deps) => {
     const { body, signal } = request;
     const { author, committer = { name: author.name, email: author.email } } = body;
     await using write = await openForWrite(deps, request.repository, request);
-    const branch = givenBytes(body, "branch") ?? "";
+    const branch = textInputBytes(body, "branch") ?? "";
     const ref = `refs/heads/${branch}`;
-    const start = await startOf(write.base, ref, body.parent, signal);
+    const start = await resolveParent(write.base, ref, body.parent, signal);
     await using contents = new NewContents(write);
     const commit = {
       ref,
       ...start,
       memory: request.memory,
       changes: await fileChanges(body.changes, contents),
-      author: signatureBy(author, deps.clock),
-      committer: signatureBy(committer, deps.clock),
-      message: Buffer.from(`${withoutEnd(givenBytes(body, "message") ?? "", "\n")}\n`, "latin1"),
+      author: toSignature(author, deps.clock),
+      committer: toSignature(committer, deps.clock),
+      message: Buffer.from(`${trimTrailing(textInputBytes(body, "message") ?? "", "\n")}\n`, "latin1"),
     };
     const id = await commitFiles(write, commit, signal).catch((error: unknown) => {
-      throw explainedFile(explained(error));
+      throw toFileApiError(toApiError(error));
     });
-    return newCommit(request, deps, branch, id, 201);
+    return newCommitResponse(request, deps, branch, id, 201);
   },
 });
 
-/** What a commit builds on, and the value that its branch must have. Errors: `ApiFailure`. */
-async function startOf(base: RepositoryVersion, ref: ByteString, given: string | undefined, signal: AbortSignal) {
-  const parent = given === undefined ? undefined : await commitNamed(base, given, signal);
+/** The parent of the new commit, and the expected old id of its branch. Errors: `ApiError`. */
+async function resolveParent(base: RepositoryVersion, ref: ByteString, requestedParent: string | undefined, signal: AbortSignal) {
+  const parent = requestedParent === undefined ? undefined : await resolveCommitId(base, requestedParent, signal);
   const tip = base.refs.get(ref);
   if (tip) {
     checkParent(tip, parent);
     return { parent: tip.oid, oldOid: tip.oid };
   }
   const [anyBranch] = base.refs.withPrefix("refs/heads/");
-  if (parent === undefined && anyBranch) throw new ApiFailure(404, "there is no such branch; `parent` says where a new one starts");
+  if (parent === undefined && anyBranch) throw new ApiError(404, "there is no such branch; `parent` says where a new one starts");
   return { parent, oldOid: zeroOid(base.objectFormat) };
 }

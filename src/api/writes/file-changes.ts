@@ -1,17 +1,17 @@
 import { z } from "zod";
 import type { ByteString } from "../../base/index.ts";
 import { type FileChange, type FileProblem, FileRefused, type NewContents } from "../../edits/index.ts";
-import { ApiFailure } from "../api-failure.ts";
-import { givenBytes, givenText, oneForm, shownText } from "../shapes/text.ts";
+import { ApiError } from "../api-failure.ts";
+import { formatText, textInputBytes, textInputSchema, textOrBase64 } from "../shapes/text.ts";
 
-const path = givenText("path", "From the root of the repository.", 4096);
-const content = givenText("content", "The whole new content.", Number.MAX_SAFE_INTEGER);
+const path = textInputSchema("path", "From the root of the repository.", 4096);
+const content = textInputSchema("content", "The whole new content.", Number.MAX_SAFE_INTEGER);
 const executableDoc = "Whether the file is executable.";
 
-/** The schema of a change of a file in a request. */
-export const fileChangeShape = z
+/** The schema of a file change in a request. */
+export const fileChangeSchema = z
   .discriminatedUnion("action", [
-    oneForm(
+    textOrBase64(
       z.strictObject({
         action: z.literal("write").describe("Creates or replaces a file."),
         ...path,
@@ -20,18 +20,18 @@ export const fileChangeShape = z
       }),
       ["path", "content"],
     ),
-    oneForm(z.strictObject({ action: z.literal("delete").describe("Deletes a file or a directory."), ...path }), ["path"]),
-    oneForm(
+    textOrBase64(z.strictObject({ action: z.literal("delete").describe("Deletes a file or a directory."), ...path }), ["path"]),
+    textOrBase64(
       z.strictObject({
         action: z.literal("move").describe("Moves a file."),
-        ...givenText("from", "Its old path.", 4096),
+        ...textInputSchema("from", "Its old path.", 4096),
         ...path,
-        ...givenText("content", "The new content. Default: unchanged.", Number.MAX_SAFE_INTEGER),
+        ...textInputSchema("content", "The new content. Default: unchanged.", Number.MAX_SAFE_INTEGER),
       }),
       ["from", "path"],
       ["content"],
     ),
-    oneForm(
+    textOrBase64(
       z.strictObject({
         action: z.literal("chmod").describe("Changes the mode."),
         ...path,
@@ -42,24 +42,24 @@ export const fileChangeShape = z
   ])
   .meta({ id: "FileChange", description: "A file change. Changes are applied in order." });
 
-/** Reads the changes of a request. The new contents stay in `contents`. */
-export async function fileChanges(given: readonly z.output<typeof fileChangeShape>[], contents: NewContents): Promise<FileChange[]> {
+/** Converts the changes of a request. The new file contents are stored in `contents`. */
+export async function fileChanges(requested: readonly z.output<typeof fileChangeSchema>[], contents: NewContents): Promise<FileChange[]> {
   const changes: FileChange[] = [];
-  for (const change of given) {
-    const path = givenBytes(change, "path") ?? "";
+  for (const change of requested) {
+    const path = textInputBytes(change, "path") ?? "";
     if (change.action === "delete") changes.push({ kind: "delete", path });
     else if (change.action === "chmod") changes.push({ kind: "change mode", path, isExecutable: change.executable });
     else {
-      const bytes = givenBytes(change, "content");
-      const content = bytes === undefined ? undefined : await taken(bytes, contents);
-      if (change.action === "move") changes.push({ kind: "move", from: givenBytes(change, "from") ?? "", path, content });
+      const bytes = textInputBytes(change, "content");
+      const content = bytes === undefined ? undefined : await storeContent(bytes, contents);
+      if (change.action === "move") changes.push({ kind: "move", from: textInputBytes(change, "from") ?? "", path, content });
       else if (content) changes.push({ kind: "write", path, content, isExecutable: change.executable });
     }
   }
   return changes;
 }
 
-async function taken(bytes: ByteString, contents: NewContents) {
+async function storeContent(bytes: ByteString, contents: NewContents) {
   await contents.add(Buffer.from(bytes, "latin1"));
   return await contents.finish();
 }
@@ -76,9 +76,9 @@ const problems: Readonly<Record<FileProblem, readonly [status: number, message: 
   "same commit": [409, "the submodule is at this commit already"],
 };
 
-/** Turns `FileRefused` into an error that says what to do. Any other error stays as it is. */
-export function explainedFile(error: unknown): unknown {
+/** Converts `FileRefused` to an `ApiError` that says what to do. Other errors are returned unchanged. */
+export function toFileApiError(error: unknown): unknown {
   if (!(error instanceof FileRefused)) return error;
   const [status, message] = problems[error.problem];
-  return new ApiFailure(status, message, { details: shownText("path", error.path) });
+  return new ApiError(status, message, { details: formatText("path", error.path) });
 }

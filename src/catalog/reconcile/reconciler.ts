@@ -69,16 +69,16 @@ export class Reconciler implements AsyncDisposable {
   readonly #loop: Promise<void>;
   #wake: Deferred = deferred();
   /** By the monotonic clock. Changes before this time may be missing in the catalog. */
-  #askedAtMs: number;
+  #requestedAtMs: number;
   #finishedAtMs: number | undefined;
   /** The last warning, so that it is logged only once. */
-  #said = "";
+  #lastWarning = "";
 
   constructor(options: Partial<ReconcilerOptions> & Pick<ReconcilerOptions, "node" | "clusterId" | "intervalMs">, deps: ReconcilerDeps) {
     this.#options = { ...defaultReconcilerOptions, ...options };
     this.#deps = deps;
     // This node may have lost queued changes when it last stopped.
-    this.#askedAtMs = deps.clock.monotonic();
+    this.#requestedAtMs = deps.clock.monotonic();
     this.#repairs = deps.metrics.counter(
       "gitaly_cluster_catalog_reconciled_total",
       "Catalog rows that differed from the object store, by result",
@@ -95,7 +95,7 @@ export class Reconciler implements AsyncDisposable {
 
   /** Requests a comparison soon, because changes may be missing in the catalog. */
   ask(): void {
-    this.#askedAtMs = this.#deps.clock.monotonic();
+    this.#requestedAtMs = this.#deps.clock.monotonic();
     this.#wake.resolve();
   }
 
@@ -111,27 +111,27 @@ export class Reconciler implements AsyncDisposable {
       await this.#pause(waitMs * (0.5 + random.float()), signal);
       if (signal.aborted) return;
       try {
-        await this.#look(signal);
+        await this.#compareIfDue(signal);
         failures = 0;
       } catch (error) {
         if (signal.aborted) return;
         if (CodedError.is(error, "conflict") || errnoOf(error) === undefinedTable)
           logger.debug("catalog reconciliation postponed", { error });
-        else this.#say("cannot compare the catalog with the object store; will retry", { error });
+        else this.#warnOnce("cannot compare the catalog with the object store; will retry", { error });
         // While the database was unavailable, a full queue may have dropped changes.
-        if (!CodedError.is(error, "conflict")) this.#askedAtMs = clock.monotonic();
+        if (!CodedError.is(error, "conflict")) this.#requestedAtMs = clock.monotonic();
         failures++;
       }
       waitMs = failures === 0 ? lookIntervalMs : backoffMs(failures, 2 * firstRetryMs, lookIntervalMs);
     }
   }
 
-  async #look(signal: AbortSignal): Promise<void> {
+  async #compareIfDue(signal: AbortSignal): Promise<void> {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
     const mark = await readMark(database, signal);
     if (mark && mark.clusterId !== clusterId) {
-      this.#say("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", {
+      this.#warnOnce("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", {
         theirs: mark.clusterId,
         ours: clusterId,
       });
@@ -139,7 +139,7 @@ export class Reconciler implements AsyncDisposable {
     }
     const nowMs = clock.monotonic();
     if (mark?.finishedAgeMs !== undefined) this.#finishedAtMs = nowMs - mark.finishedAgeMs;
-    if (mark && !isDue(mark, this.#options, nowMs - this.#askedAtMs)) return;
+    if (mark && !isDue(mark, this.#options, nowMs - this.#requestedAtMs)) return;
     const by: Holder = { clusterId, holder: node, leaseMs };
     if (await claimMark(database, by, signal)) await this.#compare(by, mark?.finishedAgeMs === undefined || mark.empty, signal);
   }
@@ -158,7 +158,7 @@ export class Reconciler implements AsyncDisposable {
       await reconcile({ thorough: false, pageSize, ...pace }, { ...this.#deps, onPage }, signal);
       whole = true;
       this.#finishedAtMs = clock.monotonic();
-      this.#said = "";
+      this.#lastWarning = "";
     } finally {
       const differences = results.flatMap((result) => (counts && counts[result] > 0 ? [{ result, count: counts[result] }] : []));
       for (const { result, count } of differences) this.#repairs.add(count, { result });
@@ -182,9 +182,9 @@ export class Reconciler implements AsyncDisposable {
     this.#wake = deferred();
   }
 
-  #say(message: string, fields: Readonly<Record<string, unknown>>): void {
-    if (this.#said !== message) this.#deps.logger.warn(message, fields);
-    this.#said = message;
+  #warnOnce(message: string, fields: Readonly<Record<string, unknown>>): void {
+    if (this.#lastWarning !== message) this.#deps.logger.warn(message, fields);
+    this.#lastWarning = message;
   }
 }
 

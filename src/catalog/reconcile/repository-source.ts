@@ -9,8 +9,8 @@ export interface StoredName {
 }
 
 /**
- * The repositories in the object store. Each answer is true at some moment after the call. `store_unavailable` means no
- * answer; `corrupt` and `artifact_missing` mean that this one repository cannot be read.
+ * The repositories in the object store. Each result is true at some point after the call. `store_unavailable` means no response; `corrupt`
+ * and `artifact_missing` mean that this one repository cannot be read.
  */
 export interface RepositorySource {
   /** Lists all names in pages, including removed repositories. Throws if the list is incomplete. */

@@ -13,7 +13,7 @@ export interface RebuildOptions extends Readonly<Record<string, unknown>> {
   readonly json?: boolean;
 }
 
-const nothing: CliRebuildCounts = {
+const zeroCounts: CliRebuildCounts = {
   stored: 0,
   rows: 0,
   lookedUp: 0,
@@ -35,7 +35,7 @@ export async function runCatalogRebuild(options: RebuildOptions, context: CliCon
   const config = deps.loadConfig(configInput(flags, context));
   using stop = listenForStop(io, deps.clock);
   const progress = new Progress(context);
-  let counts = nothing;
+  let counts = zeroCounts;
   let complete = false;
   try {
     const running = deps.rebuildCatalog(
@@ -43,35 +43,35 @@ export async function runCatalogRebuild(options: RebuildOptions, context: CliCon
       {
         dryRun,
         takeOver,
-        onProgress: (sofar) => {
-          counts = { ...sofar };
+        onProgress: (current) => {
+          counts = { ...current };
           progress.show(() => rebuildStage(counts));
         },
         onDamaged: (repository) =>
-          progress.say(`gitaly: ${plain(repository)}: its newest record in the store is damaged; its row stays as it is`),
+          progress.log(`gitaly: ${plain(repository)}: its newest record in the store is damaged; its row stays as it is`),
       },
       stop.drain,
     );
-    counts = await abortable(running, stop.atOnce);
+    counts = await abortable(running, stop.force);
     complete = true;
   } catch (error) {
     if (!stop.drain.aborted) throw error;
   } finally {
     progress.end();
   }
-  io.stdout(json ? formatJson(shape(counts, dryRun, complete)) : summary(counts, dryRun, complete));
+  io.stdout(json ? formatJson(toJson(counts, dryRun, complete)) : summary(counts, dryRun, complete));
   return complete && counts.damaged === 0 ? 0 : 1;
 }
 
-function shape(counts: CliRebuildCounts, dryRun: boolean, complete: boolean) {
+function toJson(counts: CliRebuildCounts, dryRun: boolean, complete: boolean) {
   const { stored, rows, added, noted, corrected, removed, overtaken, damaged } = counts;
   return { complete, dry_run: dryRun, stored, rows, added, corrected, removed, removals_noted: noted, overtaken, damaged };
 }
 
 function summary(counts: CliRebuildCounts, dryRun: boolean, complete: boolean): string {
-  const did = dryRun ? "nothing was written; it would be" : "done";
-  const ended = complete ? did : "interrupted; run it again";
-  return `${ended}\n\n${formatPairs([
+  const outcome = dryRun ? "nothing was written; it would be" : "done";
+  const heading = complete ? outcome : "interrupted; run it again";
+  return `${heading}\n\n${formatPairs([
     ["names in the store", counts.stored],
     ["rows compared", counts.rows],
     ["added", counts.added],

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { configFileVariable, errnoOf, shellWord } from "../../base/index.ts";
+import { configFileVariable, errnoOf, shellQuote } from "../../base/index.ts";
 import { configInput } from "../config-options.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
@@ -23,7 +23,7 @@ export async function runConfigInit(
   io.stdout(`wrote ${plain(path)}; it contains new secrets, and only you can read it\n\n`);
   io.stdout(
     formatPairs([
-      ["on every host", `copy the file there, then: export ${configFileVariable}=${shellWord(path)}`],
+      ["on every host", `copy the file there, then: export ${configFileVariable}=${shellQuote(path)}`],
       ["on the first host", "gitaly serve"],
       ["on each other host", "gitaly serve --join-addr http://FIRST-HOST"],
       ["between the hosts", "allow TCP ports 8075, 8076 and 7946, and UDP port 7946"],

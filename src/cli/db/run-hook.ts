@@ -7,7 +7,7 @@ export type RunHook = (command: string, env: Readonly<Record<string, string | un
 const timeoutMs = 60_000;
 const graceMs = 2000;
 
-/** Runs commands whose output goes to the terminal. Ends a command, and all processes that it started, after a minute. */
+/** Runs commands with inherited stdout and stderr. Kills a command's process group after a minute. */
 export function hookRunner(clock: Clock): RunHook {
   return async (command, env, signal) => {
     using deadline = startDeadline(clock, timeoutMs, signal);
@@ -16,7 +16,7 @@ export function hookRunner(clock: Clock): RunHook {
       try {
         if (child.pid !== undefined) process.kill(-child.pid, name);
       } catch {
-        // All processes have ended already.
+        // All processes have already exited.
       }
     };
     let grace: Disposable | undefined;

@@ -7,7 +7,7 @@ import { type AddrOptions, withClient } from "../with-client.ts";
 const noWalPosition =
   "no_wal_position: the server rejects the WAL functions, so lag is unknown and reads that must see a write use the primary";
 
-/** Prints the database's servers as the asked node sees them. Returns 1 if none of them is the primary. */
+/** Prints the database servers as the queried node sees them. Returns 1 if none of them is the primary. */
 export async function runDbStatus(options: AddrOptions, context: CliContext): Promise<number> {
   const { servers, discoveryAgeSeconds: age } = await withClient(options, context, (client, signal) =>
     client.cluster.databaseStatus({}, { signal }),
@@ -16,8 +16,8 @@ export async function runDbStatus(options: AddrOptions, context: CliContext): Pr
   const others = servers.filter((server) => server !== primary);
   const { io } = context;
   if (options.json) {
-    const shown = { primary: primary ? shape(primary) : null, replicas: others.map(shape), discovery_age_seconds: age ?? null };
-    io.stdout(formatJson(shown));
+    const json = { primary: primary ? toJson(primary) : null, replicas: others.map(toJson), discovery_age_seconds: age ?? null };
+    io.stdout(formatJson(json));
   } else {
     io.stdout(formatTable(["SERVER", "ROLE", "USABLE", "REASON", "BEHIND", "AGE", "POSITION"], servers.map(row)));
     if (servers.some(({ reason }) => reason === "no_wal_position")) io.stdout(`\n${noWalPosition}\n`);
@@ -26,7 +26,7 @@ export async function runDbStatus(options: AddrOptions, context: CliContext): Pr
   return primary ? 0 : 1;
 }
 
-function shape(server: DatabaseServer__Output) {
+function toJson(server: DatabaseServer__Output) {
   const address = hostPortOf(server.host);
   const { host, port } = splitHostPort(address) ?? { host: server.host, port: 0 };
   return {

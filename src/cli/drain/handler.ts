@@ -25,23 +25,23 @@ export async function runDrain(options: AddrOptions, context: CliContext): Promi
   return 1;
 }
 
-/** Returns the last response. Errors: `deadline_exceeded` if the node cut calls off, and those of the call. */
+/** Returns the last response. Errors: `deadline_exceeded` if the node aborted calls, and those of the call. */
 async function drain(client: CliClient, context: CliContext, signal: AbortSignal): Promise<DrainResponse__Output> {
   const progress = new Progress(context);
   let last: DrainResponse__Output | undefined;
-  let mostCalls = 1;
+  let maxCalls = 1;
   try {
     for await (const response of client.cluster.drain({}, { signal })) {
       const { node, step, runningCalls } = response;
       const text = stepTexts[step];
-      if (text !== undefined && step !== last?.step) progress.say(`${plain(node)}: ${text}`);
+      if (text !== undefined && step !== last?.step) progress.log(`${plain(node)}: ${text}`);
       if (step === "STEP_DONE") return response;
       last = response;
-      mostCalls = Math.max(mostCalls, runningCalls);
-      if (step === "STEP_FINISH_CALLS") progress.show(() => ({ share: 1 - runningCalls / mostCalls, text: `${runningCalls} calls left` }));
+      maxCalls = Math.max(maxCalls, runningCalls);
+      if (step === "STEP_FINISH_CALLS") progress.show(() => ({ share: 1 - runningCalls / maxCalls, text: `${runningCalls} calls left` }));
     }
   } catch (error) {
-    // At the end of its time, the node cuts off this call together with the others.
+    // When its drain timeout expires, the node aborts this call together with the others.
     if (signal.aborted || last?.step !== "STEP_FINISH_CALLS" || !CodedError.is(error)) throw error;
   } finally {
     progress.end();

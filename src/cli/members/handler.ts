@@ -1,9 +1,9 @@
 import type { CliContext } from "../context.ts";
 import { explainError } from "../errors.ts";
-import { askFingerprints } from "../fingerprints.ts";
+import { fetchFingerprints } from "../fingerprints.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { listenForStop } from "../serve/stop-signals.ts";
-import { shownAddress } from "../shown-address.ts";
+import { formatAddress } from "../shown-address.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
 export interface MembersOptions extends AddrOptions {
@@ -11,36 +11,39 @@ export interface MembersOptions extends AddrOptions {
 }
 
 const header = ["NAME", "STATUS", "GRPC", "HTTP", "GOSSIP", "WEIGHT", "LOAD %", "ZONE", "VERSION", "FINGERPRINT", "NOTE"];
-const lookEveryMs = 1000;
+const pollIntervalMs = 1000;
 
-/** Prints every member that the asked node knows of, with the fingerprint of the ring that each of them sees; with `watch` again at each change. */
+/**
+ * Prints every member that the queried node knows, with the fingerprint of the ring that each one sees. With `watch`, prints again on each
+ * change.
+ */
 export async function runMembers(options: MembersOptions, context: CliContext): Promise<number> {
   const { io, deps } = context;
-  let shown = await membersText(options, context);
-  io.stdout(shown);
+  let lastOutput = await membersText(options, context);
+  io.stdout(lastOutput);
   if (!options.watch) return 0;
   using stop = listenForStop(io, deps.clock);
   for (;;) {
-    await deps.clock.sleep(lookEveryMs, stop.drain).catch(() => {});
+    await deps.clock.sleep(pollIntervalMs, stop.drain).catch(() => {});
     if (stop.drain.aborted) return 0;
     const { text, print } = await membersText(options, context).then(
       (members) => ({ text: members, print: io.stdout }),
       // The node may be back soon.
       (error: unknown) => ({ text: `${explainError(error, options.addr).lines.join("\n")}\n`, print: io.stderr }),
     );
-    if (text !== shown) print(options.json ? text : `\n${text}`);
-    shown = text;
+    if (text !== lastOutput) print(options.json ? text : `\n${text}`);
+    lastOutput = text;
   }
 }
 
 async function membersText(options: AddrOptions, context: CliContext): Promise<string> {
   const rows = await withClient(options, context, async (client, signal, connect) => {
     const { members } = await client.cluster.listMembers({}, { signal });
-    const fingerprints = await askFingerprints(members, connect, context, signal);
+    const fingerprints = await fetchFingerprints(members, connect, context, signal);
     return members.map((member) => ({
       name: member.name,
       status: member.status,
-      grpc: shownAddress(member),
+      grpc: formatAddress(member),
       http: member.httpUrl,
       gossip: member.gossipAddress,
       weight: member.weight,

@@ -16,7 +16,7 @@ export interface PreviewOptions extends AddrOptions {
 type Move = PreviewRingResponse__Output["moves"][number];
 type Summary = NonNullable<PreviewRingResponse__Output["summary"]>;
 
-/** Prints what another ring would move, in all and for each node, and the repositories: the largest, or all as they are found. */
+/** Prints what a ring change would move, in total and per node, and the repositories: the largest, or all as they arrive. */
 export async function runPreview(options: PreviewOptions, context: CliContext): Promise<number> {
   const request = requestOf(options);
   const printer = options.json ? new JsonPrinter(context) : new TextPrinter(context, request.listAll === true);
@@ -46,8 +46,8 @@ function requestOf({ add = [], remove = [], weight = [], all = false }: PreviewO
 
 /** Names may contain colons and digits, so the weight comes after an equals sign. */
 function siteOf(text: string, defaultWeight?: number): { name: string; weight: number; zone: string } {
-  const [, name, given, zone = ""] = /^([^=@]+)(?:=(\d*\.?\d+))?(?:@(.+))?$/s.exec(text) ?? [];
-  const weight = given === undefined ? defaultWeight : Number(given);
+  const [, name, weightText, zone = ""] = /^([^=@]+)(?:=(\d*\.?\d+))?(?:@(.+))?$/s.exec(text) ?? [];
+  const weight = weightText === undefined ? defaultWeight : Number(weightText);
   if (name === undefined || weight === undefined) {
     throw new UsageError(`${text} is not a node with its weight`, "for example --weight node-1=0.5");
   }
@@ -100,7 +100,7 @@ function moveCells({ relativePath, sizeBytes, from, to }: Move): string[] {
   return [relativePath, formatBytes(Number(sizeBytes)), from.join(",") || "-", to.join(",") || "-"];
 }
 
-/** Writes one object whose list `moves` is never in memory as a whole. */
+/** Streams one JSON object, without buffering its `moves` list. */
 class JsonPrinter implements Printer {
   readonly #io: CliContext["io"];
   #isFirst = true;

@@ -1,7 +1,7 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { CodedError, errnoOf, neverAborted, withoutEnd } from "../../base/index.ts";
+import { CodedError, errnoOf, neverAborted, trimTrailing } from "../../base/index.ts";
 import type { UserCommitFilesRequest } from "../../proto/gen/gitaly/UserCommitFilesRequest.ts";
 import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
@@ -10,7 +10,7 @@ import { formatJson } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { gitOutput } from "./import/run-git.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo commit`. */
 export interface CommitOptions extends RepoOptions {
@@ -20,7 +20,7 @@ export interface CommitOptions extends RepoOptions {
   readonly author?: string;
 }
 
-/** A file of the repository, and the one on this machine that it gets its content from. */
+/** A path in the repository, and the local file that provides its content. */
 interface NewFile {
   readonly path: string;
   /** "-" is standard input. */
@@ -28,10 +28,10 @@ interface NewFile {
   readonly isExecutable: boolean;
 }
 
-/** One message has this much of a file. */
-const pieceBytes = 1024 * 1024;
+/** The file content per gRPC message. */
+const chunkBytes = 1024 * 1024;
 
-/** Commits files of this machine to a branch and prints the id of the commit. Each of `files` is PATH=FILE. */
+/** Commits local files to a branch and prints the commit id. Each of `files` is PATH=FILE. */
 export async function runRepoCommit(repo: string, files: readonly string[], options: CommitOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(repo);
   const newFiles = await Promise.all(files.map((argument) => findFile(argument, context.io.cwd)));
@@ -40,11 +40,11 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
   if (newFiles.filter(({ file }) => file === "-").length > 1) throw new UsageError("only one file can come from standard input");
   const user = await readAuthor(options.author, context);
   const commit = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     const repository = { storageName, relativePath };
     const { tip, head } = await findTips(client, repository, options.branch, signal);
     const start = tip ?? head;
-    const isDeleted = (path: string) => deleted.some((one) => `${path}/`.startsWith(`${withoutEnd(one, "/")}/`));
+    const isDeleted = (path: string) => deleted.some((one) => `${path}/`.startsWith(`${trimTrailing(one, "/")}/`));
     const exists = async ({ path }: NewFile) =>
       start !== undefined && !isDeleted(path) && (await hasFile(client, { repository, revision: start, path }, signal));
     const header = {
@@ -52,7 +52,7 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
       user,
       branchName: Buffer.from(options.branch),
       commitMessage: Buffer.from(`${options.message}\n`),
-      // The commit fails if somebody else moves the branch meanwhile.
+      // The commit fails if the branch is updated concurrently.
       startSha: start ?? "",
       expectedOldOid: tip ?? "",
     };
@@ -84,16 +84,16 @@ async function findFile(argument: string, cwd: string): Promise<NewFile> {
   return { path, file, isExecutable: (found.mode & 0o100) !== 0 };
 }
 
-/** Without `author`, git says who uses this machine. */
+/** Without `author`, uses git's local author identity. */
 async function readAuthor(author: string | undefined, { io, deps }: CliContext) {
-  const ident = author ?? (await askGit({ clock: deps.clock, env: io.env }));
+  const ident = author ?? (await gitAuthorIdent({ clock: deps.clock, env: io.env }));
   const [, name = "", email = ""] = /^(.*?) *<([^<>]+)>/.exec(ident) ?? [];
   if (name === "") throw new UsageError('name the author as --author "Ann Lee <ann@example.com>"');
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   return { name: Buffer.from(name), email: Buffer.from(email), timezone: timeZone };
 }
 
-async function askGit(deps: Parameters<typeof gitOutput>[1]): Promise<string> {
+async function gitAuthorIdent(deps: Parameters<typeof gitOutput>[1]): Promise<string> {
   try {
     const ident = await gitOutput({ args: ["var", "GIT_AUTHOR_IDENT"], environment: "user" }, deps, neverAborted);
     return Buffer.from(ident, "latin1").toString("utf8");
@@ -150,6 +150,6 @@ async function* actionsOf(
   const filePath = Buffer.from(path);
   if (exists) yield { action: { header: { action: "DELETE", filePath } } };
   yield { action: { header: { action: "CREATE", filePath, executeFilemode: isExecutable } } };
-  const pieces: AsyncIterable<Uint8Array> = file === "-" ? io.stdin : createReadStream(file, { highWaterMark: pieceBytes });
-  for await (const content of pieces) yield { action: { content } };
+  const chunks: AsyncIterable<Uint8Array> = file === "-" ? io.stdin : createReadStream(file, { highWaterMark: chunkBytes });
+  for await (const content of chunks) yield { action: { content } };
 }

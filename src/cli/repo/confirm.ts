@@ -1,7 +1,7 @@
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 
-/** Asks a person to confirm `action`. Errors: `UsageError` without a terminal. */
+/** Prompts the user to confirm `action`. Errors: `UsageError` without a terminal. */
 export async function confirm(action: string, question: string, { io }: CliContext): Promise<boolean> {
   if (!io.isTerminal) throw new UsageError(`${action} needs to be confirmed`, "add --yes");
   return /^\s*y(es)?\s*$/i.test(await io.ask(`${question} [y/N] `));

@@ -5,7 +5,7 @@ import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { lifetimeMetadata } from "./lifetime-option.ts";
 import { repositoryUrl } from "./repository-url.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo create`. */
 export interface CreateOptions extends RepoOptions {
@@ -20,7 +20,7 @@ export async function runRepoCreate(path: string, options: CreateOptions, contex
   if (options.defaultBranch === "") throw new UsageError("--default-branch must not be empty");
   const metadata = lifetimeMetadata(options.expires);
   const storage = await withClient(options, context, async (client, signal) => {
-    const storage = await askStorage(options, client, signal);
+    const storage = await resolveStorage(options, client, signal);
     const repository = { storageName: storage.name, relativePath };
     const objectFormat = options.objectFormat === "sha256" ? "OBJECT_FORMAT_SHA256" : "OBJECT_FORMAT_SHA1";
     const defaultBranch = Buffer.from((options.defaultBranch ?? "").replace(/^refs\/heads\//, ""), "utf8");

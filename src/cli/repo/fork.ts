@@ -5,7 +5,7 @@ import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { lifetimeMetadata } from "./lifetime-option.ts";
 import { repositoryUrl } from "./repository-url.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo fork`. */
 export interface ForkOptions extends RepoOptions {
@@ -19,7 +19,7 @@ export async function runRepoFork(source: string, path: string, options: ForkOpt
   const metadata = lifetimeMetadata(options.expires);
   const revision = options.branch === undefined ? "" : `refs/heads/${options.branch.replace(/^refs\/heads\//, "")}`;
   const fork = async (client: CliClient, signal: AbortSignal) => {
-    const storage = await askStorage(options, client, signal);
+    const storage = await resolveStorage(options, client, signal);
     const request = {
       repository: { storageName: storage.name, relativePath },
       sourceRepository: { storageName: storage.name, relativePath: sourcePath },

@@ -6,7 +6,7 @@ import { formatJson, plain } from "../output.ts";
 import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo fsck`. */
 export interface FsckOptions extends RepoOptions {
@@ -25,7 +25,7 @@ interface Report {
   readonly artifacts: number;
 }
 
-/** For all repositories together. Each one has `longCommandTimeoutMs`. */
+/** The total for all repositories. Each one has `longCommandTimeoutMs`. */
 const allTimeoutMs = 30 * 24 * 3_600_000;
 
 /** Checks one repository or all of them. Fails if a problem remains, or if a repository could not be checked. */
@@ -34,7 +34,7 @@ export async function runRepoFsck(path: string | undefined, options: FsckOptions
   if (path === undefined) return await checkAll(options, context);
   const relativePath = checkRepositoryPath(path);
   const checkOne = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     return await check({ storageName, relativePath }, options, client, signal);
   };
   const report = await withClient(options, context, checkOne, longCommandTimeoutMs);
@@ -46,7 +46,7 @@ async function checkAll(options: FsckOptions, context: CliContext): Promise<numb
   const progress = new Progress(context);
   const reports: Report[] = [];
   const checkEach = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     const { paths, catalogError } = await allPaths(storageName, client, signal);
     for (const [i, relativePath] of paths.entries()) {
       progress.show(() => ({ share: i / paths.length, text: `${i} of ${paths.length} repositories checked` }));
@@ -137,13 +137,13 @@ async function hasHistory(repository: Repository, client: CliClient, signal: Abo
 
 function describe({ relative_path, problems, repairs, repaired_files, generations, artifacts }: Report): string {
   const fetched = repaired_files === 0 ? "" : `; ${repaired_files} damaged files of this node were fetched again`;
-  const sound = repairs.length === 0 ? "is sound" : "is repaired";
-  const verdict = problems.length === 0 ? sound : `has ${counted(problems.length, "problem")}`;
-  const counts = generations === 0 ? "" : `: ${counted(generations, "generation")}, ${counted(artifacts, "file")} in the store`;
-  const summary = `${relative_path} ${verdict}${counts}${fetched}`;
+  const okStatus = repairs.length === 0 ? "is sound" : "is repaired";
+  const status = problems.length === 0 ? okStatus : `has ${pluralize(problems.length, "problem")}`;
+  const counts = generations === 0 ? "" : `: ${pluralize(generations, "generation")}, ${pluralize(artifacts, "file")} in the store`;
+  const summary = `${relative_path} ${status}${counts}${fetched}`;
   return [...repairs, ...problems, summary].map((line) => `${plain(line)}\n`).join("");
 }
 
-function counted(count: number, noun: string): string {
+function pluralize(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

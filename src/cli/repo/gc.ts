@@ -3,7 +3,7 @@ import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo gc`. */
 export interface GcOptions extends RepoOptions {
@@ -14,7 +14,7 @@ export interface GcOptions extends RepoOptions {
 export async function runRepoGc(path: string, options: GcOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
   const collect = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     const request = { repository: { storageName, relativePath }, atOnce: options.now ?? false };
     return await client.cluster.collectGarbage(request, { signal });
   };
@@ -23,10 +23,12 @@ export async function runRepoGc(path: string, options: GcOptions, context: CliCo
     const counts = { deleted_files: deletedFiles, deleted_bytes: Number(deletedBytes), held_back_files: heldBackFiles };
     context.io.stdout(formatJson({ relative_path: path, ...counts, unaccounted_files: unaccountedFiles }));
   } else {
-    const held =
+    const heldBackNote =
       heldBackFiles === 0 ? "" : `; ${heldBackFiles} more may be needed by in-flight pushes and are deleted later (--now does not wait)`;
-    const kept = deletedFiles + heldBackFiles === 0 ? "; what was replaced or removed stays for storage.retention" : "";
-    context.io.stdout(`${plain(path)}: deleted ${deletedFiles} files, ${formatBytes(Number(deletedBytes))}${held}${kept}\n`);
+    const retentionNote = deletedFiles + heldBackFiles === 0 ? "; what was replaced or removed stays for storage.retention" : "";
+    context.io.stdout(
+      `${plain(path)}: deleted ${deletedFiles} files, ${formatBytes(Number(deletedBytes))}${heldBackNote}${retentionNote}\n`,
+    );
     if (unaccountedFiles > 0) {
       context.io.stdout(`${unaccountedFiles} files belong to no known repository and were kept; run \`gitaly repo fsck --all --repair\`\n`);
     }

@@ -3,7 +3,7 @@ import { UsageError } from "../errors.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo history`. */
 export interface HistoryOptions extends RepoOptions {
@@ -11,23 +11,26 @@ export interface HistoryOptions extends RepoOptions {
   readonly from?: string;
 }
 
-interface ShownChange {
+interface FormattedChange {
   readonly generation: number;
   readonly time: string;
   readonly kind: string;
   readonly actor: string;
   readonly node: string;
-  /** Null if the refs of that time were collected. */
+  /** Null if that generation's refs were garbage-collected. */
   readonly refs: readonly { readonly name: string; readonly old: string | null; readonly new: string | null }[] | null;
 }
 
 /** Prints who changed a repository, what, when, and on which node; the newest change first. */
 export async function runRepoHistory(path: string, options: HistoryOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
-  const [limit, from] = [wholeNumber("--limit", options.limit), options.from === undefined ? 0 : wholeNumber("--from", options.from)];
+  const [limit, from] = [
+    parsePositiveInteger("--limit", options.limit),
+    options.from === undefined ? 0 : parsePositiveInteger("--from", options.from),
+  ];
   const changes = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
-    const found: ShownChange[] = [];
+    const { name: storageName } = await resolveStorage(options, client, signal);
+    const found: FormattedChange[] = [];
     const request = { repository: { storageName, relativePath }, limit, from };
     for await (const page of client.cluster.listGenerations(request, { signal })) {
       for (const { generation, writtenAtMs, kind, actor, node, refs, collected } of page.changes) {
@@ -48,7 +51,7 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
   return 0;
 }
 
-function describe(refs: ShownChange["refs"]): string {
+function describe(refs: FormattedChange["refs"]): string {
   if (refs === null) return "no longer retained";
   const short = (oid: string | null) => oid?.slice(0, 10);
   const [first, ...more] = refs.map((ref) => {
@@ -59,7 +62,7 @@ function describe(refs: ShownChange["refs"]): string {
   return first === undefined ? "" : `${first}${more.length > 0 ? ` and ${more.length} more` : ""}`;
 }
 
-function wholeNumber(flag: string, text: string): number {
+function parsePositiveInteger(flag: string, text: string): number {
   if (!/^[1-9][0-9]{0,14}$/.test(text)) throw new UsageError(`${flag} must be a whole number from 1`);
   return Number(text);
 }

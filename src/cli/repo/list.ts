@@ -1,7 +1,7 @@
 import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, formatTable } from "../output.ts";
 import { withClient } from "../with-client.ts";
-import { type ShownRepository, shownRepository } from "./repository-info.ts";
+import { type FormattedRepository, formatRepository } from "./repository-info.ts";
 import type { RepoOptions } from "./storage.ts";
 
 /** Options of `repo list`. */
@@ -12,10 +12,10 @@ export interface ListOptions extends RepoOptions {
 /** Prints the repositories of a storage in byte order of their paths. */
 export async function runRepoList(options: ListOptions, context: CliContext): Promise<number> {
   const rows = await withClient(options, context, async (client, signal) => {
-    const found: ShownRepository[] = [];
+    const found: FormattedRepository[] = [];
     const request = { prefix: options.prefix ?? "", storageName: options.storage ?? "" };
     for await (const { repositories } of client.cluster.listRepositories(request, { signal })) {
-      found.push(...repositories.map(shownRepository));
+      found.push(...repositories.map(formatRepository));
     }
     return found;
   });

@@ -3,7 +3,7 @@ import { UsageError } from "../errors.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo log`. */
 export interface LogOptions extends RepoOptions {
@@ -11,7 +11,7 @@ export interface LogOptions extends RepoOptions {
   readonly path?: string;
 }
 
-interface ShownCommit {
+interface FormattedCommit {
   readonly id: string;
   readonly time: string;
   readonly author: string;
@@ -23,8 +23,8 @@ export async function runRepoLog(repo: string, revision: string, options: LogOpt
   const relativePath = checkRepositoryPath(repo);
   if (!/^[1-9][0-9]{0,3}$/.test(options.limit)) throw new UsageError("--limit must be a whole number from 1 to 9999");
   const commits = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
-    const found: ShownCommit[] = [];
+    const { name: storageName } = await resolveStorage(options, client, signal);
+    const found: FormattedCommit[] = [];
     const request = {
       repository: { storageName, relativePath },
       revision: Buffer.from(revision),

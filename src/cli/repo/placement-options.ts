@@ -28,9 +28,9 @@ export function placementChange({ replicas, zone, preferZone }: PlacementOptions
   };
 }
 
-/** Says for people what was changed. */
+/** Describes the change for the user. */
 export function describePlacement({ replicas, zone }: PlacementChange): string {
   const count = replicas === undefined ? [] : [replicas === 0 ? "on as many nodes as the cluster's default" : `on ${replicas} nodes`];
-  const place = zone ? [zone.name ? `${zone.pinned ? "only" : "first"} in zone ${plain(zone.name)}` : "in any zone"] : [];
-  return [...count, ...place].join(", ");
+  const zoneText = zone ? [zone.name ? `${zone.pinned ? "only" : "first"} in zone ${plain(zone.name)}` : "in any zone"] : [];
+  return [...count, ...zoneText].join(", ");
 }

@@ -5,7 +5,7 @@ import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo purge`. */
 export interface PurgeOptions extends RepoOptions {
@@ -26,7 +26,7 @@ export async function runRepoPurge(path: string, objects: string[], options: Pur
     return 1;
   }
   const purge = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     const request = { repository: { storageName, relativePath }, objects, lfsObjects };
     return await client.cluster.purgeObjects(request, { signal });
   };
@@ -35,12 +35,12 @@ export async function runRepoPurge(path: string, objects: string[], options: Pur
   if (options.json) {
     io.stdout(formatJson({ relative_path: path, complete, deleted_files: deletedFiles, not_found: notFound, holders, problems }));
   } else {
-    const verdict = complete ? "no copy is left in the cluster; versioned buckets and backups keep theirs" : "the purge is incomplete";
+    const status = complete ? "no copy is left in the cluster; versioned buckets and backups keep theirs" : "the purge is incomplete";
     const lines = [
       ...notFound.map((oid) => `${oid} was not in the store: it was purged before, or the id is wrong`),
       ...holders.map((holder) => `${holder} still has a copy; purge it too`),
       ...problems,
-      `${path}: deleted ${deletedFiles} files; ${verdict}`,
+      `${path}: deleted ${deletedFiles} files; ${status}`,
     ];
     io.stdout(lines.map((line) => `${plain(line)}\n`).join(""));
   }

@@ -3,14 +3,14 @@ import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo rm`. */
 export interface RemoveOptions extends RepoOptions {
   readonly yes?: boolean;
 }
 
-/** Removes a repository after a person, or `--yes`, has confirmed it. */
+/** Removes a repository after confirmation by prompt or `--yes`. */
 export async function runRepoRemove(path: string, options: RemoveOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
   const { io } = context;
@@ -19,7 +19,7 @@ export async function runRepoRemove(path: string, options: RemoveOptions, contex
     return 1;
   }
   await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     await client.repository.removeRepository({ repository: { storageName, relativePath } }, { signal });
   });
   io.stdout(options.json ? formatJson({ relative_path: path, removed: true }) : `removed ${plain(path)}\n`);

@@ -1,7 +1,7 @@
 import type { RepositoryInfo__Output } from "../../proto/gen/gitaly_gossip/v1/RepositoryInfo.ts";
 
 /** A repository as `--json` shows it. */
-export interface ShownRepository {
+export interface FormattedRepository {
   readonly relative_path: string;
   readonly id: string;
   readonly object_format: string;
@@ -10,17 +10,17 @@ export interface ShownRepository {
   readonly replicas: number;
   /** Null if any zone will do. */
   readonly zone: string | null;
-  /** Whether the repository is served nowhere else while a node there can. */
+  /** Whether the repository is served only in that zone, as long as a node there is available. */
   readonly zone_pinned: boolean;
   readonly size_bytes: number;
   readonly refs: number;
   readonly packs: number;
-  /** Null if the repository stays until somebody removes it. */
+  /** Null if the repository does not expire. */
   readonly expires_at: string | null;
 }
 
-/** Converts a node's answer to the form for people and scripts. */
-export function shownRepository(info: RepositoryInfo__Output): ShownRepository {
+/** Converts a node's response to the output format. */
+export function formatRepository(info: RepositoryInfo__Output): FormattedRepository {
   return {
     relative_path: info.relativePath,
     id: info.id,

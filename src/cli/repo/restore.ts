@@ -4,7 +4,7 @@ import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo restore`. */
 export interface RestoreOptions extends RepoOptions {
@@ -18,7 +18,7 @@ export async function runRepoRestore(path: string, options: RestoreOptions, cont
     throw new UsageError("--generation must be a whole number from 1", "gitaly repo history lists them");
   }
   const restore = async (client: CliClient, signal: AbortSignal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     return await client.cluster.restoreRepository(
       { repository: { storageName, relativePath }, generation: options.generation },
       { signal },

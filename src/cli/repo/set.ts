@@ -6,7 +6,7 @@ import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { checkLifetime } from "./lifetime-option.ts";
 import { describePlacement, type PlacementOptions, placementChange } from "./placement-options.ts";
-import { askStorage, type RepoOptions } from "./storage.ts";
+import { type RepoOptions, resolveStorage } from "./storage.ts";
 import { checkSymbolicRef, type SymbolicRefOption } from "./symbolic-ref-option.ts";
 
 /** Options of `repo set`. */
@@ -16,13 +16,13 @@ export interface SetOptions extends RepoOptions, PlacementOptions {
   readonly expires?: string;
 }
 
-/** A setting that was changed, for scripts and for people. */
+/** A changed setting, as JSON and as text. */
 interface Changed {
   readonly json: Readonly<Record<string, unknown>>;
   readonly line: string;
 }
 
-interface Place {
+interface RepositoryCall {
   readonly client: CliClient;
   readonly repository: { readonly storageName: string; readonly relativePath: string };
   readonly signal: AbortSignal;
@@ -45,14 +45,14 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
   const { clock } = context.deps;
   const expiresAtMs = expires === undefined ? undefined : expires === "never" ? 0 : clock.now() + checkLifetime(expires);
   const changed = await withClient(options, context, async (client, signal) => {
-    const place = { client, repository: { storageName: (await askStorage(options, client, signal)).name, relativePath }, signal };
+    const call = { client, repository: { storageName: (await resolveStorage(options, client, signal)).name, relativePath }, signal };
     // The placement comes first: a cluster without a shared database refuses it, and then nothing else is changed.
-    const placed = placement === undefined ? [] : [await setPlacement(place, placement)];
+    const placed = placement === undefined ? [] : [await setPlacement(call, placement)];
     return [
-      ...(branch === undefined ? [] : [await setBranch(place, branch)]),
-      ...(symbolicRef === undefined ? [] : [await setSymbolicRef(place, symbolicRef)]),
+      ...(branch === undefined ? [] : [await setBranch(call, branch)]),
+      ...(symbolicRef === undefined ? [] : [await setSymbolicRef(call, symbolicRef)]),
       ...placed,
-      ...(expiresAtMs === undefined ? [] : [await setExpiry(place, expiresAtMs)]),
+      ...(expiresAtMs === undefined ? [] : [await setExpiry(call, expiresAtMs)]),
     ];
   });
   if (options.json) context.io.stdout(formatJson(Object.assign({ relative_path: path }, ...changed.map(({ json }) => json))));
@@ -60,7 +60,7 @@ export async function runRepoSet(path: string, options: SetOptions, context: Cli
   return 0;
 }
 
-async function setBranch({ client, repository, signal }: Place, branch: string): Promise<Changed> {
+async function setBranch({ client, repository, signal }: RepositoryCall, branch: string): Promise<Changed> {
   const { exists } = await client.cluster.setDefaultBranch({ repository, defaultBranch: Buffer.from(branch, "utf8") }, { signal });
   const note = exists ? "" : "; it has no such branch yet, and clones are empty until it is pushed";
   return {
@@ -69,7 +69,7 @@ async function setBranch({ client, repository, signal }: Place, branch: string):
   };
 }
 
-async function setSymbolicRef({ client, repository, signal }: Place, { name, target }: SymbolicRefOption): Promise<Changed> {
+async function setSymbolicRef({ client, repository, signal }: RepositoryCall, { name, target }: SymbolicRefOption): Promise<Changed> {
   const symbolicRef = { name: Buffer.from(name, "utf8"), target: Buffer.from(target, "utf8") };
   const { exists } = await client.cluster.setSymbolicRef({ repository, symbolicRef }, { signal });
   const where = `in ${plain(repository.relativePath)}, ${plain(name)}`;
@@ -79,7 +79,7 @@ async function setSymbolicRef({ client, repository, signal }: Place, { name, tar
 }
 
 async function setPlacement(
-  { client, repository, signal }: Place,
+  { client, repository, signal }: RepositoryCall,
   change: NonNullable<ReturnType<typeof placementChange>>,
 ): Promise<Changed> {
   await client.cluster.setPlacement({ repository, ...change }, { signal });
@@ -93,9 +93,9 @@ async function setPlacement(
   };
 }
 
-async function setExpiry({ client, repository, signal }: Place, expiresAtMs: number): Promise<Changed> {
+async function setExpiry({ client, repository, signal }: RepositoryCall, expiresAtMs: number): Promise<Changed> {
   await client.cluster.setExpiry({ repository, expiresAtMs }, { signal });
   const expiresAt = expiresAtMs === 0 ? null : new Date(expiresAtMs).toISOString();
-  const fate = expiresAt ? `will be removed at ${expiresAt}` : "does not expire";
-  return { json: { expires_at: expiresAt }, line: `${plain(repository.relativePath)} ${fate}` };
+  const expiryText = expiresAt ? `will be removed at ${expiresAt}` : "does not expire";
+  return { json: { expires_at: expiresAt }, line: `${plain(repository.relativePath)} ${expiryText}` };
 }

@@ -5,7 +5,7 @@ import { formatBytes, formatJson, formatTable } from "../output.ts";
 import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { type AddrOptions, longCommandTimeoutMs, withClient } from "../with-client.ts";
-import { askStorage } from "./storage.ts";
+import { resolveStorage } from "./storage.ts";
 
 /** One repository on one of its owners. */
 interface Row {
@@ -15,13 +15,13 @@ interface Row {
   readonly problem: string;
 }
 
-/** Has the owners of repositories fetch them into their caches. Fails if one of them could not be fetched. */
+/** Prefetches repositories into their owners' caches. Fails if one of them could not be fetched. */
 export async function runRepoWarm(repos: readonly string[], options: AddrOptions, context: CliContext): Promise<number> {
   const paths = [...new Set(repos.map(checkRepositoryPath))];
   const work = async (client: CliClient, signal: AbortSignal, connect: (address: string) => CliClient) => {
     const rows: Row[] = [];
     const progress = new Progress(context);
-    const { name: storageName } = await askStorage({}, client, signal);
+    const { name: storageName } = await resolveStorage({}, client, signal);
     const owners = await ownersOf(storageName, paths, client, signal);
     const total = [...owners.values()].reduce((sum, { paths: owned }) => sum + owned.length, 0);
     await Promise.all(

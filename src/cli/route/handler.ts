@@ -1,37 +1,37 @@
 import type { CliContext } from "../context.ts";
-import { askFingerprints } from "../fingerprints.ts";
+import { fetchFingerprints } from "../fingerprints.ts";
 import { formatJson, formatTable, plain } from "../output.ts";
-import { askStorage } from "../repo/storage.ts";
+import { resolveStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { shownAddress } from "../shown-address.ts";
+import { formatAddress } from "../shown-address.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
 /** Prints the owners of a repository in order, and the fingerprint of every node's view of the ring. */
 export async function runRoute(repo: string, options: AddrOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(repo);
   const { owners, route, views } = await withClient(options, context, async (client, signal, connect) => {
-    const repository = { storageName: (await askStorage({}, client, signal)).name, relativePath };
+    const repository = { storageName: (await resolveStorage({}, client, signal)).name, relativePath };
     const [route, { members }] = await Promise.all([
       client.cluster.route({ repository }, { signal }),
       client.cluster.listMembers({}, { signal }),
     ]);
     const present = members.filter((member) => member.status !== "left");
-    const addresses = new Map(members.map((member) => [member.name, shownAddress(member)]));
+    const addresses = new Map(members.map((member) => [member.name, formatAddress(member)]));
     const owners = route.owners.map((owner) => ({ ...owner, grpc: addresses.get(owner.name) ?? owner.grpcAddress }));
-    return { owners, route, views: await askFingerprints(present, connect, context, signal) };
+    return { owners, route, views: await fetchFingerprints(present, connect, context, signal) };
   });
   const { stdout } = context.io;
   if (options.json) {
     const { replicas, ringFingerprint, usualReplicas } = route;
     const zone = { zone: route.zone || null, zone_pinned: route.zonePinned };
-    const shown = owners.map(({ name, grpc, httpUrl }) => ({ name, grpc, http: httpUrl }));
+    const ownersJson = owners.map(({ name, grpc, httpUrl }) => ({ name, grpc, http: httpUrl }));
     stdout(
       formatJson({
         repository: repo,
         replicas,
         usual_replicas: usualReplicas,
         ...zone,
-        owners: shown,
+        owners: ownersJson,
         fingerprint: ringFingerprint,
         views: Object.fromEntries(views),
       }),

@@ -8,7 +8,7 @@ import { listenForStop, type StopSignals } from "./stop-signals.ts";
 const firstWaitMs = 300;
 const nextWaitMs = 500;
 const destroyTimeoutMs = 2000;
-const leftBehind =
+const uncleanShutdownMessage =
   "gitaly: not everything was closed in time; an embedded PostgreSQL may still run: the next node that uses its directory stops it at its end\n";
 
 /** Runs a node until a signal, or until it cannot go on. */
@@ -20,41 +20,41 @@ export async function runServe(options: Readonly<Record<string, unknown>>, conte
   const starting = deps.createServer(config);
   let server: CliServer;
   try {
-    server = await abortable(starting, signals.atOnce);
+    server = await abortable(starting, signals.force);
   } catch (error) {
-    if (!signals.atOnce.aborted) throw error;
+    if (!signals.force.aborted) throw error;
     return 1;
   }
   try {
     await untilStop(server, config, context, signals);
     if (!signals.drain.aborted) return 0;
     io.stdout("draining; a second signal stops at once\n");
-    await abortable(server.drain(), signals.atOnce);
+    await abortable(server.drain(), signals.force);
     return 0;
   } catch (error) {
     using deadline = startDeadline(deps.clock, destroyTimeoutMs);
     const destroyed = server.destroy().then(() => true);
-    if (!(await abortable(destroyed, deadline.signal).catch(() => false))) io.stderr(leftBehind);
-    if (!signals.atOnce.aborted) throw error;
+    if (!(await abortable(destroyed, deadline.signal).catch(() => false))) io.stderr(uncleanShutdownMessage);
+    if (!signals.force.aborted) throw error;
     return 1;
   }
 }
 
-/** Resolves when a signal asks to stop, or when the node has closed by itself. */
+/** Resolves on a stop signal, or when the node has closed by itself. */
 async function untilStop(server: CliServer, config: CliConfig, context: CliContext, signals: StopSignals): Promise<void> {
-  const asked = new Promise<void>((resolve) => {
+  const stopRequested = new Promise<void>((resolve) => {
     if (signals.drain.aborted) resolve();
     else signals.drain.addEventListener("abort", () => resolve(), { once: true });
   });
   const failed = announce(server, config, context, signals.drain).then(() => new Promise<never>(() => {}));
-  await Promise.race([asked, server.closed, failed]);
+  await Promise.race([stopRequested, server.closed, failed]);
 }
 
 /** Prints why the node is not ready yet, and how to use it once it is. */
 async function announce(server: CliServer, config: CliConfig, { deps, io }: CliContext, signal: AbortSignal): Promise<void> {
   const ready = server.whenReady(signal).then(() => true);
   const pause = new AbortController();
-  let said = "";
+  let lastReported = "";
   try {
     for (
       let waitMs = firstWaitMs;
@@ -63,8 +63,8 @@ async function announce(server: CliServer, config: CliConfig, { deps, io }: CliC
     ) {
       if (signal.aborted) return;
       const waitingFor = server.waitingFor();
-      if (waitingFor !== "" && waitingFor !== said) io.stdout(`not ready yet: ${plain(waitingFor)}\n`);
-      said = waitingFor;
+      if (waitingFor !== "" && waitingFor !== lastReported) io.stdout(`not ready yet: ${plain(waitingFor)}\n`);
+      lastReported = waitingFor;
     }
     io.stdout(readyBanner(server.info, config, io.env));
   } catch (error) {

@@ -2,11 +2,11 @@ import { sharedAbortController } from "../../base/index.ts";
 import type { CliClient } from "../client.ts";
 import type { CliContext, CliIo } from "../context.ts";
 import { plain } from "../output.ts";
-import { askStorage } from "../repo/storage.ts";
+import { resolveStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { type AddrOptions, openNode } from "../with-client.ts";
-import { authenticateLargeFiles } from "./authenticate.ts";
-import { type GitProgram, parseGitCommand, parseLargeFilesCommand } from "./git-command.ts";
+import { authenticateLfs } from "./authenticate.ts";
+import { type GitProgram, parseGitCommand, parseLfsCommand } from "./git-command.ts";
 
 /** Options of `ssh-shell`. */
 export interface SshShellOptions extends AddrOptions {
@@ -19,29 +19,29 @@ interface Message {
   readonly exitStatus?: { readonly value: number } | null;
 }
 
-/** Lets the git client at the other end of SSH talk to the node, and returns the exit status of git's program there. */
+/** Proxies the SSH client's git command to the node, and returns git's exit status. */
 export async function runSshShell(options: SshShellOptions, context: CliContext): Promise<number> {
   const { io } = context;
   const line = io.env["SSH_ORIGINAL_COMMAND"] ?? "";
-  const largeFiles = parseLargeFilesCommand(line);
-  if (largeFiles) return await authenticateLargeFiles(largeFiles, metadataOf(options.user, io), options, context);
+  const lfsCommand = parseLfsCommand(line);
+  if (lfsCommand) return await authenticateLfs(lfsCommand, metadataOf(options.user, io), options, context);
   const command = parseGitCommand(line);
   if (!command) {
     io.stderr(`gitaly: hello ${plain(options.user)}! This account serves git, and no other commands.\n`);
     return 1;
   }
   const relativePath = checkRepositoryPath(command.path);
-  const left = sharedAbortController();
-  using _stop = io.onStopSignal(() => left.abort());
+  const disconnected = sharedAbortController();
+  using _stop = io.onStopSignal(() => disconnected.abort());
   await using client = openNode(options, context);
-  const { name: storageName } = await askStorage(options, client, left.signal);
+  const { name: storageName } = await resolveStorage(options, client, disconnected.signal);
   const first = { repository: { storageName, relativePath }, gitProtocol: io.env["GIT_PROTOCOL"] ?? "" };
-  const answer = talk(client, command.program, stdinAfter(first, options.user, command.program, io), {
-    signal: left.signal,
+  const responses = startCall(client, command.program, stdinAfter(first, options.user, command.program, io), {
+    signal: disconnected.signal,
     metadata: metadataOf(options.user, io),
   });
   let status = 0;
-  for await (const { stdout, stderr, exitStatus } of answer) {
+  for await (const { stdout, stderr, exitStatus } of responses) {
     if (stdout.length > 0) await io.writeBytes("stdout", stdout);
     if (stderr.length > 0) await io.writeBytes("stderr", stderr);
     status = exitStatus?.value ?? status;
@@ -52,12 +52,12 @@ export async function runSshShell(options: SshShellOptions, context: CliContext)
 type Stdin = AsyncGenerator<{ readonly stdin?: Uint8Array }>;
 type CallOptions = Parameters<CliClient["ssh"]["sshUploadPack"]>[1];
 
-function talk({ ssh }: CliClient, program: GitProgram, stdin: Stdin, options: CallOptions): AsyncIterable<Message> {
+function startCall({ ssh }: CliClient, program: GitProgram, stdin: Stdin, options: CallOptions): AsyncIterable<Message> {
   if (program === "upload-pack") return ssh.sshUploadPack(stdin, options);
   return program === "receive-pack" ? ssh.sshReceivePack(stdin, options) : ssh.sshUploadArchive(stdin, options);
 }
 
-/** The node decides about the user as over HTTP. */
+/** The node authorizes the user as it does over HTTP. */
 function metadataOf(user: string, { env }: CliIo): Record<string, string> {
   const address = env["SSH_CONNECTION"]?.split(" ")[0];
   return { "gitaly-ssh-user": encodeURIComponent(user), ...(address ? { remote_ip: address } : {}) };

@@ -2,10 +2,10 @@ import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, formatPairs, formatSeconds, plain } from "../output.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
-/** Prints the state of the asked node. */
+/** Prints the state of the queried node. */
 export async function runStatus(options: AddrOptions, context: CliContext): Promise<number> {
   const status = await withClient(options, context, (client, signal) => client.cluster.status({}, { signal }));
-  const shown = {
+  const formatted = {
     node: status.node,
     cluster_id: status.clusterId,
     state: status.state,
@@ -28,33 +28,33 @@ export async function runStatus(options: AddrOptions, context: CliContext): Prom
     storages: status.storages.map(({ name, httpUrl }) => ({ name, http: httpUrl })),
   };
   if (options.json) {
-    context.io.stdout(formatJson(shown));
+    context.io.stdout(formatJson(formatted));
     return 0;
   }
-  const ofCluster: [string, string | number][] = [
-    ["cluster", shown.cluster_id],
-    ["ring", `${shown.fingerprint}, ${shown.sites} of ${shown.members} members ready`],
-    ["object store", shown.object_storage],
-    ["database", shown.database],
-    ["cache", formatBytes(shown.cache_bytes)],
+  const clusterPairs: [string, string | number][] = [
+    ["cluster", formatted.cluster_id],
+    ["ring", `${formatted.fingerprint}, ${formatted.sites} of ${formatted.members} members ready`],
+    ["object store", formatted.object_storage],
+    ["database", formatted.database],
+    ["cache", formatBytes(formatted.cache_bytes)],
   ];
-  const storages = shown.storages.map(({ name, http }): [string, string] => [`storage ${name}`, http]);
-  const disks = shown.disks.map((disk): [string, string] => [
+  const storages = formatted.storages.map(({ name, http }): [string, string] => [`storage ${name}`, http]);
+  const disks = formatted.disks.map((disk): [string, string] => [
     `disk ${disk.name}`,
     `${formatBytes(disk.room_bytes)} free of ${formatBytes(disk.size_bytes)}`,
   ]);
   context.io.stdout(
     formatPairs([
-      ["node", shown.node],
-      ["state", shown.state],
-      ["version", `${shown.version}, git ${shown.git_version}`],
-      ["up", formatSeconds(shown.uptime_seconds)],
-      ...(shown.standalone ? storages : ofCluster),
+      ["node", formatted.node],
+      ["state", formatted.state],
+      ["version", `${formatted.version}, git ${formatted.git_version}`],
+      ["up", formatSeconds(formatted.uptime_seconds)],
+      ...(formatted.standalone ? storages : clusterPairs),
       ...disks,
     ]),
   );
-  if (shown.checks.length > 0) context.io.stdout("\n");
-  for (const { name, ok, message } of shown.checks) {
+  if (formatted.checks.length > 0) context.io.stdout("\n");
+  for (const { name, ok, message } of formatted.checks) {
     context.io.stdout(`${ok ? "ok  " : "FAIL"}  ${plain(name)}${message === "" ? "" : `: ${plain(message)}`}\n`);
   }
   return 0;

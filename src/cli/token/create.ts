@@ -1,7 +1,7 @@
 import type { CliContext } from "../context.ts";
 import { formatJson } from "../output.ts";
 import { checkLifetime } from "../repo/lifetime-option.ts";
-import { askStorage } from "../repo/storage.ts";
+import { resolveStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
@@ -16,11 +16,11 @@ export async function runTokenCreate(path: string, options: CreateTokenOptions, 
   const relativePath = checkRepositoryPath(path);
   const lifetimeMs = String(checkLifetime(options.expires));
   const { token, expiresAtMs } = await withClient(options, context, async (client, signal) => {
-    const { name: storageName } = await askStorage(options, client, signal);
+    const { name: storageName } = await resolveStorage(options, client, signal);
     const request = { repository: { storageName, relativePath }, write: options.write === true, lifetimeMs };
     return await client.cluster.createRepositoryToken(request, { signal });
   });
-  const shown = { relative_path: path, write: options.write === true, expires_at: new Date(Number(expiresAtMs)).toISOString(), token };
-  context.io.stdout(options.json ? formatJson(shown) : `${token}\n`);
+  const json = { relative_path: path, write: options.write === true, expires_at: new Date(Number(expiresAtMs)).toISOString(), token };
+  context.io.stdout(options.json ? formatJson(json) : `${token}\n`);
   return 0;
 }

@@ -2,7 +2,7 @@ import { CodedError } from "../../base/index.ts";
 import type { Config } from "../config.ts";
 import type { KeySpec } from "../key-spec.ts";
 import { type KeyName, keys } from "../keys.ts";
-import { build, checkListeners, checkTogether, deepFreeze } from "../load-config.ts";
+import { build, checkListeners, crossValidate, deepFreeze } from "../load-config.ts";
 import { type Merged, mergeSources } from "../merge.ts";
 import type { Problem } from "../problems.ts";
 import { fieldOf, isTable, rawValueOf } from "./fields.ts";
@@ -10,8 +10,8 @@ import type { ServerConfig } from "./server-config.ts";
 
 type Table = Readonly<Record<string, unknown>>;
 
-/** A program's configuration, and how to read it. */
-interface Given {
+/** A programmatic configuration, and how to interpret it. */
+interface ProgramInput {
   readonly fields: Table;
   /** The key behind each field that has one. */
   readonly keyOf: ReadonlyMap<string, KeyName>;
@@ -22,7 +22,7 @@ interface Given {
 /** The fields that every configuration had while none was optional. */
 const requiredIn01 = "http gossip joinAddrs insecure cluster objectStorage database catalog cache git routing logging drainLingerMs";
 
-/** Objects that may have fields for which there is no key, such as the load balancer's further options. */
+/** Objects that may have fields without a key, such as the load balancer's additional options. */
 const openTables = ["database.balancer.", "database.discovery.", "git.fsck."];
 
 /**
@@ -31,16 +31,17 @@ const openTables = ["database.balancer.", "database.discovery.", "git.fsck."];
  * Errors: `bad_config`, with every problem in the message and in the field `problems`.
  */
 export function completeConfig(config: ServerConfig, cwd: string): Config {
-  if (!isTable(config)) throw refusal([problem("config", "must be an object")]);
+  if (!isTable(config)) throw badConfigError([problem("config", "must be an object")]);
   const fields: Table = config;
   const isComplete = requiredIn01.split(" ").every((name) => fields[name] !== undefined);
   const given = { fields, keyOf: keysByField(fields), isComplete };
   const merged = settingsOf(given, cwd);
-  if (merged.problems.length > 0) throw refusal(merged.problems);
+  if (merged.problems.length > 0) throw badConfigError(merged.problems);
   const { ignored: _ignored, ...built } = build(merged, cwd);
-  // Programs that list every field were written for 0.1.0, which checked nothing. Only an unguarded listener is worth breaking them.
-  const problems = isComplete ? checkListeners(merged) : [...checkTogether(merged, cwd), ...fieldProblems(given, fields, built, "")];
-  if (problems.length > 0) throw refusal(problems);
+  // Programs that list every field were written for 0.1.0, which validated nothing. Only an unauthenticated listener is worth breaking
+  // them.
+  const problems = isComplete ? checkListeners(merged) : [...crossValidate(merged, cwd), ...fieldProblems(given, fields, built, "")];
+  if (problems.length > 0) throw badConfigError(problems);
   return overlay(given, fields, deepFreeze(built), "") as Config;
 }
 
@@ -50,15 +51,15 @@ function keysByField(fields: Table): Map<string, KeyName> {
   const found = new Map<string, KeyName>();
   for (const key of Object.keys(keys) as KeyName[]) {
     const field = fieldOf(key);
-    // No key can say these two, so they pass as they are.
+    // No key can express these two, so they pass through unchanged.
     const passes = (hasOwnSource && field?.startsWith("database.discovery.")) || (hasOwnToken && key === "http.webhook_secret");
     if (field !== undefined && !passes) found.set(field, key);
   }
   return found;
 }
 
-/** The defaults, and over them the given fields, each checked by the schema of its key. */
-function settingsOf({ fields, keyOf, isComplete }: Given, cwd: string): Merged {
+/** The defaults, overridden by the given fields, each validated by the schema of its key. */
+function settingsOf({ fields, keyOf, isComplete }: ProgramInput, cwd: string): Merged {
   const settings = new Map(mergeSources({ flags: {}, env: {}, cwd, readFile: () => "" }).settings);
   const problems: Problem[] = [];
   for (const [field, key] of keyOf) {
@@ -88,7 +89,7 @@ function workedIn01(kind: KeySpec["kind"], value: unknown): boolean {
 }
 
 /** Finds unknown fields, and wrong types in those that no key checks. */
-function fieldProblems(given: Given, table: Table, built: unknown, prefix: string): Problem[] {
+function fieldProblems(given: ProgramInput, table: Table, built: unknown, prefix: string): Problem[] {
   return Object.entries(table).flatMap(([name, value]) => {
     const field = `${prefix}${name}`;
     if (value === undefined || given.keyOf.has(field)) return [];
@@ -102,7 +103,7 @@ function fieldProblems(given: Given, table: Table, built: unknown, prefix: strin
   });
 }
 
-function hasKeysBelow({ keyOf }: Given, field: string): boolean {
+function hasKeysBelow({ keyOf }: ProgramInput, field: string): boolean {
   return [...keyOf.keys()].some((other) => other.startsWith(`${field}.`));
 }
 
@@ -111,10 +112,10 @@ function typeName(value: unknown): string {
 }
 
 /**
- * Lays a given value over the built one. Of a partial configuration only fields without a key count: the others are in `built` already,
+ * Overlays a given value on the built one. In a partial configuration only fields without a key apply: the others are already in `built`,
  * converted as the command converts them.
  */
-function overlay(given: Given, value: unknown, built: unknown, field: string): unknown {
+function overlay(given: ProgramInput, value: unknown, built: unknown, field: string): unknown {
   const key = given.keyOf.get(field);
   if (value === undefined) return built;
   if (key === "cluster.join_addrs") return given.isComplete && (value as unknown[]).every(isTable) ? value : built;
@@ -140,7 +141,7 @@ function problem(name: string, message: string): Problem {
 }
 
 /** Names each problem by its field, since the program has never seen the keys of the file. */
-function refusal(found: readonly Problem[]): CodedError {
+function badConfigError(found: readonly Problem[]): CodedError {
   const problems = found.map((one) => ({ ...one, name: (Object.hasOwn(keys, one.name) && fieldOf(one.name as KeyName)) || one.name }));
   const listed = problems.map(({ name, message }) => `${name}: ${message}`).join("; ");
   return new CodedError("bad_config", `the configuration is wrong: ${listed}`, { problems });

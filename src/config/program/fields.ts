@@ -54,7 +54,7 @@ const irregular: Partial<Record<KeyName, string | null>> = {
   "logging.format": null,
 };
 
-/** Tables whose keys are in an object of another name. The first match counts. */
+/** Tables whose keys map to an object of another name. The first match wins. */
 const prefixes: readonly (readonly [key: string, field: string])[] = [
   ["cgroups.", "git.cgroups."],
   ["database.discovery.rds_", "database.discovery."],
@@ -79,7 +79,10 @@ export function fieldOf(key: KeyName): string | undefined {
   return keys[key].kind === "duration" ? `${name}Ms` : name;
 }
 
-/** A field's value as it would stand in the file. Undefined if it means "not set". A value of a wrong type is left for the key's schema. */
+/**
+ * A field's value as it would be written in the file. Undefined if it means "not set". A value of a wrong type is left for the key's
+ * schema.
+ */
 export function rawValueOf(key: KeyName, value: unknown): unknown {
   const spec = keys[key] as KeySpec;
   if (spec.default === undefined && (value === Number.POSITIVE_INFINITY || (value === "" && emptyIfUnset.includes(key)))) return undefined;

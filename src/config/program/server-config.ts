@@ -31,7 +31,7 @@ export type ServerConfig = Optional<Omit<Config, Listener | "joinAddrs" | "httpA
     | undefined;
   readonly httpAccess?:
     | (Optional<Omit<Config["httpAccess"], "auth">> & {
-        /** By default `auth.token` guards HTTP if it is set. */
+        /** By default `auth.token`, if set, also protects HTTP. */
         readonly auth?: Optional<HttpAuth> | { readonly method: "none" } | undefined;
       })
     | undefined;

@@ -1,27 +1,27 @@
 import { createGzip } from "node:zlib";
-import { type ByteString, CodedError, linkSignals, sharedAbortController, through } from "../../base/index.ts";
+import { type ByteString, CodedError, linkSignals, pipeThrough, sharedAbortController } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { ByteStream } from "../byte-stream.ts";
-import { type ArchivedFile, archivedFiles, type OpenLargeFile } from "./archived-files.ts";
+import { type ArchivedFile, archivedFiles, type OpenLfsObject } from "./archived-files.ts";
 import { TarReader } from "./tar-reader.ts";
-import { type TarredFile, withSize, writeTar } from "./write-tar.ts";
+import { type TarEntry, withSize, writeTar } from "./write-tar.ts";
 import { writeZip } from "./write-zip.ts";
 
 export interface ArchiveOptions {
   readonly format: "tar" | "tar.gz" | "tar.bz2" | "zip";
-  /** Stands before each path, for example `project-1.0/`. */
+  /** Prepended to each path, for example `project-1.0/`. */
   readonly prefix: ByteString;
   /** The file or directory to archive. Default: everything. */
   readonly path?: ByteString | undefined;
-  /** Files and directories that are left out. */
+  /** Files and directories to exclude. */
   readonly exclude?: readonly ByteString[];
-  /** Default: the archive has the pointers to large files. */
-  readonly openLargeFile?: OpenLargeFile | undefined;
+  /** Default: LFS pointers are archived as they are. */
+  readonly openLargeFile?: OpenLfsObject | undefined;
 }
 
 /**
- * Makes an archive of a commit or tree, as `git archive` does. `.gitattributes` files may leave files out or fill in facts about the commit.
- * Errors: `git_failed`, `failed_precondition` if the node has no program for the format.
+ * Archives a commit or tree, as `git archive` does, honouring `export-ignore` and `export-subst` in `.gitattributes`. Errors: `git_failed`,
+ * `failed_precondition` if the node has no program for the format.
  */
 export async function* archive(
   version: Pick<RepositoryVersion, "output">,
@@ -40,14 +40,14 @@ export async function* archive(
     return;
   }
   const stream = new ByteStream(plain);
-  // After a failure, a large file may be open that nobody will read.
+  // After an error, an LFS object may be open that will never be read.
   const ended = sharedAbortController();
   using reading = linkSignals(signal, ended.signal);
   try {
     const tar = new TarReader(stream);
     const files = archivedFiles(tar, openLargeFile, reading.signal);
-    yield* format === "zip" ? writeZip(files, () => tar.comment) : compressed(version, writeTar(tarred(files)), format, signal);
-    // Git's own end tells whether that was all.
+    yield* format === "zip" ? writeZip(files, () => tar.comment) : compressed(version, writeTar(toTarEntries(files)), format, signal);
+    // Drain the output, so that git's exit status is checked.
     while (await stream.next());
   } finally {
     ended.abort(new CodedError("cancelled", "the archive has ended"));
@@ -55,8 +55,8 @@ export async function* archive(
   }
 }
 
-/** Without large files, these are the headers that git wrote. */
-async function* tarred(files: AsyncIterable<ArchivedFile>): AsyncGenerator<TarredFile> {
+/** Files other than LFS objects keep the headers that git wrote. */
+async function* toTarEntries(files: AsyncIterable<ArchivedFile>): AsyncGenerator<TarEntry> {
   for await (const { header, sizeBytes, content } of files) {
     yield { blocks: sizeBytes === header.sizeBytes ? header.blocks : withSize(header.blocks, sizeBytes), sizeBytes, content };
   }
@@ -71,7 +71,7 @@ function fromGit(
 ): AsyncIterable<Uint8Array> {
   const paths = [...(path === undefined ? [] : [`:(literal)${path}`]), ...exclude.map((one) => `:(exclude,literal)${one}`)];
   const flags = [`--format=${format}`, `--prefix=${prefix}`];
-  // A file may ask for the names of the commit's branches and tags.
+  // `export-subst` may need the names of the commit's branches and tags.
   const command = { command: "archive", flags, revisions: [oid], ...(paths.length > 0 ? { paths } : {}), withRefs: true } as const;
   return version.output(command, signal);
 }
@@ -82,7 +82,7 @@ async function* compressed(
   format: ArchiveOptions["format"],
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  if (format === "tar.gz") yield* through(tar, createGzip());
+  if (format === "tar.gz") yield* pipeThrough(tar, createGzip());
   else if (format !== "tar.bz2") yield* tar;
   else {
     try {

@@ -3,8 +3,8 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 import { readRequestLines } from "../read-lines.ts";
 
 /**
- * Makes a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns for which there is no ref do
- * not count. Errors: `failed_precondition` with `isEmpty` if the bundle would be empty, `git_failed`.
+ * Creates a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns that match no ref
+ * are ignored. Errors: `failed_precondition` with `isEmpty` if the bundle would be empty, `git_failed`.
  */
 export async function* bundle(
   version: Pick<RepositoryVersion, "output" | "refs">,
@@ -14,7 +14,7 @@ export async function* bundle(
   const flags = ["create", "-", ...(patterns ? ["--ignore-missing", "--stdin"] : ["--single-worktree", "--all"])];
   try {
     yield* version.output(
-      { command: "bundle", flags, withRefs: true, ...(patterns ? { input: withoutAll(version, patterns) } : {}) },
+      { command: "bundle", flags, withRefs: true, ...(patterns ? { input: expandAll(version, patterns) } : {}) },
       signal,
     );
   } catch (error) {
@@ -23,8 +23,8 @@ export async function* bundle(
   }
 }
 
-/** Replaces `--all`, which gitaly-backup sends for an increment, by the names of the refs. Git takes it on its standard input only from 2.42 on. */
-async function* withoutAll({ refs }: Pick<RepositoryVersion, "refs">, patterns: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+/** Expands `--all`, which gitaly-backup sends for incremental backups, to the ref names. Git accepts it on stdin only since 2.42. */
+async function* expandAll({ refs }: Pick<RepositoryVersion, "refs">, patterns: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const all = () => `${Array.from(refs.withPrefix("refs/"), ({ name }) => `${name}\n`).join("")}HEAD`;
   for await (const lines of readRequestLines(patterns)) {
     for (const line of lines) yield Buffer.from(`${line === "--all" ? all() : line}\n`, "latin1");

@@ -1,28 +1,30 @@
 import { CodedError, displayText, toByteString } from "../../base/index.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "../../repository/index.ts";
 import { ByteStream } from "../byte-stream.ts";
-import { whole } from "../whole.ts";
+import { readAll } from "../whole.ts";
 import { paxHeader } from "./tar-header.ts";
 import { TarReader } from "./tar-reader.ts";
-import { type TarredFile, writeTar } from "./write-tar.ts";
+import { type TarEntry, writeTar } from "./write-tar.ts";
 
 const root = "custom_hooks/";
-/** Leaves room for the headers. */
+/** Includes the tar headers. */
 const maxArchiveBytes = maxHookBytes + 2048 * maxHookFiles;
 
 /** A tar archive with the directory `custom_hooks`. */
 export function hookArchive(files: readonly HookFile[], modifiedSeconds: number): AsyncIterable<Uint8Array> {
-  const tarred = ({ path, type, mode, content }: HookFile): TarredFile => {
+  const toTarEntry = ({ path, type, mode, content }: HookFile): TarEntry => {
     const body = type === "file" ? content : Buffer.alloc(0);
     const name = toByteString(root + path + (type === "directory" && path !== "" ? "/" : ""));
     const linkTarget = type === "link" ? content.toString("latin1") : undefined;
     return {
       blocks: paxHeader({ path: name, sizeBytes: body.length, modifiedSeconds, mode, linkTarget }),
       sizeBytes: body.length,
-      content: each([body]),
+      content: toAsyncIterable([body]),
     };
   };
-  return writeTar(each([{ path: "", type: "directory", mode: 0o755, content: Buffer.alloc(0) } as const, ...files].map(tarred)));
+  return writeTar(
+    toAsyncIterable([{ path: "", type: "directory", mode: 0o755, content: Buffer.alloc(0) } as const, ...files].map(toTarEntry)),
+  );
 }
 
 /**
@@ -30,17 +32,17 @@ export function hookArchive(files: readonly HookFile[], modifiedSeconds: number)
  * `limit_exceeded`, those of the stream.
  */
 export async function readHookArchive(archive: AsyncIterable<Uint8Array>): Promise<readonly HookFile[]> {
-  const bytes = await whole(bounded(archive));
+  const bytes = await readAll(bounded(archive));
   if (bytes.length === 0) return [];
   const files: HookFile[] = [];
   try {
-    const reader = new TarReader(new ByteStream(each([bytes])));
+    const reader = new TarReader(new ByteStream(toAsyncIterable([bytes])));
     for (let header = await reader.next(); header; header = await reader.next()) {
       const { type, mode, linkTarget, blocks } = header;
       if (blocks.toString("latin1", blocks.length - 255, blocks.length - 250) !== "ustar") throw new Error("no tar header");
-      const content = await whole(reader.content());
+      const content = await readAll(reader.content());
       const name = header.path.replace(/^\.\//, "").replace(/\/$/, "");
-      // GNU tar's long names are entries of another type, so they are refused and never cut short.
+      // GNU tar stores long names as entries of another type, so they are rejected and never truncated.
       const isHook = name.startsWith(root);
       if (type === "other" && (isHook || name.endsWith("@LongLink"))) throw new Error("unsupported entry");
       if (!isHook || type === "other") continue;
@@ -74,6 +76,6 @@ function tooLarge(): CodedError {
   });
 }
 
-async function* each<T>(items: readonly T[]): AsyncGenerator<T> {
+async function* toAsyncIterable<T>(items: readonly T[]): AsyncGenerator<T> {
   yield* items;
 }

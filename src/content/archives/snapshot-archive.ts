@@ -2,11 +2,11 @@ import type { ByteString } from "../../base/index.ts";
 import { objectFiles } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { tarHeader } from "./tar-header.ts";
-import { type TarredFile, writeTar } from "./write-tar.ts";
+import { type TarEntry, writeTar } from "./write-tar.ts";
 
 /**
- * A tar archive of a repository, from which git can clone once it is unpacked: refs and objects, but no configuration beyond the object format.
- * Objects that no ref reaches may be among them.
+ * A tar archive of a repository that git can clone from once it is unpacked: refs and objects, but no configuration beyond the object
+ * format. It may include unreachable objects.
  */
 export async function* snapshotArchive(
   version: RepositoryVersion,
@@ -14,17 +14,17 @@ export async function* snapshotArchive(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const { objectDir, shallowOids } = await version.read((view) => view.snapshot(signal), signal);
-  const tarred = (path: ByteString, sizeBytes: number, content: AsyncIterable<Uint8Array>): TarredFile => ({
+  const toTarEntry = (path: ByteString, sizeBytes: number, content: AsyncIterable<Uint8Array>): TarEntry => ({
     blocks: tarHeader(path, sizeBytes, modifiedSeconds),
     sizeBytes,
     content,
   });
-  const files = async function* (): AsyncGenerator<TarredFile> {
+  const files = async function* (): AsyncGenerator<TarEntry> {
     for (const [path, text] of textFiles(version, shallowOids)) {
       const content = Buffer.from(text, "latin1");
-      yield tarred(path, content.length, chunksOf(content));
+      yield toTarEntry(path, content.length, chunksOf(content));
     }
-    for await (const { path, sizeBytes, content } of objectFiles(objectDir)) yield tarred(`objects/${path}`, sizeBytes, content);
+    for await (const { path, sizeBytes, content } of objectFiles(objectDir)) yield toTarEntry(`objects/${path}`, sizeBytes, content);
   };
   for await (const chunk of writeTar(files())) {
     signal.throwIfAborted();

@@ -2,7 +2,7 @@ import type { ByteString } from "../../base/index.ts";
 import { padded } from "./tar-reader.ts";
 
 const nameBytes = 100;
-const largestOctal = 0o77777777777;
+const maxOctalSize = 0o77777777777;
 
 /** The header of a file, or of a directory if `path` ends with a slash. The path has at most 100 bytes. */
 export function tarHeader(path: ByteString, sizeBytes: number, modifiedSeconds: number): Buffer {
@@ -18,11 +18,11 @@ export function tarHeader(path: ByteString, sizeBytes: number, modifiedSeconds: 
   return header;
 }
 
-/** Changes the size in a header. */
+/** Sets the size in a header and updates its checksum. */
 export function setSize(header: Buffer, sizeBytes: number): void {
-  if (sizeBytes <= largestOctal) header.write(`${sizeBytes.toString(8).padStart(11, "0")}\0`, 124, "latin1");
+  if (sizeBytes <= maxOctalSize) header.write(`${sizeBytes.toString(8).padStart(11, "0")}\0`, 124, "latin1");
   else {
-    // Larger numbers are binary, and the first bit says so.
+    // Larger sizes use base-256 encoding, marked by the high bit.
     header.fill(0, 124, 136);
     header[124] = 0x80;
     header.writeBigUInt64BE(BigInt(sizeBytes), 128);

@@ -2,19 +2,19 @@ import { type ByteString, CodedError } from "../../base/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 
 const blockBytes = 512;
-/** Longer extensions of a header are refused. They hold paths. */
+/** Longer pax extended headers are rejected. They hold paths. */
 const maxExtensionBytes = 1024 * 1024;
 
-/** What a tar archive says about one of its files. */
+/** The header of a tar entry. */
 export interface TarHeader {
   readonly type: "file" | "directory" | "link" | "other";
-  /** That of a directory ends with a slash. */
+  /** A directory's path ends with a slash. */
   readonly path: ByteString;
   readonly linkTarget: ByteString;
   readonly mode: number;
   readonly modifiedSeconds: number;
   readonly sizeBytes: number;
-  /** The header as it came, with its extensions before it. */
+  /** The raw header blocks, preceded by any extended headers. */
   readonly blocks: Buffer;
 }
 
@@ -25,13 +25,13 @@ export class TarReader {
   /** The id of the archived commit; empty if a tree was archived. Known once `next` has returned the first file. */
   comment: ByteString = "";
   readonly #stream: ByteStream;
-  #left = 0;
+  #remainingBytes = 0;
 
   constructor(stream: ByteStream) {
     this.#stream = stream;
   }
 
-  /** Reads the header of the next file. The content of the last one must have been read. Undefined at the end of the archive. */
+  /** Reads the next file's header. The previous file's content must have been consumed. Undefined at the end of the archive. */
   async next(): Promise<TarHeader | undefined> {
     const blocks: Buffer[] = [];
     let extensions: ReadonlyMap<string, ByteString> = new Map();
@@ -52,47 +52,47 @@ export class TarReader {
       }
       const directory = text(block, 345, 155);
       const extendedSize = extensions.get("size");
-      this.#left = extendedSize === undefined ? sizeBytes : Number(extendedSize);
+      this.#remainingBytes = extendedSize === undefined ? sizeBytes : Number(extendedSize);
       return {
         type: types[type] ?? "other",
         path: extensions.get("path") ?? (directory === "" ? "" : `${directory}/`) + text(block, 0, 100),
         linkTarget: extensions.get("linkpath") ?? text(block, 157, 100),
         mode: number(block, 100, 8),
         modifiedSeconds: number(block, 136, 12),
-        sizeBytes: this.#left,
+        sizeBytes: this.#remainingBytes,
         blocks: Buffer.concat(blocks),
       };
     }
   }
 
-  /** Yields the content of the file whose header came last. */
+  /** Yields the content of the current file. */
   async *content(): AsyncGenerator<Buffer> {
-    const padding = padded(this.#left) - this.#left;
-    while (this.#left > 0) {
-      if (!(await this.#stream.has(1))) throw cutOff();
+    const padding = padded(this.#remainingBytes) - this.#remainingBytes;
+    while (this.#remainingBytes > 0) {
+      if (!(await this.#stream.has(1))) throw truncatedError();
       const { chunk, at } = this.#stream;
-      const part = chunk.subarray(at, at + this.#left);
+      const part = chunk.subarray(at, at + this.#remainingBytes);
       this.#stream.at += part.length;
-      this.#left -= part.length;
+      this.#remainingBytes -= part.length;
       yield part;
     }
     await this.#take(padding);
   }
 
   async #take(count: number): Promise<Buffer> {
-    if (!(await this.#stream.has(count))) throw cutOff();
+    if (!(await this.#stream.has(count))) throw truncatedError();
     const { chunk, at } = this.#stream;
     this.#stream.at += count;
     return chunk.subarray(at, at + count);
   }
 }
 
-/** The size of `sizeBytes` in whole blocks. */
+/** Rounds `sizeBytes` up to whole blocks. */
 export function padded(sizeBytes: number): number {
   return Math.ceil(sizeBytes / blockBytes) * blockBytes;
 }
 
-function cutOff(): CodedError {
+function truncatedError(): CodedError {
   return new CodedError("git_failed", "git wrote an archive without an end");
 }
 
@@ -102,11 +102,11 @@ function text(block: Buffer, from: number, length: number): ByteString {
 }
 
 function number(block: Buffer, from: number, length: number): number {
-  return notNegative(Number.parseInt(text(block, from, length), 8) || 0);
+  return checkNonNegative(Number.parseInt(text(block, from, length), 8) || 0);
 }
 
-/** A negative size would lead back to an earlier header, again and again. */
-function notNegative(value: number): number {
+/** A negative size would seek back to an earlier header and loop forever. */
+function checkNonNegative(value: number): number {
   if (!Number.isSafeInteger(value) || value < 0) throw new CodedError("internal", "a tar header has an invalid number");
   return value;
 }
@@ -115,11 +115,11 @@ function notNegative(value: number): number {
 function readExtensions(content: Buffer): ReadonlyMap<string, ByteString> {
   const records = new Map<string, ByteString>();
   for (let at = 0; at < content.length; ) {
-    const length = notNegative(Number.parseInt(content.toString("latin1", at, at + 10), 10));
+    const length = checkNonNegative(Number.parseInt(content.toString("latin1", at, at + 10), 10));
     const record = content.toString("latin1", at, at + length);
     const match = /^\d+ ([^=]+)=(.*)\n$/s.exec(record);
     if (!match) throw new CodedError("internal", "git wrote a tar header in an unknown form");
-    if (match[1] === "size") notNegative(Number(match[2]));
+    if (match[1] === "size") checkNonNegative(Number(match[2]));
     records.set(match[1] as string, match[2] as string);
     at += length;
   }

@@ -3,15 +3,15 @@ import { padded } from "./tar-reader.ts";
 
 const recordBytes = 10_240;
 
-/** A file with its header, and extensions of that before it. */
-export interface TarredFile {
+/** A tar entry. `blocks` is its header, preceded by any extended headers. */
+export interface TarEntry {
   readonly blocks: Buffer;
   readonly sizeBytes: number;
   readonly content: AsyncIterable<Uint8Array>;
 }
 
 /** Writes a tar archive. */
-export async function* writeTar(files: AsyncIterable<TarredFile>): AsyncGenerator<Uint8Array> {
+export async function* writeTar(files: AsyncIterable<TarEntry>): AsyncGenerator<Uint8Array> {
   let total = 0;
   for await (const { blocks, sizeBytes, content } of files) {
     yield blocks;
@@ -19,7 +19,7 @@ export async function* writeTar(files: AsyncIterable<TarredFile>): AsyncGenerato
     if (padded(sizeBytes) > sizeBytes) yield Buffer.alloc(padded(sizeBytes) - sizeBytes);
     total += blocks.length + padded(sizeBytes);
   }
-  // Two empty blocks end the archive, and the last record is a whole one.
+  // Two zero blocks end the archive, and the last record is padded to full size.
   yield Buffer.alloc(Math.ceil((total + 1024) / recordBytes) * recordBytes - total);
 }
 

@@ -1,7 +1,7 @@
 import type { ByteString } from "../../base/index.ts";
 import { compileGlob } from "../refs/glob.ts";
 
-/** What a file says about an attribute: `set`, `unset`, `unspecified`, or its value. */
+/** The state of an attribute: `set`, `unset`, `unspecified`, or its value. */
 export interface AttributeState {
   readonly name: ByteString;
   readonly state: ByteString;
@@ -16,7 +16,7 @@ interface Rule {
 /** The content of a `.gitattributes` file. */
 export interface AttributeFile {
   readonly rules: readonly Rule[];
-  /** Attributes that stand for several others. */
+  /** Macro attributes, which expand to several others. */
   readonly macros: ReadonlyMap<ByteString, readonly AttributeState[]>;
 }
 
@@ -34,7 +34,7 @@ export function parseAttributeFile(text: ByteString, isRoot: boolean): Attribute
     if (line.length > maxLineBytes || pattern === "" || pattern.startsWith("#") || pattern.startsWith("!")) continue;
     const states = parseStates(rest);
     if (!states) continue;
-    // Without a name, this is a class of characters.
+    // Without a name, `[attr]` is a character class.
     const macro = /^\[attr\](.+)$/s.exec(pattern)?.[1];
     if (macro === undefined) rules.push({ matches: compilePattern(pattern), states });
     else if (isRoot) macros.set(macro, states);
@@ -67,7 +67,7 @@ function parseStates(text: ByteString): readonly AttributeState[] | undefined {
   return states;
 }
 
-/** A pattern without a slash matches the last part of a path, any other one the whole path. One that ends with a slash means directories. */
+/** A pattern without a slash matches the basename, any other one the whole path. One with a trailing slash matches only directories. */
 function compilePattern(pattern: ByteString): (path: ByteString) => boolean {
   if (pattern.endsWith("/")) return () => false;
   if (pattern.includes("/")) return compileGlob(pattern.replace(/^\//, ""));

@@ -26,7 +26,7 @@ export class Attributes {
         if (state === "set") apply(root.macros.get(name) ?? (name === "binary" ? binary : []));
       }
     };
-    // The last line of the closest file counts first.
+    // The last line of the closest file takes precedence.
     for (let end = path.lastIndexOf("/"); ; end = path.lastIndexOf("/", end - 1)) {
       const directory = path.slice(0, Math.max(0, end));
       const { rules } = directory === "" ? root : await this.#file(directory, signal);
@@ -39,8 +39,8 @@ export class Attributes {
   }
 
   async #file(directory: ByteString, signal: AbortSignal): Promise<AttributeFile> {
-    const known = this.#files.get(directory);
-    if (known) return await known;
+    const cached = this.#files.get(directory);
+    if (cached) return await cached;
     const path = directory === "" ? ".gitattributes" : `${directory}/.gitattributes`;
     const reading = this.#version.readObject(this.#treeOid, { as: "tree", path }, signal).then((blob) => {
       const text = blob?.type === "blob" ? Buffer.from(blob.content).toString("latin1") : "";

@@ -1,14 +1,14 @@
-/** What the pointer of git-lfs says about the large file that it stands for. */
+/** A parsed Git LFS pointer. */
 export interface LfsPointer {
-  /** The SHA-256 of the large file. */
+  /** The SHA-256 of the LFS object. */
   readonly fileOid: string;
   readonly fileBytes: string;
 }
 
-/** Larger blobs are no pointers. */
+/** Larger blobs are not pointers. */
 export const maxLfsPointerBytes = 200;
 
-/** Reads the pointer of git-lfs. Undefined if `content` is none. */
+/** Parses an LFS pointer. Undefined if `content` is not one. */
 export function parseLfsPointer(content: Uint8Array): LfsPointer | undefined {
   if (content.length > maxLfsPointerBytes) return undefined;
   const text = Buffer.from(content).toString("latin1");

@@ -3,18 +3,18 @@ import type { ObjectInfo } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { readBlob } from "./read-blob.ts";
 
-/** An object of any size, with the content that was asked for if it is a blob. */
+/** An object of any size, with the requested content if it is a blob. */
 export interface OpenObject extends ObjectInfo {
   /** To be read once. */
   readonly chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
 
-/** The content of smaller blobs is read before anybody asks for it, so that many can be on their way. */
-const maxEarlyBytes = 128 * 1024;
+/** Blobs up to this size are read eagerly, so that many reads can be in flight. */
+const maxPrefetchBytes = 128 * 1024;
 
 /**
- * Finds an object and gets ready to read the first `limitBytes` of it if it is a blob; all of it if that is negative. Undefined if nothing has that
- * name. Errors: those of `RepositoryVersion.readObject`.
+ * Looks up an object and, for a blob, prepares to read its first `limitBytes`; all of it if that is negative. Undefined if the revision
+ * does not resolve. Errors: those of `RepositoryVersion.readObject`.
  */
 export async function openObject(
   version: Pick<RepositoryVersion, "readObject" | "describeObject" | "output">,
@@ -26,7 +26,7 @@ export async function openObject(
   if (!info) return undefined;
   const wantedBytes = limitBytes < 0 ? info.sizeBytes : Math.min(limitBytes, info.sizeBytes);
   if (info.type !== "blob" || wantedBytes === 0) return { ...info, chunks: [] };
-  if (info.sizeBytes > maxEarlyBytes) return { ...info, chunks: readBlob(version, info, wantedBytes, signal) };
+  if (info.sizeBytes > maxPrefetchBytes) return { ...info, chunks: readBlob(version, info, wantedBytes, signal) };
   const blob = await version.readObject(info.oid, {}, signal);
   return blob && { ...info, chunks: [blob.content.subarray(0, wantedBytes)] };
 }

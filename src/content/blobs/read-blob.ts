@@ -1,7 +1,7 @@
 import type { RepositoryVersion } from "../../repository/index.ts";
 
-/** Larger blobs come from a git process of their own, piece by piece. */
-export const maxWholeBytes = 1024 * 1024;
+/** Larger blobs are streamed from a dedicated git process. */
+export const maxBufferedBlobBytes = 1024 * 1024;
 
 /**
  * Yields the first `limitBytes` of the blob `oid`, which has `sizeBytes`. Errors: those of `RepositoryVersion.readObject`, `git_failed` if there is
@@ -14,15 +14,15 @@ export async function* readBlob(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   if (limitBytes <= 0 || sizeBytes === 0) return;
-  if (sizeBytes <= maxWholeBytes) {
+  if (sizeBytes <= maxBufferedBlobBytes) {
     const blob = await version.readObject(oid, {}, signal);
     if (blob) yield blob.content.subarray(0, limitBytes);
     return;
   }
-  let left = limitBytes;
+  let remainingBytes = limitBytes;
   for await (const chunk of version.output({ command: "cat-file", flags: ["blob"], revisions: [oid] }, signal)) {
-    yield chunk.subarray(0, left);
-    left -= chunk.length;
-    if (left <= 0) return;
+    yield chunk.subarray(0, remainingBytes);
+    remainingBytes -= chunk.length;
+    if (remainingBytes <= 0) return;
   }
 }

@@ -11,7 +11,7 @@ export async function* selectLines(
   limitBytes: number,
 ): AsyncGenerator<Uint8Array> {
   let line = 1;
-  let leftBytes = limitBytes < 0 ? Number.POSITIVE_INFINITY : limitBytes;
+  let remainingBytes = limitBytes < 0 ? Number.POSITIVE_INFINITY : limitBytes;
   /** The offset in `chunk` at which line `wanted` begins, or the chunk's end. */
   const seek = (chunk: Uint8Array, from: number, wanted: number): number => {
     let at = from;
@@ -22,12 +22,12 @@ export async function* selectLines(
     }
     return at;
   };
-  if (leftBytes === 0) return;
+  if (remainingBytes === 0) return;
   for await (const chunk of chunks) {
     const from = seek(chunk, 0, start);
-    const selected = chunk.subarray(from, Math.min(seek(chunk, from, end + 1), from + leftBytes));
-    leftBytes -= selected.length;
+    const selected = chunk.subarray(from, Math.min(seek(chunk, from, end + 1), from + remainingBytes));
+    remainingBytes -= selected.length;
     if (selected.length > 0) yield selected;
-    if (line > end || leftBytes === 0) return;
+    if (line > end || remainingBytes === 0) return;
   }
 }

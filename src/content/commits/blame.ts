@@ -4,20 +4,20 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 import { readBlob } from "../blobs/read-blob.ts";
 import { readMailmap } from "./mailmap.ts";
 
-export interface Blame {
+export interface BlameOptions {
   readonly commitOid: string;
   /** A path without `.` and `..`. */
   readonly path: ByteString;
   /** The first and the last line. Default: all lines. */
   readonly range?: readonly [number, number] | undefined;
-  /** Commits that only moved or formatted lines. Earlier ones get the lines that they changed. */
+  /** Commits to ignore, such as those that only moved or formatted lines. Their lines are attributed to earlier commits. */
   readonly ignored?: readonly string[];
 }
 
 /** Yields for each line the commit that wrote it, as `git blame --porcelain` prints them. Errors: those of `RepositoryVersion.output`. */
 export async function* blame(
   version: RepositoryVersion,
-  { commitOid, path, range, ignored = [] }: Blame,
+  { commitOid, path, range, ignored = [] }: BlameOptions,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const flags = ["--porcelain", ...(range ? [`-L${range.join(",")}`] : []), ...ignored.map((oid) => `--ignore-rev=${oid}`)];
@@ -26,7 +26,7 @@ export async function* blame(
   yield* version.output({ command: "blame", flags, revisions: [commitOid], paths: [path], withRefs }, signal);
 }
 
-/** Counts the lines of a blob, the last one also if it has no end. */
+/** Counts the lines of a blob, including a last line without a newline. */
 export async function countLines(version: RepositoryVersion, blob: ObjectInfo, signal: AbortSignal): Promise<number> {
   let lines = 0;
   let last = 0x0a;

@@ -1,4 +1,4 @@
-import { type ByteString, withoutEnd } from "../../base/index.ts";
+import { type ByteString, trimTrailing } from "../../base/index.ts";
 import type { GitObject } from "../../git/index.ts";
 import type { Mailmap } from "./mailmap.ts";
 import { objectHeaders } from "./object-headers.ts";
@@ -30,7 +30,7 @@ export function toCommit({ oid, content }: Pick<GitObject, "oid" | "content">, m
     parents: all("parent"),
     author: mappedPerson(first("author") ?? first("tagger"), mailmap),
     committer: mappedPerson(first("committer") ?? first("tagger"), mailmap),
-    subject: withoutEnd(lineEnd === -1 ? message : message.slice(0, lineEnd), "\r"),
+    subject: trimTrailing(lineEnd === -1 ? message : message.slice(0, lineEnd), "\r"),
     message,
     encoding: first("encoding"),
     signature: first("gpgsig") ?? first("gpgsig-sha256"),

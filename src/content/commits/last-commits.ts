@@ -16,21 +16,21 @@ export interface EntriesAt {
   readonly names: readonly ByteString[];
 }
 
-/** Git compares each changed path with each of these, so a long list costs more than the whole directory. */
+/** Git matches each changed path against each pathspec, so a long list costs more than the whole directory. */
 const maxPathspecs = 16;
-/** For so few entries, a walk each costs less than one that has to look at every merge. */
+/** Up to this many entries, one walk per entry costs less than one that has to examine every merge. */
 const maxSingleWalks = 4;
-/** The near part of the history ends after so many commits that change other entries only. */
-const maxWaste = 256;
+/** The near walk ends after this many commits that change only other entries. */
+const maxMisses = 256;
 
 /**
- * Finds for each entry the last commit that changed it: the one that `git log -1 COMMIT -- PATH` prints. One walk finds all that changed not
- * long ago, and ends with the last of them. Another one looks for the others further back, where it passes over commits without seeing them.
+ * Finds the last commit that changed each entry: the one that `git log -1 COMMIT -- PATH` prints. A near walk finds the recently changed
+ * entries and stops after the last of them. A far walk looks for the others further back, letting git skip unrelated commits.
  */
 export async function lastCommits(version: Version, entries: EntriesAt, signal: AbortSignal): Promise<ReadonlyMap<ByteString, string>> {
   const search = new Search(version, entries.directory, signal);
-  const left = await search.walk("near", entries.commitOid, new Set(entries.names));
-  for (const [from, names] of left) {
+  const remaining = await search.walk("near", entries.commitOid, new Set(entries.names));
+  for (const [from, names] of remaining) {
     if (names.size > maxSingleWalks) await search.walk("far", from, names);
     else for (const name of names) await search.findOne(from, name);
   }
@@ -39,7 +39,7 @@ export async function lastCommits(version: Version, entries: EntriesAt, signal: 
 
 interface Change {
   readonly oid: string;
-  /** In the far part, the nearest commits that change any of the entries. */
+  /** In the far walk, the nearest commits that change any of the entries. */
   readonly parents: readonly string[];
   /** The entries that differ from those of every parent. */
   readonly names: Set<ByteString>;
@@ -64,33 +64,33 @@ class Search {
     for await (const [oid] of walkCommits(this.#version, new Set([from]), filter, this.#signal)) if (oid) this.found.set(name, oid);
   }
 
-  /** Follows the entries from one commit. Returns the commits where the search for those that were not found has to go on. */
+  /** Follows the entries from one commit. Returns the commits from which the search for the remaining entries must resume. */
   async walk(part: "near" | "far", from: string, names: ReadonlySet<ByteString>): Promise<ReadonlyMap<string, Set<ByteString>>> {
     /** The entries that reach each commit unchanged. */
     const waiting = new Map<string, Set<ByteString>>();
     if (names.size === 0) return waiting;
     let isFirst = true;
-    let left = names.size;
-    let waste = 0;
+    let remaining = names.size;
+    let misses = 0;
     for await (const change of this.#changes(part, from, names)) {
       const here = isFirst ? names : waiting.get(change.oid);
       isFirst = false;
       waiting.delete(change.oid);
-      waste++;
+      misses++;
       for (const name of here ?? []) {
         const parent = change.names.has(name) ? undefined : await this.#unchangedIn(change, name);
         if (parent === undefined) {
           this.found.set(name, change.oid);
-          left--;
-          waste = 0;
+          remaining--;
+          misses = 0;
         } else waiting.set(parent, (waiting.get(parent) ?? new Set()).add(name));
       }
-      if (left === 0 || (part === "near" && waste >= maxWaste)) break;
+      if (remaining === 0 || (part === "near" && misses >= maxMisses)) break;
     }
     return waiting;
   }
 
-  /** The first parent in which the entry is the same: there `git log` goes on. */
+  /** The first parent in which the entry is unchanged, which is the one that `git log` follows. */
   async #unchangedIn({ oid, parents }: Change, name: ByteString): Promise<string | undefined> {
     if (parents.length < 2) return parents[0];
     const entry = (await this.#tree(oid)).get(name);
@@ -99,8 +99,8 @@ class Search {
   }
 
   async #tree(commitOid: string): Promise<ReadonlyMap<ByteString, string>> {
-    const known = this.#trees.get(commitOid);
-    if (known) return known;
+    const cached = this.#trees.get(commitOid);
+    if (cached) return cached;
     const tree = await this.#version.readObject(commitOid, { as: "tree", path: this.#directory }, this.#signal);
     const entries = tree?.type === "tree" ? parseTree(tree.content, tree.oid.length) : [];
     const byName = new Map(Array.from(entries, ({ name, mode, oid }) => [name, `${mode} ${oid}`]));
@@ -109,8 +109,8 @@ class Search {
   }
 
   /**
-   * The near commits are all there are, as git comes upon them. If clocks were wrong, that can be before one of their children. The far ones
-   * are only those that change any of the entries, and merges.
+   * The near walk yields every commit, in git's default order: with clock skew, a commit can precede one of its children. The far walk
+   * yields only merges and commits that change any of the entries.
    */
   async *#changes(part: "near" | "far", from: string, names: ReadonlySet<ByteString>): AsyncGenerator<Change> {
     const prefix = this.#pathOf("");
@@ -131,7 +131,7 @@ class Search {
           if (change) yield change;
           const [oid = "", ...parents] = token.slice(1).split(" ").filter(Boolean);
           change = { oid, parents, names: new Set() };
-          // What is left is the kind of a change, or nothing.
+          // The remaining tokens are status letters, or empty.
         } else isPath = /[A-Z]$/.test(token);
       }
     }

@@ -2,7 +2,7 @@ import { type ByteString, foldCase, trimBytes } from "../../base/index.ts";
 import type { RefView } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 
-/** A name and a mail address as a commit has them, or as they are to be shown. */
+/** A name and an email address, as in a commit or as mapped. */
 export interface Identity {
   readonly name: ByteString;
   readonly email: ByteString;
@@ -15,7 +15,7 @@ interface Entry {
   readonly byName: Map<ByteString, Pick<Entry, "name" | "email">>;
 }
 
-/** What a `.mailmap` file says about people who have committed under several names or addresses. */
+/** A parsed `.mailmap`, which maps the names and addresses in commits to canonical ones. */
 export class Mailmap {
   readonly #entries = new Map<ByteString, Entry>();
 
@@ -23,7 +23,7 @@ export class Mailmap {
     for (const line of text.split("\n")) if (!line.startsWith("#")) this.#add(line);
   }
 
-  /** The identity to show for one in a commit. */
+  /** The canonical identity for one in a commit. */
   rewrite({ name, email }: Identity): Identity {
     const entry = this.#entries.get(foldCase(email));
     const proper = entry?.byName.get(foldCase(name)) ?? entry;
@@ -54,11 +54,11 @@ function parseIdentity(text: ByteString): (Identity & { readonly rest: ByteStrin
   return { name: trimBytes(text.slice(0, open)), email: text.slice(open + 1, close), rest: text.slice(close + 1) };
 }
 
-/** Git reads larger ones too, but nobody writes them. */
+/** Git reads larger files too, but they do not occur in practice. */
 const maxBytes = 4 * 1024 * 1024;
 
-/** The mailmaps of the versions that are in use. Versions with the same refs may differ in their default branch. */
-const known = new WeakMap<RefView, { readonly head: ByteString; readonly mailmap: Mailmap | undefined }>();
+/** Caches the mailmaps of the versions in use. Versions with the same refs may differ in their default branch. */
+const cache = new WeakMap<RefView, { readonly head: ByteString; readonly mailmap: Mailmap | undefined }>();
 
 /** The `.mailmap` in the default branch; undefined if there is none. Errors: those of `RepositoryVersion.readObject`. */
 export async function readMailmap(
@@ -66,12 +66,13 @@ export async function readMailmap(
   signal: AbortSignal,
 ): Promise<Mailmap | undefined> {
   const { refs, head } = version;
-  const read = known.get(refs);
-  if (read?.head === head) return read.mailmap;
+  const cached = cache.get(refs);
+  if (cached?.head === head) return cached.mailmap;
   const mailmap = await readFrom(version, signal);
   const tip = refs.get(head);
-  // A version that has only the objects of a running push cannot tell, and shares its refs with others that can.
-  if (mailmap || !tip || (await version.describeObject(tip.oid, {}, signal))) known.set(refs, { head, mailmap });
+  // Do not cache a miss from a version that has only the objects of a push in progress: it shares its refs with versions that can read the
+  // tip.
+  if (mailmap || !tip || (await version.describeObject(tip.oid, {}, signal))) cache.set(refs, { head, mailmap });
   return mailmap;
 }
 
@@ -81,8 +82,8 @@ async function readFrom(
 ): Promise<Mailmap | undefined> {
   const tip = version.refs.get(version.head);
   if (!tip) return undefined;
-  const wish = { as: "tree", path: ".mailmap" } as const;
-  const info = await version.describeObject(tip.oid, wish, signal);
+  const options = { as: "tree", path: ".mailmap" } as const;
+  const info = await version.describeObject(tip.oid, options, signal);
   if (info?.type !== "blob" || info.sizeBytes > maxBytes) return undefined;
   const blob = await version.readObject(info.oid, {}, signal);
   return blob && new Mailmap(Buffer.from(blob.content.buffer, blob.content.byteOffset, blob.content.byteLength).toString("latin1"));

@@ -1,7 +1,7 @@
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { readLines } from "../read-lines.ts";
 
-/** With no common ancestor, git ends with this code and prints nothing. */
+/** Without a common ancestor, git exits with 1 and prints nothing. */
 const goodExits = [0, 1];
 
 /** The best common ancestor of the first commit and a merge of all others; undefined if there is none. */
@@ -16,7 +16,7 @@ export async function mergeBase(
   return undefined;
 }
 
-/** Whether `newer` is `older` or has it in its history. */
+/** Whether `older` is `newer` or one of its ancestors. */
 export async function isAncestor(
   version: Pick<RepositoryVersion, "output">,
   { older, newer }: { readonly older: string; readonly newer: string },

@@ -4,13 +4,13 @@ import { trimBytes } from "../../base/index.ts";
 export interface Person {
   readonly name: string;
   readonly email: string;
-  /** Seconds since 1970; NaN if the date is invalid, undefined if the line has none. */
+  /** Unix time in seconds; NaN if the date is invalid, undefined if the line has none. */
   readonly seconds: number | undefined;
   /** As written in the object, for example "+0900". */
   readonly timezone: string;
 }
 
-const latestSeconds = 2 ** 53;
+const maxSeconds = 2 ** 53;
 
 /** Splits a person's line as git does. Accepts any text. */
 export function parsePerson(line: string): Person {
@@ -29,5 +29,5 @@ export function parsePerson(line: string): Person {
 
 function parseSeconds(date: string): number {
   const seconds = /^\d+$/.test(date) ? Number(date) : Number.NaN;
-  return seconds <= latestSeconds ? seconds : Number.NaN;
+  return seconds <= maxSeconds ? seconds : Number.NaN;
 }

@@ -1,35 +1,34 @@
 import type { ByteString } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { ahead } from "../ahead.ts";
+import { mapAhead } from "../ahead.ts";
 import type { FoundObject } from "../read-objects.ts";
 
-/** Revisions, many at a time. */
-export type RevisionParts = Iterable<readonly ByteString[]> | AsyncIterable<readonly ByteString[]>;
+/** Revisions in batches. */
+export type RevisionBatches = Iterable<readonly ByteString[]> | AsyncIterable<readonly ByteString[]>;
 
-/** So many commits are asked for at once. */
-const maxTogether = 256;
-/** While the caller looks at some commits, the next ones are read. */
-const partsAhead = 2;
+const maxBatchSize = 256;
+/** The next batches are read while the caller processes the current one. */
+const readAheadBatches = 2;
 
 /**
- * Reads the commits that `revisions` name, in their order and many at a time, for the least cost of each. Errors: those of
+ * Reads the commits that `revisions` name, in order, in batches to amortize the cost per commit. Errors: those of
  * `RepositoryVersion.readObject`.
  */
 export async function* readCommits(
   version: Pick<RepositoryVersion, "readObject" | "readMany">,
-  revisions: RevisionParts,
+  revisions: RevisionBatches,
   signal: AbortSignal,
 ): AsyncGenerator<readonly FoundObject[]> {
-  const read = async (part: readonly ByteString[]) => {
-    const commits = await version.readMany(part, "commit", signal);
-    return part.map((revision, at): FoundObject => ({ revision, object: commits[at] }));
+  const read = async (batch: readonly ByteString[]) => {
+    const commits = await version.readMany(batch, "commit", signal);
+    return batch.map((revision, at): FoundObject => ({ revision, object: commits[at] }));
   };
-  for await (const part of ahead(cut(revisions), read, partsAhead)) {
+  for await (const batch of mapAhead(splitBatches(revisions), read, readAheadBatches)) {
     let ready: FoundObject[] = [];
-    for (const found of part) {
+    for (const found of batch) {
       if (found.object) ready.push(found);
       else {
-        // It may be very large, so the caller gets it alone.
+        // It may be very large, so it is yielded alone.
         if (ready.length > 0) yield ready;
         ready = [];
         yield [{ revision: found.revision, object: await version.readObject(found.revision, { as: "commit" }, signal) }];
@@ -39,6 +38,6 @@ export async function* readCommits(
   }
 }
 
-async function* cut(parts: RevisionParts): AsyncGenerator<readonly ByteString[]> {
-  for await (const part of parts) for (let at = 0; at < part.length; at += maxTogether) yield part.slice(at, at + maxTogether);
+async function* splitBatches(batches: RevisionBatches): AsyncGenerator<readonly ByteString[]> {
+  for await (const batch of batches) for (let at = 0; at < batch.length; at += maxBatchSize) yield batch.slice(at, at + maxBatchSize);
 }

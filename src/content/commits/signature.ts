@@ -2,13 +2,13 @@ import type { ByteString } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 
 export interface CommitSignature {
-  /** Without the last line end. */
+  /** Without the trailing newline. */
   readonly signature: ByteString;
   /** The commit without its signatures. */
   readonly signedText: ByteString;
 }
 
-/** Takes the signature out of a commit, as `git verify-commit` does. Undefined if the commit has none. */
+/** Extracts the signature from a commit, as `git verify-commit` does. Undefined if the commit has none. */
 export function splitSignature(content: Uint8Array, format: ObjectFormat): CommitSignature | undefined {
   const text = Buffer.from(content.buffer, content.byteOffset, content.byteLength).toString("latin1");
   const end = text.startsWith("\n") ? 0 : text.indexOf("\n\n") + 1;
@@ -22,7 +22,7 @@ export function splitSignature(content: Uint8Array, format: ObjectFormat): Commi
     if (open === undefined) signed.push(line);
     else signatures.set(open, (signatures.get(open) ?? "") + value);
   }
-  // A commit can have one signature for each format of ids.
+  // A commit can have one signature per object format.
   const names = format === "sha1" ? ["gpgsig", "gpgsig-sha256"] : ["gpgsig-sha256", "gpgsig"];
   const signature = names.map((name) => signatures.get(name)).find((value) => value);
   return signature === undefined

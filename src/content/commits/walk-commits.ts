@@ -12,13 +12,13 @@ export interface ShortStats {
 
 export interface WalkedCommit {
   readonly oid: string;
-  /** Only if the walk counts changes. A merge has none. */
+  /** Set only with `withStats`. A merge has none. */
   readonly stats: ShortStats | undefined;
 }
 
-/** A filter with what only `git log` can do. It costs more for each commit. */
+/** A filter with the options that only `git log` supports. It costs more per commit. */
 export interface CommitLog extends CommitFilter {
-  /** Goes on with the old name where the one path was renamed. */
+  /** Follows the single path across renames. */
   readonly follow?: boolean;
   readonly withStats?: boolean;
   /** Whether `author` matches the names that the `.mailmap` of the default branch gives. */
@@ -26,7 +26,8 @@ export interface CommitLog extends CommitFilter {
 }
 
 /**
- * Yields the ids of the commits in a history, many at a time. `revisions` are the lines of `resolveRevisions`. Errors: those of `RepositoryVersion.output`.
+ * Yields the ids of the commits in a history, in batches. `revisions` are the lines of `resolveRevisions`. Errors: those of
+ * `RepositoryVersion.output`.
  */
 export async function* walkCommits(
   version: Pick<RepositoryVersion, "output">,
@@ -40,7 +41,7 @@ export async function* walkCommits(
   yield* readLines(version.output({ ...command, input: linesOf(revisions) }, signal));
 }
 
-/** As `walkCommits`, with more choice. */
+/** Like `walkCommits`, with the options of `git log`. */
 export async function* logCommits(
   version: Pick<RepositoryVersion, "output">,
   revisions: ReadonlySet<ByteString>,
@@ -53,15 +54,15 @@ export async function* logCommits(
     for await (const oids of walkCommits(version, revisions, log, signal)) yield oids.map((oid) => ({ oid, stats: undefined }));
     return;
   }
-  // Git counts commits to skip before it follows a rename.
-  let left = follow ? (log.skip ?? 0) : 0;
-  const counts = follow ? { skip: 0, maxCount: log.maxCount === undefined ? undefined : log.maxCount + left } : {};
+  // Git applies `--skip` before it follows renames, so skip here instead.
+  let toSkip = follow ? (log.skip ?? 0) : 0;
+  const counts = follow ? { skip: 0, maxCount: log.maxCount === undefined ? undefined : log.maxCount + toSkip } : {};
   const flags = ["--stdin", "--format=%x01%H", ...(follow ? ["--follow"] : []), ...(withStats ? ["--shortstat"] : [])];
   const command = { command: "log", flags: [...flags, ...walkFlags({ ...log, ...counts })], paths: pathspecs(log) } as const;
   const output = version.output({ ...command, input: linesOf(revisions), withRefs: mapAuthors }, signal);
   for await (const commits of parseLog(readLines(output))) {
-    const skipped = Math.min(left, commits.length);
-    left -= skipped;
+    const skipped = Math.min(toSkip, commits.length);
+    toSkip -= skipped;
     yield commits.slice(skipped);
   }
 }
@@ -75,13 +76,13 @@ export async function countCommits(
 ): Promise<number> {
   if (revisions.size === 0) return 0;
   const flags = ["--stdin", "--count", ...walkFlags(filter)];
-  // The bitmaps of a pack answer only for whole histories.
+  // Pack bitmaps can count only unfiltered histories.
   if (flags.length === 2) flags.push("--use-bitmap-index");
   const command = { command: "rev-list", flags, paths: pathspecs(filter), input: linesOf(revisions) } as const;
   return (await countsOf(version.output(command, signal)))[0] ?? 0;
 }
 
-/** Counts the commits that only one of two commits has in its history. At most `maxCount` are counted, the newest first. */
+/** Counts the commits that are reachable from only one of two commits. At most `maxCount` are counted, newest first. */
 export async function countDiverging(
   version: Pick<RepositoryVersion, "output">,
   { left, right }: { readonly left: string; readonly right: string },

@@ -13,7 +13,7 @@ export interface CommitFilter {
   readonly firstParent?: boolean;
   /** Leaves out commits with more parents than this. */
   readonly maxParents?: number | undefined;
-  /** Committed at or before this time, in seconds since 1970. */
+  /** Committed at or before this Unix time. */
   readonly beforeSeconds?: number | undefined;
   /** Committed at or after this time. */
   readonly afterSeconds?: number | undefined;
@@ -21,11 +21,11 @@ export interface CommitFilter {
   readonly author?: ByteString | undefined;
   /** Basic regular expressions; the message has to match one of them. */
   readonly messages?: readonly ByteString[];
-  /** Whether `author` and `messages` match letters of either case. */
+  /** Whether `author` and `messages` are case-insensitive. */
   readonly ignoreCase?: boolean;
   /** Only commits that change one of these. */
   readonly paths?: readonly ByteString[];
-  /** Whether `paths` are plain paths. Default: pathspecs, in which wildcards count. */
+  /** Whether `paths` are literal. Default: pathspecs, with wildcards. */
   readonly literalPaths?: boolean;
 }
 
@@ -53,7 +53,7 @@ export function pathspecs({ paths = [], literalPaths }: CommitFilter): readonly 
   return literalPaths ? paths.map((path) => `:(literal)${path}`) : paths;
 }
 
-/** With `@`, git takes even small numbers for seconds since 1970. */
+/** With `@`, git parses even small numbers as Unix time. */
 function gitDate(seconds: number | undefined): string | undefined {
   return seconds === undefined ? undefined : `@${Math.max(0, Math.floor(seconds))} +0000`;
 }

@@ -2,13 +2,12 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 import { readLines } from "../read-lines.ts";
 import { walkFlags } from "./walk-flags.ts";
 
-/** A commit and where it comes from. */
 export interface CommitWithParents {
   readonly oid: string;
   readonly parents: readonly string[];
 }
 
-/** Yields the commits in the history of `oid`, the newest first and many at a time. Errors: those of `RepositoryVersion.output`. */
+/** Yields the commits in the history of `oid`, newest first, in batches. Errors: those of `RepositoryVersion.output`. */
 export async function* walkWithParents(
   version: Pick<RepositoryVersion, "output">,
   oid: string,

@@ -2,41 +2,41 @@ import type { ByteString } from "../../base/index.ts";
 import { type TreeEntry, treeContent, treeOid } from "../../git/index.ts";
 import { isZeroOid } from "../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
-import { type ChangedFile, inParts } from "./changed-file.ts";
-import { type ComparableVersion, type DifferenceOptions, patchFlags, readDiffTree } from "./diff-tree.ts";
+import { type ChangedFile, splitTypeChange } from "./changed-file.ts";
+import { type ComparableVersion, type DiffOptions, patchFlags, readDiffTree } from "./diff-tree.ts";
 import { patchHeader } from "./patch-header.ts";
 import { emptyPatch, type Patch, PatchReader } from "./patch-reader.ts";
 
-/** The differences between two blobs. */
-export interface BlobDifference {
+/** The diff of two blobs. */
+export interface BlobDiff {
   readonly file: ChangedFile;
   readonly patch: Patch;
 }
 
 /**
- * Compares pairs of blobs, each as the old and the new content of a file, in the order of `files`. What `.gitattributes` says about their new
- * paths counts. Patches with `limitBytes` or more have no content. Errors: `git_failed`, also if there is no such blob.
+ * Diffs pairs of blobs, each as the old and new content of a file, in the order of `files`. The `.gitattributes` of their new paths apply.
+ * Patches of `limitBytes` or more have no content. Errors: `git_failed`, also if a blob is missing.
  */
-export async function* blobDifferences(
+export async function* blobDiffs(
   version: ComparableVersion,
   files: readonly ChangedFile[],
-  options: Omit<DifferenceOptions, "paths"> & { readonly limitBytes: number },
+  options: Omit<DiffOptions, "paths"> & { readonly limitBytes: number },
   signal: AbortSignal,
-): AsyncGenerator<BlobDifference> {
+): AsyncGenerator<BlobDiff> {
   const format = version.objectFormat;
   // Git compares trees, not lists of blobs. These exist only for the command.
   const runs = Array.from(sortedRuns(files), (run) => {
     const oldTree = treeContent(run.filter((file) => !isZeroOid(file.oldOid)).map((file) => entry(file, file.oldMode, file.oldOid)));
     const newTree = treeContent(run.filter((file) => !isZeroOid(file.oid)).map((file) => entry(file, file.mode, file.oid)));
     const heading = `${treeOid(oldTree, format)} ${treeOid(newTree, format)}`;
-    return { trees: [oldTree, newTree], heading, files: run.flatMap((file) => inParts(file, format)) };
+    return { trees: [oldTree, newTree], heading, files: run.flatMap((file) => splitTypeChange(file, format)) };
   });
   const command = {
     flags: ["--stdin", "--patch", "--full-index", "--no-renames", ...patchFlags(options)],
     input: runs.map(({ heading }) => `${heading}\n`).join(""),
     trees: runs.flatMap(({ trees }) => trees),
   };
-  const read = async function* (stream: ByteStream): AsyncGenerator<BlobDifference> {
+  const read = async function* (stream: ByteStream): AsyncGenerator<BlobDiff> {
     const patches = new PatchReader(stream);
     for (const run of runs) {
       if ((await patches.header()) === run.heading) patches.skipHeader();
@@ -53,7 +53,7 @@ function entry({ path }: ChangedFile, mode: number, oid: string): TreeEntry {
   return { mode, name: path, oid };
 }
 
-/** Cuts `files` where the next path is not above the last one: a tree has each name once, and its names are sorted. */
+/** Splits `files` into runs of strictly ascending paths, because the names in a tree are unique and sorted. */
 function* sortedRuns(files: readonly ChangedFile[]): Generator<readonly ChangedFile[]> {
   let run: ChangedFile[] = [];
   let last: ByteString = "";

@@ -2,7 +2,7 @@ import { type ByteString, CodedError } from "../../base/index.ts";
 import { type ObjectFormat, zeroOid } from "../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 
-/** How a file changed, with git's letters: added, copied, deleted, modified, renamed, or of another type, such as a link. */
+/** Git's status letters: added, copied, deleted, modified, renamed, or type changed, for example to a symlink. */
 export type ChangeStatus = "A" | "C" | "D" | "M" | "R" | "T";
 
 /** A file that differs between two trees. Modes and ids are zero on the side where there is no file. */
@@ -17,8 +17,8 @@ export interface ChangedFile {
   readonly oid: string;
 }
 
-/** Patches show a file of another type as one that was deleted and one that was added. */
-export function inParts(file: ChangedFile, format: ObjectFormat): readonly ChangedFile[] {
+/** Splits a type change into a deletion and an addition, as patches show it. */
+export function splitTypeChange(file: ChangedFile, format: ObjectFormat): readonly ChangedFile[] {
   if (file.status !== "T") return [file];
   return [
     { ...file, status: "D", mode: 0, oid: zeroOid(format) },
@@ -29,7 +29,7 @@ export function inParts(file: ChangedFile, format: ObjectFormat): readonly Chang
 const nul = 0;
 const colon = 0x3a;
 
-/** Reads what `diff-tree --raw -z` says about one file, and stops before anything else. */
+/** Reads one file's record of `diff-tree --raw -z`, and stops before anything else. */
 export async function readChangedFile(stream: ByteStream): Promise<ChangedFile | undefined> {
   const [file] = (await readChange(stream)) ?? [];
   return file;
@@ -40,14 +40,14 @@ export async function readChangedFile(stream: ByteStream): Promise<ChangedFile |
  */
 export async function readChange(stream: ByteStream): Promise<readonly ChangedFile[] | undefined> {
   if ((stream.at === stream.chunk.length && !(await stream.has(1))) || stream.chunk[stream.at] !== colon) return undefined;
-  const fields = stream.arrivedUntil(nul) ?? (await stream.until(nul));
-  const path = stream.arrivedUntil(nul) ?? (await stream.until(nul));
+  const fields = stream.bufferedUntil(nul) ?? (await stream.until(nul));
+  const path = stream.bufferedUntil(nul) ?? (await stream.until(nul));
   const match = /^(:+)[0-9a-f ]+ ([ACDMRT]+)[0-9]*$/.exec(fields ?? "");
   if (!match || path === undefined) throw new CodedError("internal", "git described a changed file in an unknown way", { fields });
   const [, colons = "", statuses = ""] = match;
   const words = (fields as string).slice(colons.length).split(" ");
   const sources = colons.length;
-  // A combined difference has no old paths.
+  // A combined diff has no old paths.
   const isMoved = sources === 1 && /[CR]/.test(statuses);
   const newPath = isMoved ? ((await stream.until(nul)) ?? "") : path;
   return Array.from(statuses, (status, at) => ({

@@ -8,11 +8,13 @@ import { type ComparableVersion, readDiffTree, type TreePair } from "./diff-tree
 export type Comparison = TreePair | { readonly commit: string; readonly parents: readonly string[] };
 
 interface ChangedFilesOptions {
-  /** A deleted and an added file with so many percent in common count as one that was renamed. Default: no file counts as renamed. */
+  /** The similarity, in percent, from which a deleted and an added file are a rename. Default: no rename detection. */
   readonly renamedFrom?: 30 | 50 | undefined;
   /** Default: every status. */
   readonly statuses?: readonly ChangeStatus[];
-  /** A merge has only the files that differ from all of its parents. Default: it is compared with each parent alone. */
+  /**
+   * A combined diff: a merge lists only the files that differ from all its parents. Default: it is compared with each parent separately.
+   */
   readonly onlyFromAllParents?: boolean;
   /** Pathspecs. Default: everything. */
   readonly paths?: readonly ByteString[];

@@ -11,34 +11,34 @@ export interface CountedFile extends ChangedFile, Pick<FileStats, "linesAdded" |
 export interface CountedFiles {
   /** The first ones, in the order of their patches. */
   readonly files: readonly CountedFile[];
-  /** These are about all files. */
+  /** This and the line counts are totals over all files. */
   readonly count: number;
   readonly linesAdded: number;
   readonly linesRemoved: number;
 }
 
-/** Lists at most `most` of the files that differ between two trees. Renamed files are those of `fileDifferences`. Errors: `git_failed`. */
+/** Lists at most `maxFiles` of the files that differ between two trees. Renames are detected as in `fileDiffs`. Errors: `git_failed`. */
 export async function countedFiles(
   version: Pick<ComparableVersion, "output">,
   { oldTree, newTree }: TreePair,
-  { most, paths }: { readonly most: number; readonly paths?: readonly ByteString[] },
+  { most: maxFiles, paths }: { readonly most: number; readonly paths?: readonly ByteString[] },
   signal: AbortSignal,
 ): Promise<CountedFiles> {
   const flags = ["-z", "--raw", "--numstat", "--find-renames=30%"];
   const read = async function* (stream: ByteStream) {
     const changed: ChangedFile[] = [];
     let count = 0;
-    for (let file = await readChangedFile(stream); file; file = await readChangedFile(stream)) if (count++ < most) changed.push(file);
+    for (let file = await readChangedFile(stream); file; file = await readChangedFile(stream)) if (count++ < maxFiles) changed.push(file);
     const files: CountedFile[] = [];
-    const sums = { linesAdded: 0, linesRemoved: 0 };
+    const totals = { linesAdded: 0, linesRemoved: 0 };
     for (let stats = await readStats(stream); stats; stats = await readStats(stream)) {
       const { linesAdded, linesRemoved, isBinary } = stats;
-      sums.linesAdded += linesAdded;
-      sums.linesRemoved += linesRemoved;
+      totals.linesAdded += linesAdded;
+      totals.linesRemoved += linesRemoved;
       const file = changed[files.length];
       if (file) files.push({ ...file, linesAdded, linesRemoved, isBinary });
     }
-    yield { files, count, ...sums };
+    yield { files, count, ...totals };
   };
   let found: CountedFiles = { files: [], count: 0, linesAdded: 0, linesRemoved: 0 };
   const command = { flags, revisions: [oldTree, newTree], ...(paths?.length ? { paths } : {}) };

@@ -1,9 +1,9 @@
 import type { ByteString } from "../../base/index.ts";
-import type { ReadingCommand } from "../../git/index.ts";
+import type { ReadCommand } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { ByteStream } from "../byte-stream.ts";
 
-/** What the functions that compare need of a version. */
+/** The members of a version that the diff functions need. */
 export type ComparableVersion = Pick<RepositoryVersion, "output" | "describeObject" | "objectFormat">;
 
 /** Two trees, by the ids of trees or commits. */
@@ -12,47 +12,47 @@ export interface TreePair {
   readonly newTree: string;
 }
 
-/** Which differences of white space do not count: in its amount, or all of them. */
-export type IgnoredSpace = "amount" | "all";
+/** Which whitespace changes to ignore: changes in amount, or all. */
+export type IgnoreWhitespace = "amount" | "all";
 
 /** How two trees are compared. */
-export interface DifferenceOptions {
+export interface DiffOptions {
   /** Pathspecs. Default: everything. */
   readonly paths?: readonly ByteString[];
-  /** Default: every difference counts. */
-  readonly ignoredSpace?: IgnoredSpace | undefined;
-  /** Shows changed words in place of changed lines, as `git diff --word-diff=porcelain` does. Default false. */
+  /** Default: whitespace is significant. */
+  readonly ignoredSpace?: IgnoreWhitespace | undefined;
+  /** A word diff, as `git diff --word-diff=porcelain` prints it. Default false. */
   readonly words?: boolean;
 }
 
-const spaceFlags: Readonly<Record<IgnoredSpace, string>> = { amount: "--ignore-space-change", all: "--ignore-all-space" };
+const whitespaceFlags: Readonly<Record<IgnoreWhitespace, string>> = { amount: "--ignore-space-change", all: "--ignore-all-space" };
 
-/** The flags of git for the way in which patches show differences. */
-export function patchFlags({ ignoredSpace, words }: DifferenceOptions): readonly string[] {
-  return [...(ignoredSpace ? [spaceFlags[ignoredSpace]] : []), ...(words ? ["--word-diff=porcelain"] : [])];
+/** Git's flags for the patch format. */
+export function patchFlags({ ignoredSpace, words }: DiffOptions): readonly string[] {
+  return [...(ignoredSpace ? [whitespaceFlags[ignoredSpace]] : []), ...(words ? ["--word-diff=porcelain"] : [])];
 }
 
-/** Starts `git diff-tree`. No program that a repository's configuration names runs for it. */
+/** Starts `git diff-tree`, with external diff drivers and textconv disabled. */
 export function diffTree(
   version: Pick<RepositoryVersion, "output">,
-  { flags, ...command }: Omit<ReadingCommand, "command">,
+  { flags, ...command }: Omit<ReadCommand, "command">,
   signal: AbortSignal,
 ): AsyncIterable<Uint8Array> {
   const all = ["-r", "--no-ext-diff", "--no-textconv", ...flags];
   return version.output({ command: "diff-tree", flags: all, ...command }, signal);
 }
 
-/** Reads the output of `git diff-tree` with `read`. The command ends when that is over. */
+/** Parses the output of `git diff-tree` with `read`. The command ends when that is done. */
 export async function* readDiffTree<T>(
   version: Pick<RepositoryVersion, "output">,
-  command: Omit<ReadingCommand, "command">,
+  command: Omit<ReadCommand, "command">,
   read: (stream: ByteStream) => AsyncGenerator<T>,
   signal: AbortSignal,
 ): AsyncGenerator<T> {
   const stream = new ByteStream(diffTree(version, command, signal));
   try {
     yield* read(stream);
-    // Git's own end tells whether that was all.
+    // Drain the output, so that git's exit status is checked.
     while (await stream.next());
   } finally {
     await stream.close();

@@ -2,48 +2,47 @@ import { posix } from "node:path";
 import type { ByteString } from "../../base/index.ts";
 import type { Patch } from "./patch-reader.ts";
 
-/** Sums over the files of a comparison. */
-export interface DifferenceSums {
+/** Totals over the files of a diff. */
+export interface DiffTotals {
   readonly files: number;
   readonly lines: number;
   readonly bytes: number;
 }
 
-/** How much of a comparison its reader wants. */
-export interface DifferenceLimits {
-  /** The comparison ends where the files pass one of these sums. */
-  readonly stopAt?: DifferenceSums;
-  /** Past `stopAt`, the comparison goes on, but without patches. Default false. */
+export interface DiffLimits {
+  /** The diff ends when the files exceed one of these totals. */
+  readonly stopAt?: DiffTotals;
+  /** Past `stopAt`, the diff continues, but without patches. Default false. */
   readonly allPaths?: boolean;
-  /** Past one of these sums, patches are left out. */
-  readonly collapseAfter?: DifferenceSums;
-  /** Patches of this size or more are left out. */
+  /** Past one of these totals, patches are omitted. */
+  readonly collapseAfter?: DiffTotals;
+  /** Patches of this size or more are omitted. */
   readonly patchBytes?: number;
-  /** The same for single extensions such as `.txt`, or for the whole names of files without one. */
+  /** The same per extension, such as `.txt`, or per file name for files without one. */
   readonly patchBytesOfExtension?: Readonly<Record<string, number>>;
 }
 
-/** What became of a file's patch. */
-export interface Verdict {
-  /** The patch is left out because the files so far have too much. */
+/** Which limits a file's patch has hit. */
+export interface LimitStatus {
+  /** The patch is omitted because the totals so far exceed `collapseAfter`. */
   readonly isCollapsed: boolean;
-  /** The patch is left out because it is too large itself. */
+  /** The patch is omitted because it is too large itself. */
   readonly isTooLarge: boolean;
-  /** The comparison has reached its limits. */
+  /** The diff has reached `stopAt`. */
   readonly isOverflow: boolean;
 }
 
-/** Adds up the files of a comparison. */
-export class DifferenceBudget {
-  readonly #limits: DifferenceLimits;
+/** Tracks the totals of a diff against its limits. */
+export class DiffBudget {
+  readonly #limits: DiffLimits;
   readonly #used = { files: 0, lines: 0, bytes: 0 };
   #isOver = false;
 
-  constructor(limits: DifferenceLimits) {
+  constructor(limits: DiffLimits) {
     this.#limits = limits;
   }
 
-  /** The size from which on the patch of the file is left out. */
+  /** The size from which the file's patch is omitted. */
   patchBytes(path: ByteString): number {
     if (this.#isOver) return 0;
     const { patchBytes = Number.POSITIVE_INFINITY, patchBytesOfExtension = {} } = this.#limits;
@@ -55,7 +54,7 @@ export class DifferenceBudget {
   }
 
   /** Counts a file whose content differs or that was moved. */
-  add(patch: Patch, path: ByteString): Verdict {
+  add(patch: Patch, path: ByteString): LimitStatus {
     const { stopAt, collapseAfter } = this.#limits;
     const used = this.#used;
     used.files++;
@@ -67,7 +66,7 @@ export class DifferenceBudget {
       (used.files > collapseAfter.files || used.lines > collapseAfter.lines || used.bytes > collapseAfter.bytes);
     const isTooLarge = !this.#isOver && !isCollapsed && patch.sizeBytes >= this.patchBytes(path);
     if (isCollapsed || isTooLarge) {
-      // Nobody gets these lines.
+      // Omitted lines are not charged to the budget.
       used.lines -= patch.lines;
       used.bytes -= patch.sizeBytes;
     }

@@ -1,7 +1,7 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
-import { type DifferenceOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
+import { type DiffOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
 
 /** How many lines of a file changed. */
 export interface FileStats {
@@ -15,9 +15,9 @@ export interface FileStats {
 }
 
 /** Counts the changed lines of each file that differs between two trees. Errors: `git_failed`. */
-export function differenceStats(
+export function fileDiffStats(
   version: Pick<RepositoryVersion, "output">,
-  { oldTree, newTree, ignoredSpace }: TreePair & Pick<DifferenceOptions, "ignoredSpace">,
+  { oldTree, newTree, ignoredSpace }: TreePair & Pick<DiffOptions, "ignoredSpace">,
   signal: AbortSignal,
 ): AsyncGenerator<FileStats> {
   const command = { flags: ["-z", "--numstat", "--find-renames=50%", ...patchFlags({ ignoredSpace })], revisions: [oldTree, newTree] };
@@ -27,7 +27,7 @@ export function differenceStats(
   return readDiffTree(version, command, read, signal);
 }
 
-/** Reads what `diff-tree --numstat -z` says about the next file. Undefined after the last one. */
+/** Reads the next record of `diff-tree --numstat -z`. Undefined after the last one. */
 export async function readStats(stream: ByteStream): Promise<FileStats | undefined> {
   const record = await stream.until(0);
   if (record === undefined) return undefined;

@@ -1,57 +1,57 @@
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
-import { type ChangedFile, inParts, readChangedFile } from "./changed-file.ts";
+import { type ChangedFile, readChangedFile, splitTypeChange } from "./changed-file.ts";
 import { type CountedFile, countedFiles } from "./counted-files.ts";
-import { type ComparableVersion, type DifferenceOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
-import { DifferenceBudget, type DifferenceLimits, type Verdict } from "./difference-limits.ts";
+import { type ComparableVersion, type DiffOptions, patchFlags, readDiffTree, type TreePair } from "./diff-tree.ts";
+import { DiffBudget, type DiffLimits, type LimitStatus } from "./difference-limits.ts";
 import { patchHeader } from "./patch-header.ts";
 import { emptyPatch, type Patch, PatchReader } from "./patch-reader.ts";
 
-/** The differences of one file. */
-export interface FileDifference extends Verdict {
+/** The diff of one file. */
+export interface FileDiff extends LimitStatus {
   readonly file: ChangedFile;
   readonly patch: Patch;
 }
 
 type ListedFile = ChangedFile & Partial<CountedFile>;
 
-const kept: Verdict = { isCollapsed: false, isTooLarge: false, isOverflow: false };
+const withinLimits: LimitStatus = { isCollapsed: false, isTooLarge: false, isOverflow: false };
 
 /**
- * Compares two trees, file by file. A file that became a link, or the reverse, comes as two: one deleted, one added. Files that differ only in
- * ignored white space come last, with the numbers of their changed lines and an empty patch. The first file past the limits has `isOverflow`, and
- * is the last one unless all paths are wanted. Errors: `git_failed`.
+ * Diffs two trees, file by file. A type change (file to symlink, or the reverse) is yielded as a deletion and an addition. Files that
+ * differ only in ignored whitespace come last, with their line counts and an empty patch. The first file past the limits has `isOverflow`,
+ * and is the last one unless `allPaths` is set. Errors: `git_failed`.
  */
-export async function* fileDifferences(
+export async function* fileDiffs(
   version: ComparableVersion,
   trees: TreePair,
-  options: DifferenceOptions & { readonly limits?: DifferenceLimits },
+  options: DiffOptions & { readonly limits?: DiffLimits },
   signal: AbortSignal,
-): AsyncGenerator<FileDifference> {
+): AsyncGenerator<FileDiff> {
   const { paths, ignoredSpace, limits = {} } = options;
   const command = { revisions: [trees.oldTree, trees.newTree], ...(paths?.length ? { paths } : {}) };
   const format = version.objectFormat;
-  const most = limits.stopAt && !limits.allPaths ? limits.stopAt.files + 1 : Number.POSITIVE_INFINITY;
+  const maxFiles = limits.stopAt && !limits.allPaths ? limits.stopAt.files + 1 : Number.POSITIVE_INFINITY;
   const flags = ["--patch", "--full-index", "--find-renames=30%", ...patchFlags(options)];
   if (!ignoredSpace) {
     const read = async function* (stream: ByteStream) {
-      const files = await readFiles(stream, format, most);
+      const files = await readFiles(stream, format, maxFiles);
       yield* withPatches(files, stream, limits);
     };
     yield* readDiffTree(version, { ...command, flags: ["-z", "--raw", ...flags] }, read, signal);
     return;
   }
-  // Newer versions of git do not name the files that differ only in white space, unless they are asked without that option.
+  // Newer versions of git omit files that differ only in whitespace, so list the files without that option.
   const counted = await countedFiles(version, trees, { most: Number.POSITIVE_INFINITY, paths: paths ?? [] }, signal);
-  const files = counted.files.flatMap((file) => inParts(file, format));
+  const files = counted.files.flatMap((file) => splitTypeChange(file, format));
   yield* readDiffTree(version, { ...command, flags }, (stream) => withPatches(files, stream, limits), signal);
 }
 
-/** Reads at most `most` files, and skips the others. */
-async function readFiles(stream: ByteStream, format: ObjectFormat, most: number): Promise<readonly ChangedFile[]> {
+/** Reads at most `maxFiles` files, and skips the others. */
+async function readFiles(stream: ByteStream, format: ObjectFormat, maxFiles: number): Promise<readonly ChangedFile[]> {
   const files: ChangedFile[] = [];
   for (let file = await readChangedFile(stream); file; file = await readChangedFile(stream)) {
-    if (files.length < most) files.push(...inParts(file, format));
+    if (files.length < maxFiles) files.push(...splitTypeChange(file, format));
   }
   // An empty line comes before the patches.
   if (await stream.has(1)) stream.at++;
@@ -59,9 +59,9 @@ async function readFiles(stream: ByteStream, format: ObjectFormat, most: number)
 }
 
 /** Gives each file its patch. Git writes patches in the order of `files` and leaves out those that would be empty. */
-async function* withPatches(files: readonly ListedFile[], stream: ByteStream, limits: DifferenceLimits): AsyncGenerator<FileDifference> {
+async function* withPatches(files: readonly ListedFile[], stream: ByteStream, limits: DiffLimits): AsyncGenerator<FileDiff> {
   const patches = new PatchReader(stream);
-  const budget = new DifferenceBudget(limits);
+  const budget = new DiffBudget(limits);
   const unchanged: ListedFile[] = [];
   for (const file of files) {
     if ((await patches.header()) !== patchHeader(file)) {
@@ -69,13 +69,13 @@ async function* withPatches(files: readonly ListedFile[], stream: ByteStream, li
       continue;
     }
     const patch = await patches.read(budget.patchBytes(file.path));
-    const verdict = budget.add(patch, file.path);
-    const isKept = !verdict.isCollapsed && !verdict.isTooLarge && !verdict.isOverflow;
-    yield { file, patch: isKept ? patch : { ...patch, content: emptyPatch.content }, ...verdict };
-    if (verdict.isOverflow && !limits.allPaths) return;
+    const limitStatus = budget.add(patch, file.path);
+    const hasContent = !limitStatus.isCollapsed && !limitStatus.isTooLarge && !limitStatus.isOverflow;
+    yield { file, patch: hasContent ? patch : { ...patch, content: emptyPatch.content }, ...limitStatus };
+    if (limitStatus.isOverflow && !limits.allPaths) return;
   }
   for (const file of unchanged) {
     const { linesAdded = 0, linesRemoved = 0 } = file;
-    yield { file, patch: { ...emptyPatch, linesAdded, linesRemoved }, ...kept };
+    yield { file, patch: { ...emptyPatch, linesAdded, linesRemoved }, ...withinLimits };
   }
 }

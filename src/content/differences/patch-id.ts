@@ -14,8 +14,8 @@ export interface PatchSide {
 const fileMode = 0o100644;
 
 /**
- * The id that git gives to the difference between two trees or two blobs. White space counts, and so do the unchanged lines around the changes
- * if the options say so. With `asWhole`, it is Gitaly's SHA-256 of the whole patch instead. Errors: `failed_precondition` if there is no difference, `git_failed`.
+ * Git's patch id of the diff between two trees or two blobs. Whitespace is significant, and so are context lines with `withContext`. With
+ * `asWhole`, it is Gitaly's SHA-256 of the whole patch instead. Errors: `failed_precondition` if the diff is empty, `git_failed`.
  */
 export async function patchId(
   version: Pick<RepositoryVersion, "output" | "objectFormat">,
@@ -25,8 +25,8 @@ export async function patchId(
 ): Promise<string> {
   // A blob is compared as the only file of a tree.
   const trees = sides.flatMap(({ oid, path }) => (path === undefined ? [] : [treeContent([{ mode: fileMode, name: path, oid }])]));
-  const own = trees.map((content) => treeOid(content, version.objectFormat));
-  const revisions = sides.map(({ oid, path }) => (path === undefined ? oid : (own.shift() as string)));
+  const wrapperOids = trees.map((content) => treeOid(content, version.objectFormat));
+  const revisions = sides.map(({ oid, path }) => (path === undefined ? oid : (wrapperOids.shift() as string)));
   const flags = ["--patch", "--full-index", "--find-renames=50%", ...(options.withContext ? [] : ["--unified=0"])];
   const patch = diffTree(version, { flags, revisions, trees }, signal);
   const id = options.asWhole ? await wholeDiffHash(patch) : await gitPatchId(version, patch, signal);

@@ -2,21 +2,21 @@ import type { ByteString } from "../../base/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 
 const newline = 0x0a;
-/** The letters with which lines of a patch begin. */
+/** The first bytes of patch lines. */
 const [plus, minus, hunk, binary] = Buffer.from("+-@B");
 /** A header names a file, or the next two trees with their ids. */
 const headerStart = /^(?:diff --git |[0-9a-f]{40})/;
 
-/** The differences of one file, without the lines above them that name the file. */
+/** The diff of one file, without its file header. */
 export interface Patch {
-  /** Empty if the patch is larger than its reader wanted it. */
+  /** Empty if the patch reaches the reader's size limit. */
   readonly content: Buffer;
   readonly sizeBytes: number;
   readonly linesAdded: number;
   readonly linesRemoved: number;
   /** Git does not compare the content of binary files; the patch has one line that says so. */
   readonly isBinary: boolean;
-  /** All lines but the headings of hunks. */
+  /** All lines except hunk headers. */
   readonly lines: number;
   readonly lineBytes: number;
 }
@@ -43,16 +43,16 @@ export class PatchReader {
 
   /** The line with which the next file begins, or the next pair of trees if there are many. Undefined after the last file. */
   async header(): Promise<ByteString | undefined> {
-    this.#header ??= this.#stream.arrivedUntil(newline) ?? (await this.#stream.until(newline));
+    this.#header ??= this.#stream.bufferedUntil(newline) ?? (await this.#stream.until(newline));
     return this.#header;
   }
 
-  /** Goes on to the next header. */
+  /** Advances to the next header. */
   skipHeader(): void {
     this.#header = undefined;
   }
 
-  /** Reads the file whose header came last. Keeps the content of patches with less than `limitBytes`. */
+  /** Reads the current file's patch. Keeps its content only if it is smaller than `limitBytes`. */
   async read(limitBytes: number): Promise<Patch> {
     const stream = this.#stream;
     this.skipHeader();
@@ -60,7 +60,7 @@ export class PatchReader {
       if (stream.at === stream.chunk.length && !(await stream.has(1))) return emptyPatch;
       const first = stream.chunk[stream.at];
       if (first === hunk || first === binary) return await readHunks(stream, limitBytes);
-      const line = stream.arrivedUntil(newline) ?? (await stream.until(newline));
+      const line = stream.bufferedUntil(newline) ?? (await stream.until(newline));
       if (line === undefined || !headerStart.test(line)) continue;
       this.#header = line;
       return emptyPatch;
@@ -75,7 +75,7 @@ function isHexDigit(byte: number): boolean {
 
 async function readHunks(stream: ByteStream, limitBytes: number): Promise<Patch> {
   const counts = { sizeBytes: 0, linesAdded: 0, linesRemoved: 0, isBinary: false, lines: 0, lineBytes: 0 };
-  let kept: Buffer[] = [];
+  let chunks: Buffer[] = [];
   let inLine = false;
   let isCounted = false;
   while (stream.at < stream.chunk.length || (await stream.has(1))) {
@@ -99,9 +99,9 @@ async function readHunks(stream: ByteStream, limitBytes: number): Promise<Patch>
     }
     stream.at = at;
     counts.sizeBytes += at - start;
-    if (counts.sizeBytes < limitBytes) kept.push(chunk.subarray(start, at));
-    else kept = [];
+    if (counts.sizeBytes < limitBytes) chunks.push(chunk.subarray(start, at));
+    else chunks = [];
     if (at < chunk.length) break;
   }
-  return { ...counts, content: Buffer.concat(kept) };
+  return { ...counts, content: Buffer.concat(chunks) };
 }

@@ -3,7 +3,7 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 import { diffTree, type TreePair } from "./diff-tree.ts";
 
 /** The text that `git diff` shows for two trees, or for some `paths` in them. Errors: `git_failed`. */
-export function rawDifferences(
+export function streamRawDiff(
   version: Pick<RepositoryVersion, "output">,
   { oldTree, newTree, paths }: TreePair & { readonly paths?: readonly ByteString[] },
   signal: AbortSignal,
@@ -13,10 +13,10 @@ export function rawDifferences(
 }
 
 /**
- * The commits that `newCommit` has and `oldCommit` has not, as mails with patches for `git am`; its whole history without `oldCommit`. Errors:
+ * The commits in `oldCommit..newCommit` as `git format-patch` prints them, for `git am`; the whole history without `oldCommit`. Errors:
  * `git_failed`.
  */
-export function mailedPatches(
+export function formatPatch(
   version: Pick<RepositoryVersion, "output">,
   { oldCommit, newCommit }: { readonly oldCommit: string | undefined; readonly newCommit: string },
   signal: AbortSignal,

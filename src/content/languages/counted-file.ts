@@ -1,6 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
 
-/** Files that other people wrote. */
 const vendored = [
   /(?:^|\/)(?:node_modules|bower_components|vendors?|third[-_]?party|3rd[-_]?party|extern(?:al)?|Godeps|Carthage|Pods|\.yarn|\.pnp)\//,
   /^(?:deps|dependencies|Dependencies)\/|(?:^|\/)(?:dist|cache|testdata|fixtures)\//,
@@ -14,7 +13,7 @@ const documentation = [
   /(?:^|\/)(?:README|CHANGE(?:S|LOG)?|CONTRIBUTING|COPYING|INSTALL|LICEN[CS]E|CITATION)(?:\.[^/]*)?$/i,
 ];
 
-/** Files that programs write, by their names. */
+/** Generated files, by name. */
 const generated = [
   /(?:^|\/)(?:package-lock\.json|npm-shrinkwrap\.json|yarn\.lock|pnpm-lock\.yaml|Cargo\.lock|composer\.lock|poetry\.lock|go\.sum|Gemfile\.lock)$/,
   /\.pb\.(?:go|cc|h)$|_pb2(?:_grpc)?\.py$|\.designer\.(?:cs|vb)$|\.g\.dart$|\.(?:js|css)\.map$/i,
@@ -22,7 +21,7 @@ const generated = [
 
 const matchesAny = (patterns: readonly RegExp[], path: ByteString) => patterns.some((pattern) => pattern.test(path));
 
-/** Whether a file counts for the languages of its repository. `attributes` are those of git; what they say goes before its name. */
+/** Whether a file is included in the language statistics. Its git `attributes` override the name patterns. */
 export function isCounted(path: ByteString, attributes: ReadonlyMap<ByteString, ByteString>): boolean {
   const is = (attribute: string, patterns: readonly RegExp[]) => {
     const state = attributes.get(attribute);

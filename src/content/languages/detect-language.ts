@@ -1,8 +1,8 @@
 import type { ByteString } from "../../base/index.ts";
 import type { Language, LanguageTable } from "./language-table.ts";
 
-/** The usual language of an extension that rare languages have too. */
-const usual: Readonly<Record<string, string>> = {
+/** The default language of extensions that are shared with rare languages. */
+const defaultLanguages: Readonly<Record<string, string>> = {
   ".md": "markdown",
   ".html": "html",
   ".sql": "sql",
@@ -20,53 +20,53 @@ const usual: Readonly<Record<string, string>> = {
   ".gml": "game maker language",
 };
 
-/** For other extensions of several languages: what only one of them has, and the language of all other files. Each pattern takes linear time. */
-const rules: Readonly<Record<string, { readonly signs: readonly (readonly [string, RegExp])[]; readonly otherwise: string }>> = {
+/** Heuristics for other ambiguous extensions: patterns that identify one language, and a fallback. Each pattern runs in linear time. */
+const heuristics: Readonly<Record<string, { readonly patterns: readonly (readonly [string, RegExp])[]; readonly fallback: string }>> = {
   ".h": {
-    signs: [
+    patterns: [
       ["objective-c", /^[ \t]*(?:@(?:interface|protocol|class|property|import|end)\b|#import\b)/m],
       ["c++", /^[ \t]*(?:(?:class|namespace|using|template)\b|(?:public|private|protected):)|\bstd::/m],
     ],
-    otherwise: "c",
+    fallback: "c",
   },
   ".m": {
-    signs: [
+    patterns: [
       ["objective-c", /^[ \t]*(?:@(?:interface|implementation|protocol|class|property|import|end)\b|#(?:import|include)\b|\/\/)/m],
       ["wolfram language", /^[ \t]*\(\*/],
     ],
-    otherwise: "matlab",
+    fallback: "matlab",
   },
-  ".pl": { signs: [["prolog", /^[a-z][^#\n]*:-/m]], otherwise: "perl" },
+  ".pl": { patterns: [["prolog", /^[a-z][^#\n]*:-/m]], fallback: "perl" },
   ".v": {
-    signs: [
+    patterns: [
       ["rocq prover", /^[ \t]*(?:Theorem|Lemma|Proof|Require|Definition|Inductive|Qed)\b/m],
       ["v", /^[ \t]*(?:fn|pub fn|import)\b/m],
     ],
-    otherwise: "verilog",
+    fallback: "verilog",
   },
   ".pro": {
-    signs: [
+    patterns: [
       ["prolog", /^[a-z][^#\n]*:-/m],
       ["qmake", /^[ \t]*(?:QT|TEMPLATE|SOURCES|HEADERS)[ \t]*\+?=/m],
     ],
-    otherwise: "idl",
+    fallback: "idl",
   },
-  ".rs": { signs: [["renderscript", /^#pragma[ \t]+(?:rs|version)\b/m]], otherwise: "rust" },
-  ".t": { signs: [["raku", /^[ \t]*use[ \t]+v6\b/m]], otherwise: "perl" },
-  ".pm": { signs: [["raku", /^[ \t]*use[ \t]+v6\b/m]], otherwise: "perl" },
-  ".d": { signs: [["makefile", /^[^\s:]+\.o:/]], otherwise: "d" },
+  ".rs": { patterns: [["renderscript", /^#pragma[ \t]+(?:rs|version)\b/m]], fallback: "rust" },
+  ".t": { patterns: [["raku", /^[ \t]*use[ \t]+v6\b/m]], fallback: "perl" },
+  ".pm": { patterns: [["raku", /^[ \t]*use[ \t]+v6\b/m]], fallback: "perl" },
+  ".d": { patterns: [["makefile", /^[^\s:]+\.o:/]], fallback: "d" },
   ".fs": {
-    signs: [
+    patterns: [
       ["glsl", /^[ \t]*(?:#version|precision|uniform|varying)\b/m],
       ["forth", /^: /m],
     ],
-    otherwise: "f#",
+    fallback: "f#",
   },
-  ".inc": { signs: [["php", /^<\?(?:php)?/m]], otherwise: "c++" },
-  ".cls": { signs: [["tex", /^[ \t]*\\/m]], otherwise: "apex" },
+  ".inc": { patterns: [["php", /^<\?(?:php)?/m]], fallback: "c++" },
+  ".cls": { patterns: [["tex", /^[ \t]*\\/m]], fallback: "apex" },
 };
 
-/** The candidates for a file, by its name alone. `extension` is what they share, if it is that. */
+/** The candidate languages of a file, by its name alone. `extension` is set if they were matched by extension. */
 export interface Candidates {
   readonly languages: readonly Language[];
   readonly extension?: string;
@@ -81,25 +81,25 @@ export function candidatesFor(table: LanguageTable, path: ByteString): Candidate
   for (let dot = lower.indexOf("."); dot !== -1; dot = lower.indexOf(".", dot + 1)) {
     const extension = lower.slice(dot);
     const languages = table.byExtension.get(extension);
-    const one = table.byName.get(usual[extension] ?? "");
+    const one = table.byName.get(defaultLanguages[extension] ?? "");
     if (languages) return { languages: one ? [one] : languages, extension };
   }
   return { languages: [] };
 }
 
-/** Chooses by the beginning of the file. Undefined if nothing tells the language. */
+/** Chooses by the start of the file's content. Undefined if the language cannot be determined. */
 export function chooseLanguage(table: LanguageTable, { languages, extension }: Candidates, content: ByteString): Language | undefined {
   const interpreter = interpreterOf(content);
   const byInterpreter = interpreter === undefined ? [] : (table.byInterpreter.get(interpreter) ?? []);
   const both = byInterpreter.filter((language) => languages.length === 0 || languages.includes(language));
   if (both.length > 0) return both[0];
-  const rule = extension === undefined ? undefined : rules[extension];
-  if (rule) return table.byName.get(rule.signs.find(([, sign]) => sign.test(content))?.[0] ?? rule.otherwise);
-  // A language names its most common extension first.
+  const rule = extension === undefined ? undefined : heuristics[extension];
+  if (rule) return table.byName.get(rule.patterns.find(([, pattern]) => pattern.test(content))?.[0] ?? rule.fallback);
+  // A language lists its primary extension first.
   return languages.find((language) => language.extensions?.[0]?.toLowerCase() === extension) ?? languages[0];
 }
 
-/** The program that a script names in its first line, without its version: of "#!/usr/bin/env python3.11" it is "python3", or "python". */
+/** The interpreter in a script's shebang, without its minor version: "python3" for "#!/usr/bin/env python3.11". */
 function interpreterOf(content: ByteString): string | undefined {
   const line = /^#!([^\n]{1,500})/.exec(content)?.[1];
   const words = line?.trim().split(/[ \t]+/) ?? [];

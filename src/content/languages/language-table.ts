@@ -13,7 +13,7 @@ export interface Language {
   readonly interpreters?: readonly string[];
 }
 
-/** Finds languages by what names them. Keys are in lower case, except names of files. */
+/** Language lookup tables. Keys are lower case, except file names. */
 export interface LanguageTable {
   readonly byName: ReadonlyMap<string, Language>;
   readonly byFilename: ReadonlyMap<ByteString, readonly Language[]>;
@@ -23,7 +23,7 @@ export interface LanguageTable {
 
 let table: Promise<LanguageTable> | undefined;
 
-/** The languages of the package `linguist-languages`. It has a module for each, so it is loaded when somebody first needs it. */
+/** The languages of the package `linguist-languages`. It has a module for each, so it is loaded lazily. */
 export function languageTable(): Promise<LanguageTable> {
   table ??= import("linguist-languages").then((languages) => createTable(Object.values(languages)));
   return table;

@@ -2,13 +2,13 @@ import { LRUCache } from "lru-cache";
 import type { ByteString } from "../../base/index.ts";
 import { isSymbolicLink } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { ahead } from "../ahead.ts";
+import { mapAhead } from "../ahead.ts";
 import { Attributes } from "../attributes/attributes.ts";
 import { readBlob } from "../blobs/read-blob.ts";
 import { readLines } from "../read-lines.ts";
 import type { PathEntry } from "../trees/path-entry.ts";
 import { walkTree } from "../trees/walk-tree.ts";
-import { whole } from "../whole.ts";
+import { readAll } from "../whole.ts";
 import { isCounted } from "./counted-file.ts";
 import { type Candidates, candidatesFor, chooseLanguage } from "./detect-language.ts";
 import { type Language, type LanguageTable, languageTable } from "./language-table.ts";
@@ -24,28 +24,28 @@ export interface LanguageSize {
 interface SourceFile {
   readonly oid: string;
   readonly language: Language | Candidates;
-  /** Whether languages for data and texts count too. */
+  /** Whether data and prose languages are included too. */
   readonly anyType: boolean;
 }
 
-/** So much of a file tells its language. */
+/** How much of a file is read to detect its language. */
 const readBytes = 16 * 1024;
 
-/** Finds out in which languages trees are written. The same tree is examined once, as long as it is not forgotten. */
+/** Computes the language statistics of trees, and caches them by tree id. */
 export class TreeLanguages {
-  readonly #known = new LRUCache<string, readonly LanguageSize[]>({ max: 2048 });
+  readonly #cache = new LRUCache<string, readonly LanguageSize[]>({ max: 2048 });
 
   /** The languages of the tree `treeOid`, the one with the most bytes first. Errors: those of `RepositoryVersion.output` and `readObject`. */
   async of(version: Version, treeOid: string, signal: AbortSignal): Promise<readonly LanguageSize[]> {
-    const known = this.#known.get(treeOid);
-    if (known) return known;
-    const sizes = await examine(version, treeOid, signal);
-    this.#known.set(treeOid, sizes);
+    const cached = this.#cache.get(treeOid);
+    if (cached) return cached;
+    const sizes = await computeLanguages(version, treeOid, signal);
+    this.#cache.set(treeOid, sizes);
     return sizes;
   }
 }
 
-async function examine(version: Version, treeOid: string, signal: AbortSignal): Promise<readonly LanguageSize[]> {
+async function computeLanguages(version: Version, treeOid: string, signal: AbortSignal): Promise<readonly LanguageSize[]> {
   const table = await languageTable();
   const files: SourceFile[] = [];
   const attributes = new Attributes(version, treeOid);
@@ -63,12 +63,12 @@ async function examine(version: Version, treeOid: string, signal: AbortSignal): 
     const found = "languages" in language ? await readLanguage(version, table, language, { oid, sizeBytes }, signal) : language;
     if (found && sizeBytes > 0 && (anyType || isCode(found))) totals.set(found, (totals.get(found) ?? 0) + sizeBytes);
   };
-  for await (const _done of ahead(files, detect));
+  for await (const _done of mapAhead(files, detect));
   const sizes = Array.from(totals, ([language, sizeBytes]) => ({ language, sizeBytes }));
   return sizes.sort((a, b) => b.sizeBytes - a.sizeBytes || (a.language.name < b.language.name ? -1 : 1));
 }
 
-/** Undefined if the file does not count, or if nothing tells its language. */
+/** Undefined if the file is excluded, or if its language cannot be determined. */
 function sourceFile(
   table: LanguageTable,
   { path, type, mode, oid }: PathEntry,
@@ -81,7 +81,7 @@ function sourceFile(
   if (named) return { oid, language: named, anyType };
   const candidates = candidatesFor(table, path);
   const { languages } = candidates;
-  // A file whose name says nothing can still be a script.
+  // A file without an extension can still be a script.
   if (languages.length === 0) return /\.[^/]*$/.test(path) ? undefined : { oid, language: candidates, anyType };
   if (!anyType && !languages.some(isCode)) return undefined;
   return { oid, language: languages.length === 1 ? (languages[0] as Language) : candidates, anyType };
@@ -98,7 +98,7 @@ async function readLanguage(
   blob: { readonly oid: string; readonly sizeBytes: number },
   signal: AbortSignal,
 ): Promise<Language | undefined> {
-  const start = await whole(readBlob(version, blob, readBytes, signal));
+  const start = await readAll(readBlob(version, blob, readBytes, signal));
   return chooseLanguage(table, candidates, start.toString("latin1"));
 }
 

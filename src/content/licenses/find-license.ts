@@ -9,9 +9,9 @@ export interface FoundLicense {
   readonly license: License | undefined;
 }
 
-/** The names of files with licenses, the likeliest first. */
+/** Patterns of license file names, the likeliest first. */
 const likelyNames = [/^(?:un)?licen[cs]e(?:\.[a-z]+)?$/i, /^copying(?:\.[a-z]+)?$/i, /licen[cs]e|^copy(?:ing|right|left)/i];
-/** Longer files are no licenses. */
+/** Longer files are not licenses. */
 const maxTextBytes = 256 * 1024;
 const maxFiles = 10;
 
@@ -34,7 +34,7 @@ export async function findLicense(
     };
     let path = name;
     let blob = await read(name);
-    // A link, or a file that only names another one.
+    // A symlink, or a file that contains only another file's name.
     const target = blob && Buffer.from(blob.content).toString("latin1").trim();
     if (target !== undefined && target !== name && files.has(target)) {
       path = target;

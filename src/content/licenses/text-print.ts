@@ -1,14 +1,14 @@
-/** The pairs of neighbouring words in a text, as sorted hashes. */
-export type TextPrint = Uint32Array;
+/** The word bigrams of a text, as sorted hashes. */
+export type Fingerprint = Uint32Array;
 
-/** Lines that name an owner differ in each copy of a license. */
-const ownerLine = /^.*copyright (?:notice )?(?:\(c\)|©|[0-9]{4}|[<[{]).*$/gim;
+/** Copyright lines differ in each copy of a license. */
+const copyrightLine = /^.*copyright (?:notice )?(?:\(c\)|©|[0-9]{4}|[<[{]).*$/gim;
 
-/** Reduces a text to its pairs of words. Punctuation, line ends and the names of owners do not count. */
-export function textPrint(text: string): TextPrint {
+/** Reduces a text to its word bigrams. Punctuation, line breaks and copyright lines are ignored. */
+export function fingerprintOf(text: string): Fingerprint {
   const words =
     text
-      .replace(ownerLine, " ")
+      .replace(copyrightLine, " ")
       .toLowerCase()
       .replaceAll("licence", "license")
       .match(/[a-z0-9]+/g) ?? [];
@@ -22,8 +22,8 @@ export function textPrint(text: string): TextPrint {
   return Uint32Array.from(pairs).sort();
 }
 
-/** How much two texts have in common, from 0 to 1: twice their common pairs, divided by all of both. */
-export function resemblance(a: TextPrint, b: TextPrint): number {
+/** The Dice coefficient of two texts, from 0 to 1: twice their common bigrams, divided by the total of both. */
+export function similarity(a: Fingerprint, b: Fingerprint): number {
   let common = 0;
   for (let i = 0, j = 0; i < a.length && j < b.length; ) {
     const order = (a[i] as number) - (b[j] as number);

@@ -1,8 +1,8 @@
 import type { ByteString } from "../../base/index.ts";
 
 /**
- * Orders names as `git tag --sort=version:refname` does: numbers in them count by their value. Digits that begin with a zero count as what
- * follows a decimal point, so that 001 comes before 01, and both before 0 and 1.
+ * Orders names as `git tag --sort=version:refname` does: numbers are compared by value. Digits with a leading zero are treated as a
+ * fraction, so that 001 comes before 01, and both before 0 and 1.
  */
 export function compareVersions(a: ByteString, b: ByteString): number {
   let at = 0;
@@ -12,11 +12,11 @@ export function compareVersions(a: ByteString, b: ByteString): number {
   const common = a.slice(start, at);
   const [inLeft, inRight] = [isDigit(a, at), isDigit(b, at)];
   const byByte = byteAt(a, at) - byteAt(b, at);
-  const isWhole = common === "" ? a[at] !== "0" && b[at] !== "0" : common[0] !== "0";
-  if (isWhole && inLeft && inRight) return digitsEnd(a, at) - digitsEnd(b, at) || byByte;
+  const isInteger = common === "" ? a[at] !== "0" && b[at] !== "0" : common[0] !== "0";
+  if (isInteger && inLeft && inRight) return digitsEnd(a, at) - digitsEnd(b, at) || byByte;
   if (common === "" || inLeft === inRight) return byByte;
   // One number ends here and the other goes on.
-  if (isWhole) return inLeft ? 1 : -1;
+  if (isInteger) return inLeft ? 1 : -1;
   return /^0+$/.test(common) ? (inLeft ? -1 : 1) : byByte;
 }
 

@@ -2,7 +2,7 @@ import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { readLines } from "../read-lines.ts";
 
-/** The refs among `refs` whose history has the commit `oid`. One walk answers for all of them. Errors: those of `RepositoryVersion.output`. */
+/** The refs among `refs` that contain the commit `oid`, found in a single walk. Errors: those of `RepositoryVersion.output`. */
 export async function refsContaining(
   version: Pick<RepositoryVersion, "output">,
   refs: readonly RefEntry[],
@@ -13,7 +13,7 @@ export async function refsContaining(
   return refs.filter((ref) => tipOf(ref) === oid || descendants.has(tipOf(ref)));
 }
 
-/** The refs among `refs` that the history of the commit `oid` has. Errors: those of `RepositoryVersion.output`. */
+/** The refs among `refs` that are reachable from the commit `oid`. Errors: those of `RepositoryVersion.output`. */
 export async function refsMergedInto(
   version: Pick<RepositoryVersion, "output">,
   refs: readonly RefEntry[],
@@ -24,7 +24,7 @@ export async function refsMergedInto(
   return refs.filter((ref) => !unmerged.has(tipOf(ref)));
 }
 
-/** The ids to which refs lead that git lists when it walks from them and leaves out the history of `excluded`. */
+/** The ref tips that `git rev-list` prints when it walks from them and excludes the history of `excluded`. */
 async function listedTips(
   version: Pick<RepositoryVersion, "output">,
   refs: readonly RefEntry[],

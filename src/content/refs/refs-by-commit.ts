@@ -12,12 +12,12 @@ export function refsByCommit(
 ): ReadonlyMap<string, readonly ByteString[]> {
   const names = new Set<ByteString>();
   for (const pattern of patterns) {
-    const whole = pattern === "HEAD" || pattern.startsWith("refs/") ? pattern : `refs/${pattern}`;
-    if (whole === "HEAD") names.add("HEAD");
-    for (const { name } of matching(refs, whole)) names.add(name);
+    const fullPattern = pattern === "HEAD" || pattern.startsWith("refs/") ? pattern : `refs/${pattern}`;
+    if (fullPattern === "HEAD") names.add("HEAD");
+    for (const { name } of matching(refs, fullPattern)) names.add(name);
   }
   const found = new Map<string, ByteString[]>();
-  const headIsShown = names.has("HEAD");
+  const includesHead = names.has("HEAD");
   const add = (ref: RefEntry | undefined, name: ByteString) => {
     if (!ref) return;
     const oid = ref.peeled ?? ref.oid;
@@ -25,11 +25,11 @@ export function refsByCommit(
     if (known) known.push(name);
     else found.set(oid, [name]);
   };
-  if (headIsShown) {
+  if (includesHead) {
     add(refs.get(head), "HEAD");
     if (names.has(head)) add(refs.get(head), head);
   }
-  for (const name of [...names].sort().reverse()) if (name !== "HEAD" && !(headIsShown && name === head)) add(refs.get(name), name);
+  for (const name of [...names].sort().reverse()) if (name !== "HEAD" && !(includesHead && name === head)) add(refs.get(name), name);
   return found;
 }
 

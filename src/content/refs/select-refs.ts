@@ -2,14 +2,14 @@ import { type ByteString, type Clock, foldCase } from "../../base/index.ts";
 import type { RefEntry, RefView } from "../../refs/index.ts";
 import type { RefPattern } from "./ref-pattern.ts";
 
-/** The number of names compared with globs before other calls may run. */
-const testsPerTurn = 8192;
+/** Yields to the event loop after matching this many names against globs. */
+const testsPerYield = 8192;
 
 interface Selection {
   readonly patterns: readonly RefPattern[];
   /** Leaves out the refs that match any of these. */
   readonly excluded: readonly RefPattern[];
-  /** Whether names are sorted without regard to case. */
+  /** Whether names are sorted case-insensitively. */
   readonly ignoreCase: boolean;
   /** Default: all refs that match. */
   readonly wanted?: ((ref: RefEntry) => boolean) | undefined;
@@ -28,7 +28,7 @@ export async function selectRefs(
   for (const pattern of patterns) {
     for (const ref of refs.withPrefix(pattern.prefix)) {
       if (wanted(ref) && pattern.matches(ref.name) && !excluded.some(({ matches }) => matches(ref.name))) found.set(ref.name, ref);
-      if (mayTakeLong(pattern) && ++tests % testsPerTurn === 0) await clock.sleep(0, signal);
+      if (mayTakeLong(pattern) && ++tests % testsPerYield === 0) await clock.sleep(0, signal);
     }
   }
   const selected = [...found.values()];

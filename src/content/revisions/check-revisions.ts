@@ -2,10 +2,10 @@ import { type ByteString, CodedError } from "../../base/index.ts";
 import { checkRevision } from "../../refs/index.ts";
 import { splitRevisionPath } from "./revision-path.ts";
 
-/** What may stand among revisions, and means many of them or changes their sense. */
+/** Options that may appear among revisions: they expand to many revisions, or negate them. */
 const pseudoRevision = /^--(?:all|not|alternate-refs|branches(?:=.*)?|tags(?:=.*)?|glob=.*)$/s;
 
-/** Whether this is an option such as `--all` that stands among revisions. */
+/** Whether this is a pseudo-revision such as `--all`. */
 export function isPseudoRevision(revision: ByteString): boolean {
   return pseudoRevision.test(revision);
 }

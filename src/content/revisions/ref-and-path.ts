@@ -3,11 +3,11 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 
 /** The parts of `REVISION/PATH`. */
 export interface RefAndPath {
-  /** As the text names it. */
+  /** As written in the input. */
   readonly revision: ByteString;
-  /** What it means: the full name of a branch or tag, else `revision`. */
+  /** The full name if it is a branch or tag, else `revision`. */
   readonly fullName: ByteString;
-  /** Without slashes at its ends; "" for the root of the tree. */
+  /** Without leading or trailing slashes; "" for the root of the tree. */
   readonly path: ByteString;
 }
 
@@ -25,22 +25,22 @@ export function splitRefAndPath({ refs }: Pick<RepositoryVersion, "refs">, text:
     const fullName = candidates.find((name) => refs.get(name) !== undefined);
     if (fullName !== undefined) longest = { revision, fullName, path: end === -1 ? "" : cleanPath(text.slice(end)) };
     // A long path may have thousands of slashes.
-    if (!namesBelow(refs, revision)) break;
+    if (!hasRefsBelow(refs, revision)) break;
   } while (end !== -1);
   if (longest) return longest;
   const [revision = ""] = text.split("/", 1);
   return { revision, fullName: revision, path: cleanPath(text.slice(revision.length)) };
 }
 
-/** Whether the name of a ref goes on after `revision` and a slash. */
-function namesBelow(refs: RepositoryVersion["refs"], revision: ByteString): boolean {
+/** Whether any ref name continues after `revision` and a slash. */
+function hasRefsBelow(refs: RepositoryVersion["refs"], revision: ByteString): boolean {
   return ["", "refs/heads/", "refs/tags/"].some((root) => {
     const [first] = refs.withPrefix(`${root}${revision}/`);
     return first !== undefined;
   });
 }
 
-/** A path without slashes at its ends, and with one where there are several. */
+/** Removes leading and trailing slashes, and collapses repeated ones. */
 export function cleanPath(path: ByteString): ByteString {
   return path
     .split("/")

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, forEachInSlices, nextSlice, Slices, withoutEnd } from "../../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices, nextSlice, Slices, trimTrailing } from "../../base/index.ts";
 import { maxRefNameBytes, oidLength, resolveRevision } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { compileGlob } from "../refs/glob.ts";
@@ -8,9 +8,9 @@ import { splitRevisionPath } from "./revision-path.ts";
 type Version = Pick<RepositoryVersion, "refs" | "head" | "objectFormat" | "symbolicRefs" | "describeObject">;
 
 /**
- * Turns revisions as `git rev-list` takes them into lines for its standard input that name objects by their ids, so that git need not see the
- * refs. Knows names, `^NAME`, ranges, `REVISION:PATH`, `--all`, `--branches`, `--tags`, `--glob` and `--not`. Errors: `not_found` if a revision
- * names nothing, `invalid_argument`.
+ * Converts `git rev-list` revisions to lines for its stdin that name objects by id, so that git does not need the refs. Supports names,
+ * `^NAME`, ranges, `REVISION:PATH`, `--all`, `--branches`, `--tags`, `--glob` and `--not`. Errors: `not_found` if a revision does not
+ * resolve, `invalid_argument`.
  */
 export async function resolveRevisions(
   version: Version,
@@ -45,13 +45,13 @@ export async function resolveRevisions(
 }
 
 async function resolve(version: Version, text: ByteString, signal: AbortSignal): Promise<ByteString> {
-  const { revision, path: given } = splitRevisionPath(text);
-  const path = given && withoutEnd(given, "/");
+  const { revision, path: rawPath } = splitRevisionPath(text);
+  const path = rawPath && trimTrailing(rawPath, "/");
   const found = resolveRevision(version, revision);
   if (found?.fromRef && path === undefined && found.suffix === "" && found.oid.length === oidLength(version.objectFormat)) return found.oid;
   const object = found && (await version.describeObject(revision, path === undefined ? {} : { as: "tree", path }, signal));
   if (!object) throw new CodedError("not_found", "revision not found", { revision: text.slice(0, 200) });
-  // With the path, git names what is below it as seen from the root. A path with these characters would mean something else.
+  // Given the path, git prints the paths below it relative to the root. It would misparse a path with these characters.
   if (!path || /\n|\.\./.test(path)) return object.oid;
   const root = await version.describeObject(revision, { as: "tree" }, signal);
   return root ? `${root.oid}:${path}` : object.oid;
@@ -67,8 +67,8 @@ function* oidsOf({ refs, head }: Version, option: ByteString): Generator<string 
   let matches: ((name: ByteString) => boolean) | undefined;
   if (equals !== -1) {
     const pattern = option.slice(equals + 1);
-    const whole = kind === "--glob" && pattern.startsWith("refs/") ? pattern : prefix + pattern;
-    matches = compileGlob(/[*?[]/.test(pattern) ? whole : `${whole.replace(/\/$/, "")}/*`, true);
+    const fullPattern = kind === "--glob" && pattern.startsWith("refs/") ? pattern : prefix + pattern;
+    matches = compileGlob(/[*?[]/.test(pattern) ? fullPattern : `${fullPattern.replace(/\/$/, "")}/*`, true);
   }
   for (const { name, oid } of refs.withPrefix(prefix)) yield !matches || matches(name) ? oid : undefined;
   const detached = kind === "--all" ? refs.get(head) : undefined;

@@ -7,7 +7,7 @@ export interface RevisionPath {
   readonly path: ByteString | undefined;
 }
 
-/** Parts text at its first colon, which no revision contains. */
+/** Splits text at its first colon, which no revision contains. */
 export function splitRevisionPath(text: ByteString): RevisionPath {
   const colon = text.indexOf(":");
   return colon === -1 ? { revision: text, path: undefined } : { revision: text.slice(0, colon), path: text.slice(colon + 1) };

@@ -6,29 +6,32 @@ export interface MatchLimits {
   readonly maxMatchBytes: number;
 }
 
-/** Ends a search after `maxMatches`, and cuts each match to the whole lines that fit. A first line that does not fit is cut itself. */
+/**
+ * Ends a search after `maxMatches`, and truncates each match to the whole lines that fit. A first line that does not fit is truncated
+ * itself.
+ */
 export async function* limitMatches(
   parts: AsyncIterable<MatchPart>,
   { maxMatches, maxMatchBytes }: MatchLimits,
 ): AsyncGenerator<MatchPart> {
   let matches = 0;
-  let held: Uint8Array[] = [];
-  let heldBytes = 0;
+  let buffered: Uint8Array[] = [];
+  let bufferedBytes = 0;
   for await (const part of parts) {
     if (part !== "end") {
       if (maxMatchBytes === 0) yield part;
-      else if (heldBytes <= maxMatchBytes) held.push(part.data);
-      heldBytes += part.data.length;
+      else if (bufferedBytes <= maxMatchBytes) buffered.push(part.data);
+      bufferedBytes += part.data.length;
       continue;
     }
-    if (held.length > 0) yield { data: cut(Buffer.concat(held), maxMatchBytes) };
+    if (buffered.length > 0) yield { data: truncate(Buffer.concat(buffered), maxMatchBytes) };
     yield "end";
-    [held, heldBytes] = [[], 0];
+    [buffered, bufferedBytes] = [[], 0];
     if (++matches === maxMatches) return;
   }
 }
 
-function cut(match: Buffer, maxBytes: number): Buffer {
+function truncate(match: Buffer, maxBytes: number): Buffer {
   if (match.length <= maxBytes) return match;
   const wholeLines = match.lastIndexOf(0x0a, maxBytes - 1) + 1;
   if (wholeLines > 0) return match.subarray(0, wholeLines);

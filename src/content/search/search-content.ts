@@ -1,18 +1,18 @@
 import type { ByteString } from "../../base/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 
-/** Lines that belong together, piece by piece. `end` follows the last piece. */
+/** A chunk of a match with its context lines. `end` follows the last chunk. */
 export type MatchPart = { readonly data: Uint8Array } | "end";
 
-/** Pieces have about this size. */
-const pieceBytes = 128 * 1024;
+/** The approximate chunk size. */
+const chunkBytes = 128 * 1024;
 const separator = Buffer.from("--\n");
 
 export interface ContentQuery {
   /** The commit or tree to search. */
   readonly oid: string;
-  /** What stands in the answer where git writes `oid`. */
-  readonly shownAs: ByteString;
+  /** Replaces `oid` in git's output. */
+  readonly displayName: ByteString;
   /** A Perl-compatible regular expression. The search ignores case. */
   readonly pattern: ByteString;
   /** Pathspecs. Default: the whole tree. */
@@ -20,12 +20,12 @@ export interface ContentQuery {
 }
 
 /**
- * Searches all text files of a tree. Each line of the answer is `REVISION:PATH`, NUL, line number, NUL, text; two lines around each match are
- * shown too. Errors: `git_failed`, for example if the pattern is not valid.
+ * Searches all text files of a tree. Each output line is `REVISION:PATH`, NUL, line number, NUL, text, with two lines of context around
+ * each match. Errors: `git_failed`, for example if the pattern is invalid.
  */
 export async function* searchContent(
   version: Pick<RepositoryVersion, "output">,
-  { oid, shownAs, pattern, paths = [] }: ContentQuery,
+  { oid, displayName, pattern, paths = [] }: ContentQuery,
   signal: AbortSignal,
 ): AsyncGenerator<MatchPart> {
   const flags = [
@@ -40,30 +40,30 @@ export async function* searchContent(
   ];
   // Without a match, git exits with 1.
   const output = version.output({ command: "grep", flags, revisions: [oid], paths, goodExits: [0, 1] }, signal);
-  const written = Buffer.from(`${oid}:`);
-  const shown = Buffer.from(`${shownAs}:`, "latin1");
-  let open: Uint8Array[] = [];
-  let openBytes = 0;
+  const oidPrefix = Buffer.from(`${oid}:`);
+  const displayPrefix = Buffer.from(`${displayName}:`, "latin1");
+  let pending: Uint8Array[] = [];
+  let pendingBytes = 0;
   let isInMatch = false;
-  for await (const part of lineParts(output, written.length)) {
+  for await (const part of lineParts(output, oidPrefix.length)) {
     if (part.isStart && part.bytes.equals(separator)) {
-      if (open.length > 0) yield { data: Buffer.concat(open) };
+      if (pending.length > 0) yield { data: Buffer.concat(pending) };
       yield "end";
-      [open, openBytes, isInMatch] = [[], 0, false];
+      [pending, pendingBytes, isInMatch] = [[], 0, false];
       continue;
     }
     isInMatch = true;
-    const isPrefixed = part.isStart && part.bytes.subarray(0, written.length).equals(written);
-    const pieces = isPrefixed ? [shown, part.bytes.subarray(written.length)] : [part.bytes];
+    const isPrefixed = part.isStart && part.bytes.subarray(0, oidPrefix.length).equals(oidPrefix);
+    const pieces = isPrefixed ? [displayPrefix, part.bytes.subarray(oidPrefix.length)] : [part.bytes];
     for (const piece of pieces) {
-      open.push(piece);
-      openBytes += piece.length;
+      pending.push(piece);
+      pendingBytes += piece.length;
     }
-    if (openBytes < pieceBytes) continue;
-    yield { data: Buffer.concat(open) };
-    [open, openBytes] = [[], 0];
+    if (pendingBytes < chunkBytes) continue;
+    yield { data: Buffer.concat(pending) };
+    [pending, pendingBytes] = [[], 0];
   }
-  if (open.length > 0) yield { data: Buffer.concat(open) };
+  if (pending.length > 0) yield { data: Buffer.concat(pending) };
   if (isInMatch) yield "end";
 }
 
@@ -72,7 +72,10 @@ interface LinePart {
   readonly isStart: boolean;
 }
 
-/** Cuts output after each newline and where a chunk ends, because lines can be long. The start of a line has `minBytes` if the line has. */
+/**
+ * Splits output after each newline and at chunk ends, because lines can be long. A line's first part has at least `minBytes`, unless the
+ * line is shorter.
+ */
 async function* lineParts(output: AsyncIterable<Uint8Array>, minBytes: number): AsyncGenerator<LinePart> {
   let rest = Buffer.alloc(0);
   let isStart = true;

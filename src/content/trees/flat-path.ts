@@ -3,10 +3,9 @@ import { parseTree, typeOfMode } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { PathEntry } from "./path-entry.ts";
 
-/** So many directories are followed. */
-const maxSteps = 9;
+const maxDepth = 9;
 
-/** The path of the first directory at or below the directory `entry` that has more in it than one directory. */
+/** The path of the first directory at or below `entry` that contains anything but a single directory. */
 export async function flatPath(
   version: Pick<RepositoryVersion, "readObject">,
   { path, oid }: PathEntry,
@@ -14,7 +13,7 @@ export async function flatPath(
 ): Promise<ByteString> {
   let flat = path;
   let next: string | undefined = oid;
-  for (let step = 0; step < maxSteps && next !== undefined; step++) {
+  for (let step = 0; step < maxDepth && next !== undefined; step++) {
     const tree = await version.readObject(next, {}, signal);
     const [first, second] = tree ? parseTree(tree.content, tree.oid.length) : [];
     next = first && !second && typeOfMode(first.mode) === "tree" ? first.oid : undefined;

@@ -8,41 +8,41 @@ import { walkTree } from "./walk-tree.ts";
 export type TreeOrder = "git" | "trees first" | "by path" | "trees first, by path";
 
 export interface ListTreeOptions {
-  /** Whether to list what is in the directories too. */
+  /** Whether to list subdirectories too. */
   readonly recursive: boolean;
   readonly order: TreeOrder;
 }
 
-/** The most entries that are sorted or cut into pages. */
-const maxHeldEntries = 1_000_000;
+/** The maximum number of entries that are buffered for sorting or pagination. */
+const maxBufferedEntries = 1_000_000;
 const entriesPerPart = 2048;
-const places = { tree: 0, blob: 1, commit: 2 };
-const comparisons = {
+const typeRanks = { tree: 0, blob: 1, commit: 2 };
+const comparators = {
   "trees first": byType,
   "by path": byPath,
   "trees first, by path": (a: PathEntry, b: PathEntry) => byType(a, b) || byPath(a, b),
 };
 
-/** Lists the tree `treeOid`, many entries at a time. Errors: `limit_exceeded` if it has too many entries to sort. */
+/** Lists the tree `treeOid` in batches. Errors: `limit_exceeded` if it has too many entries to sort. */
 export async function* listTree(
   version: Pick<RepositoryVersion, "readObject" | "output">,
   treeOid: string,
   { recursive, order }: ListTreeOptions,
   signal: AbortSignal,
 ): AsyncGenerator<readonly PathEntry[]> {
-  const parts = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : readTree(version, treeOid, signal);
-  if (order === "git") yield* parts;
-  else yield* inParts(await runInSlices(sortSteps(await allEntries(parts), comparisons[order])));
+  const batches = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : readTree(version, treeOid, signal);
+  if (order === "git") yield* batches;
+  else yield* inParts(await runInSlices(sortSteps(await allEntries(batches), comparators[order])));
 }
 
-/** Collects the parts of a listing. Errors: `limit_exceeded`. */
-export async function allEntries(parts: AsyncIterable<readonly PathEntry[]> | Iterable<readonly PathEntry[]>): Promise<PathEntry[]> {
+/** Collects the batches of a listing. Errors: `limit_exceeded`. */
+export async function allEntries(batches: AsyncIterable<readonly PathEntry[]> | Iterable<readonly PathEntry[]>): Promise<PathEntry[]> {
   const all: PathEntry[] = [];
-  for await (const part of parts) {
-    if (all.length + part.length > maxHeldEntries) {
-      throw new CodedError("limit_exceeded", "the tree has too many entries to sort or cut into pages", { limit: maxHeldEntries });
+  for await (const batch of batches) {
+    if (all.length + batch.length > maxBufferedEntries) {
+      throw new CodedError("limit_exceeded", "the tree has too many entries to sort or cut into pages", { limit: maxBufferedEntries });
     }
-    for (const entry of part) all.push(entry);
+    for (const entry of batch) all.push(entry);
   }
   return all;
 }
@@ -74,7 +74,7 @@ async function* inParts<T>(items: Iterable<T>): AsyncGenerator<T[]> {
 }
 
 function byType(a: PathEntry, b: PathEntry): number {
-  return places[a.type] - places[b.type];
+  return typeRanks[a.type] - typeRanks[b.type];
 }
 
 function byPath(a: { readonly path: ByteString }, b: { readonly path: ByteString }): number {

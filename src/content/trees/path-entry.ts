@@ -1,6 +1,6 @@
 import type { ByteString } from "../../base/index.ts";
 
-/** Something in a tree, with its path from the tree where a listing began. */
+/** A tree entry, with its path relative to the root of the listing. */
 export interface PathEntry {
   readonly path: ByteString;
   /** For example 0o100644. */

@@ -3,12 +3,12 @@ import type { ByteString } from "../../base/index.ts";
 import { findTreeEntry, type GitObject, type TreeEntry } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 
-const maxKeptBytes = 8 * 1024 * 1024;
+const maxCacheBytes = 8 * 1024 * 1024;
 
-/** Finds what revisions have at paths. Remembers some of the directories, because requests often ask for many files of one. */
+/** Looks up tree entries by revision and path. Caches trees, because requests often ask for many files of one directory. */
 export class TreeEntryFinder {
   readonly #version: Pick<RepositoryVersion, "readObject">;
-  readonly #directories = new LRUCache<string, GitObject>({ maxSize: maxKeptBytes, sizeCalculation: ({ sizeBytes }) => sizeBytes + 200 });
+  readonly #directories = new LRUCache<string, GitObject>({ maxSize: maxCacheBytes, sizeCalculation: ({ sizeBytes }) => sizeBytes + 200 });
 
   constructor(version: Pick<RepositoryVersion, "readObject">) {
     this.#version = version;

@@ -4,13 +4,13 @@ import { readLines } from "../read-lines.ts";
 import type { PathEntry } from "./path-entry.ts";
 
 export interface WalkOptions {
-  /** Whether to yield the directories too, each before what is in it. Default: only files and submodules. */
+  /** Whether to yield directories too, each before its entries. Default: only files and submodules. */
   readonly withTrees?: boolean;
   /** Only these files, and what is below these directories. Default: everything. */
   readonly paths?: readonly ByteString[];
 }
 
-/** Yields everything below the tree `treeOid`, in git's order and many entries at a time. Errors: those of `RepositoryVersion.output`. */
+/** Yields all entries below the tree `treeOid`, in git's order, in batches. Errors: those of `RepositoryVersion.output`. */
 export async function* walkTree(
   version: Pick<RepositoryVersion, "output">,
   treeOid: string,

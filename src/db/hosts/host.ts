@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type pg from "pg";
-import { abortable, type Clock, CodedError, forgetAbort, onAbort, startDeadline } from "../../base/index.ts";
+import { abortable, type Clock, CodedError, offAbort, onAbort, startDeadline } from "../../base/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import type { Position } from "../position/position.ts";
 import { requestCancel } from "./cancel-request.ts";
@@ -160,11 +160,11 @@ export class Host {
       };
       const waiter: Waiter = {
         granted: (connection) => {
-          forgetAbort(signal, giveUp);
+          offAbort(signal, giveUp);
           resolve(this.#lease(connection));
         },
         refused: (error) => {
-          forgetAbort(signal, giveUp);
+          offAbort(signal, giveUp);
           reject(this.#refusal(error));
         },
       };

@@ -1,5 +1,5 @@
 import pg from "pg";
-import { type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
+import { type Clock, CodedError, offAbort, onAbort } from "../../base/index.ts";
 import type { Span, Tracer } from "../../observability/index.ts";
 import type { ConnectionPool, PooledConnection, Waiter } from "./connection-pool.ts";
 import { internalsOf } from "./driver-internals.ts";
@@ -152,7 +152,7 @@ export class Statement implements Waiter {
   }
 
   refused(error: unknown): void {
-    forgetAbort(this.#call.signal, this.#giveUp);
+    offAbort(this.#call.signal, this.#giveUp);
     this.#span?.end(error);
     this.#call.reject(this.#deps.refusal(error));
   }
@@ -204,7 +204,7 @@ export class Statement implements Waiter {
   #finish(): boolean {
     if (!this.#deps.running.delete(this)) return false;
     this.#call.query.observer?.ended();
-    forgetAbort(this.#call.signal, this.#giveUp);
+    offAbort(this.#call.signal, this.#giveUp);
     return true;
   }
 

@@ -1,4 +1,4 @@
-import { type Clock, forgetAbort, onAbort, type Random } from "../../base/index.ts";
+import { type Clock, offAbort, onAbort, type Random } from "../../base/index.ts";
 import type { Counter, Metrics } from "../../observability/index.ts";
 import { FallbackBudget } from "./fallback-budget.ts";
 import { type OverloadOptions, readSlots } from "./overload-options.ts";
@@ -103,7 +103,7 @@ export class PrimaryGate {
       const leave = () => {
         lane.waiting.delete(turn);
         timer[Symbol.dispose]();
-        forgetAbort(signal, giveUp);
+        offAbort(signal, giveUp);
       };
       const turn = (permit: Permit) => {
         leave();

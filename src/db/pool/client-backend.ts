@@ -1,5 +1,5 @@
 import type pg from "pg";
-import { type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
+import { type Clock, CodedError, offAbort, onAbort } from "../../base/index.ts";
 import type { Analysis } from "../analyse.ts";
 import type { Classifier } from "../classify.ts";
 import type { Host, NewConnections } from "../hosts/host.ts";
@@ -119,7 +119,7 @@ export class ClientBackend {
       const release = () => {
         if (isReleased) return;
         isReleased = true;
-        forgetAbort(signal, abort);
+        offAbort(signal, abort);
         lease[Symbol.dispose]();
         calls.finish();
       };

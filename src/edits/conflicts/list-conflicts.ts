@@ -3,13 +3,13 @@ import type { Draft } from "../draft.ts";
 import { TreeDraft } from "../files/tree-draft.ts";
 import { mergeHistories } from "../merges/merge-trees.ts";
 
-/** Two commits whose changes are to be brought together. */
+/** The two commits of a merge. */
 export interface Sides {
   readonly ours: string;
   readonly theirs: string;
 }
 
-/** A file that a person has to merge. A path is "" where that side has no such file. */
+/** A file with merge conflicts. A path is "" if that side has no such file. */
 export interface ConflictedFile {
   /** Its path in the merged tree. */
   readonly path: ByteString;
@@ -18,16 +18,16 @@ export interface ConflictedFile {
   readonly ancestorPath: ByteString;
   /** 0 if our side has no such file. */
   readonly ourMode: number;
-  /** Our version. Undefined if there is none. */
+  /** Our blob. Undefined if there is none. */
   readonly ourOid: string | undefined;
 }
 
-/** The merged text of a file, with both sides between marks where they differ. */
+/** The merged text of a file, with conflict markers. */
 export interface MarkedFile {
-  /** The marks name the commits. */
+  /** The markers are labelled with commit ids. */
   readonly text: ByteString;
-  /** The same text, whose marks name the paths. */
-  readonly shown: ByteString;
+  /** The same text, with paths as marker labels. */
+  readonly formatted: ByteString;
   readonly mode: number;
 }
 
@@ -63,5 +63,5 @@ export async function readMarkedFile(
   const shown = text
     .replaceAll(new RegExp(`^<{7} ${ours}`, "gm"), () => `<<<<<<< ${file.ourPath}`)
     .replaceAll(new RegExp(`^>{7} ${theirs}`, "gm"), () => `>>>>>>> ${file.theirPath}`);
-  return { text, shown, mode: entry.mode };
+  return { text, formatted: shown, mode: entry.mode };
 }

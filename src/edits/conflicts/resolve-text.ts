@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { Sides } from "./list-conflicts.ts";
 
-/** How a person has merged a file: as a whole, or by choosing a side for each conflict. */
+/** The user's resolution of a file: its full content, or a side for each conflict. */
 export interface Resolution {
   readonly path: ByteString;
   readonly content?: ByteString | undefined;
@@ -10,26 +10,26 @@ export interface Resolution {
   readonly choices?: ReadonlyMap<string, "ours" | "theirs"> | undefined;
 }
 
-/** A conflict has no resolution, or one that resolves nothing. */
-export class Unresolved extends CodedError {
+/** A conflict has no resolution, or one that changes nothing. */
+export class UnresolvedConflict extends CodedError {
   constructor(message: string) {
     super("failed_precondition", message);
   }
 }
 
-/** Where a line of a marked text comes from. */
+/** The side that a line of a conflicted text belongs to. */
 type Side = "both" | "ours" | "theirs";
 
-/** A longer text is to be merged with git. */
+/** Larger files must be merged locally with git. */
 const maxBytes = 200 * 1024;
 
 /**
- * Replaces each conflict with the chosen side. The id of a conflict has the numbers of its first line in their file and in ours. Errors:
- * `Unresolved`, `invalid_argument` if the text has marks of its own, `failed_precondition` if it is empty or too long.
+ * Replaces each conflict with the chosen side. A conflict's id contains the numbers of its first line in their file and in ours. Errors:
+ * `UnresolvedConflict`, `invalid_argument` if the text has stray conflict markers, `failed_precondition` if it is empty or too long.
  */
 export function resolveText(text: ByteString, { ours, theirs }: Sides, { path, choices }: Resolution): ByteString {
   if (text === "" || text.length > maxBytes) throw new CodedError("failed_precondition", "merging is not supported for file", { path });
-  const isMark = (line: ByteString, mark: ByteString) => line === mark || line.startsWith(`${mark}:`);
+  const isMarker = (line: ByteString, marker: ByteString) => line === marker || line.startsWith(`${marker}:`);
   const pathHash = createHash("sha1").update(path, "latin1").digest("hex");
   const resolved: ByteString[] = [];
   let side: Side = "both";
@@ -39,17 +39,17 @@ export function resolveText(text: ByteString, { ours, theirs }: Sides, { path, c
     if (side !== from) throw new CodedError("invalid_argument", "unexpected conflict delimiter", { path });
     return next;
   };
-  for (const whole of text.split(/(?<=\n)/)) {
-    const line = whole.replace(/\r?\n$/, "");
-    if (isMark(line, `<<<<<<< ${ours}`)) {
+  for (const rawLine of text.split(/(?<=\n)/)) {
+    const line = rawLine.replace(/\r?\n$/, "");
+    if (isMarker(line, `<<<<<<< ${ours}`)) {
       side = enter("ours", "both");
       const id = `${pathHash}_${oldLine}_${newLine}`;
       choice = choices?.get(id);
-      if (!choice) throw new Unresolved(`Missing resolution for section ID: ${id}`);
+      if (!choice) throw new UnresolvedConflict(`Missing resolution for section ID: ${id}`);
     } else if (line === "=======") side = enter("theirs", "ours");
-    else if (isMark(line, `>>>>>>> ${theirs}`)) side = enter("both", "theirs");
+    else if (isMarker(line, `>>>>>>> ${theirs}`)) side = enter("both", "theirs");
     else {
-      if (side === "both" || side === choice) resolved.push(whole);
+      if (side === "both" || side === choice) resolved.push(rawLine);
       if (side !== "ours") oldLine++;
       if (side !== "theirs") newLine++;
     }

@@ -1,12 +1,12 @@
 import type { ByteString } from "../../base/index.ts";
 import { FileRefused } from "./file-refused.ts";
 
-/** Linux opens no longer paths. */
+/** Linux's PATH_MAX. */
 const maxPathBytes = 4096;
 
 /**
- * The path of a file without empty parts, `.` and `..`. "" is the root. Errors: `FileRefused`, also for parts that git does not check out because
- * they could be taken for `.git`.
+ * Normalizes a path: resolves `.` and `..` and drops empty components. "" is the root. Errors: `FileRefused`, also for components that git
+ * does not check out because they could be taken for `.git`.
  */
 export function cleanPath(path: ByteString): ByteString {
   if (path === "") throw new FileRefused("empty path", path);

@@ -13,15 +13,15 @@ export type CommitSource = RepositoryVersion | Draft;
 
 /** A commit that changes files. */
 export interface FilesCommit extends Pick<SignableParts, "signer"> {
-  /** The full name of the branch that gets it. */
+  /** The full name of the target branch. */
   readonly ref: ByteString;
   /** The value that the branch must have: zeros if it must not exist. */
   readonly oldOid: string;
-  /** The commit whose files are changed. Undefined: the new commit is the first one of its history. */
+  /** The commit whose files are changed. Undefined creates a root commit. */
   readonly parent: string | undefined;
-  /** Where the parent is. Default: the repository itself has it. */
+  /** Where the parent is read from. Default: the repository itself. */
   readonly source?: CommitSource | undefined;
-  /** Each one sees what those before it did. */
+  /** Applied in order. */
   readonly changes: readonly FileChange[];
   readonly author: Signature;
   readonly committer: Signature;
@@ -44,21 +44,21 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const start = source ?? write.base;
   const draft = new TreeDraft(start, parent, commit.memory);
   const paths = changes.map(({ path }) => path);
-  if ("readMany" in start) await draft.prepare(start, paths, signal);
+  if ("readMany" in start) await draft.prefetch(start, paths, signal);
   for (const change of changes) await applyChange(draft, change, signal);
   const { oid: tree, trees } = await draft.finish(signal);
   checkSignature(committer);
   checkSignature(author);
   const parents = parent === undefined ? [] : [parent];
-  const made = await signedCommit({ tree, parents, author, committer, message, signer }, objectFormat, signal);
-  const newOid = objectIdOf(made, objectFormat);
-  const objects = new Map<string, NewObject | LargeObject>([...trees, [newOid, made]]);
+  const newCommit = await signedCommit({ tree, parents, author, committer, message, signer }, objectFormat, signal);
+  const newOid = objectIdOf(newCommit, objectFormat);
+  const objects = new Map<string, NewObject | LargeObject>([...trees, [newOid, newCommit]]);
   for (const change of changes) {
     if (change.kind === "create directory") objects.set(objectIdOf(emptyBlob, objectFormat), emptyBlob);
     else if ("content" in change && change.content) objects.set(change.content.oid, change.content.object);
   }
   const others = source && parent !== undefined ? missingHistory(source, write.base, [parent], new Set(objects.keys()), signal) : undefined;
-  // Whatever the new trees keep comes from the parent, whose history a ref proves.
+  // Everything that the new trees reuse comes from the parent, which is connected because a ref points at it.
   const known = parent === undefined || parent === write.base.refs.get(commit.ref)?.oid ? "history" : undefined;
   await pushRef(write, { ref: commit.ref, oldOid: commit.oldOid, newOid }, [...objects.values()], signal, { others, known });
   return newOid;

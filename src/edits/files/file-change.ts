@@ -5,27 +5,27 @@ import { FileRefused } from "./file-refused.ts";
 import type { NewContent } from "./new-contents.ts";
 import type { TreeDraft } from "./tree-draft.ts";
 
-/** One change of a file. Paths may have `.`, `..` and a slash at their ends. */
+/** One change to a file. Paths may contain `.`, `..` and leading or trailing slashes. */
 export type FileChange =
   | { readonly kind: "create"; readonly path: ByteString; readonly content: NewContent; readonly isExecutable: boolean }
-  /** Git keeps no empty directories, so it gets an empty file. */
+  /** Git does not track empty directories, so it gets an empty file. */
   | { readonly kind: "create directory"; readonly path: ByteString }
   | { readonly kind: "update"; readonly path: ByteString; readonly content: NewContent }
-  /** Creates or replaces a file. Undefined `isExecutable`: as the old file was. */
+  /** Creates or replaces a file. Undefined `isExecutable` keeps the old mode. */
   | { readonly kind: "write"; readonly path: ByteString; readonly content: NewContent; readonly isExecutable: boolean | undefined }
-  /** Without `content`, that of the old file stays. */
+  /** Without `content`, the old content is kept. */
   | { readonly kind: "move"; readonly from: ByteString; readonly path: ByteString; readonly content: NewContent | undefined }
   | { readonly kind: "delete"; readonly path: ByteString }
   | { readonly kind: "change mode"; readonly path: ByteString; readonly isExecutable: boolean }
-  /** Lets a submodule that exists name another commit. */
+  /** Points an existing submodule at another commit. */
   | { readonly kind: "move submodule"; readonly path: ByteString; readonly commit: string };
 
-/** The name of the file in a directory that would be empty without it. */
+/** The placeholder file in an otherwise empty directory. */
 const keepFile = ".gitkeep";
 /** The content of that file. */
 export const emptyBlob = { type: "blob", content: new Uint8Array() } as const;
 
-/** Checks the paths of a change and returns it with clean ones. Errors: `FileRefused`. */
+/** Validates and normalizes the paths of a change. Errors: `FileRefused`. */
 export function cleanChange(change: FileChange): FileChange {
   const path = cleanPath(change.path);
   const cleaned = change.kind === "move" ? { ...change, path, from: cleanPath(change.from) } : { ...change, path };
@@ -34,7 +34,7 @@ export function cleanChange(change: FileChange): FileChange {
   return cleaned;
 }
 
-/** Makes a change whose paths are clean. Errors: `FileRefused`. */
+/** Applies a change with normalized paths. Errors: `FileRefused`. */
 export async function applyChange(draft: TreeDraft, change: FileChange, signal: AbortSignal): Promise<void> {
   const { path } = change;
   switch (change.kind) {

@@ -1,6 +1,6 @@
 import { type ByteString, type Code, CodedError } from "../../base/index.ts";
 
-/** What is wrong with a change of a file. */
+/** Why a file change is rejected. */
 export type FileProblem =
   | "empty path"
   | "invalid path"
@@ -24,7 +24,7 @@ const codes: Readonly<Record<FileProblem, Code>> = {
   "same commit": "already_exists",
 };
 
-/** A file cannot be changed as somebody wants. */
+/** A file change was rejected. */
 export class FileRefused extends CodedError {
   readonly problem: FileProblem;
   readonly path: ByteString;

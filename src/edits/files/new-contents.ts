@@ -18,26 +18,26 @@ interface SpillFile {
   sizeBytes: number;
 }
 
-/** The contents of one commit may have this many bytes in memory. The others wait in a file. */
-const maxHeldBytes = 16 * 1024 * 1024;
-/** A piece in memory costs about this much besides its bytes. */
-const pieceCostBytes = 200;
-/** A push takes no more either. */
+/** Memory budget for the contents of one commit. The rest spills to a file. */
+const maxBufferedBytes = 16 * 1024 * 1024;
+/** Approximate memory overhead of a chunk. */
+const chunkOverheadBytes = 200;
+/** The same limit as for a push. */
 const maxBytes = 32 * 1024 ** 3;
 
-/** Takes the contents of new files, one after the other. They stay until the write ends. */
+/** Collects the contents of new files, one after the other. They stay available until the write ends. */
 export class NewContents implements AsyncDisposable {
   readonly #write: Pick<RepositoryWrite, "base" | "quarantineDir">;
-  readonly #maxHeldBytes: number;
+  readonly #maxBufferedBytes: number;
   readonly #maxBytes: number;
   readonly #memory: MemoryReservation | undefined;
   readonly #slices = new Slices();
   #bytes = 0;
-  #heldBytes = 0;
-  #pieces: Uint8Array[] = [];
-  /** What `#pieces` need in memory. */
-  #pieceBytes = 0;
-  /** Where the content in `#file` begins that is being taken. Undefined if it is in memory. */
+  #bufferedBytes = 0;
+  #chunks: Uint8Array[] = [];
+  /** Memory used by `#chunks`. */
+  #chunkBytes = 0;
+  /** The offset of the current content in `#file`. Undefined if it is in memory. */
   #start: number | undefined;
   #file: SpillFile | undefined;
 
@@ -47,34 +47,34 @@ export class NewContents implements AsyncDisposable {
   ) {
     this.#write = write;
     this.#memory = options.memory;
-    this.#maxHeldBytes = options.maxHeldBytes ?? maxHeldBytes;
+    this.#maxBufferedBytes = options.maxHeldBytes ?? maxBufferedBytes;
     this.#maxBytes = options.maxBytes ?? maxBytes;
   }
 
-  /** Adds a piece to the content that `finish` will return. Errors: `limit_exceeded` if all contents together are too large. */
+  /** Appends a chunk to the current content. Errors: `limit_exceeded` if all contents together are too large. */
   async add(piece: Uint8Array): Promise<void> {
     if (piece.length === 0) return;
     this.#bytes += piece.length;
     if (this.#bytes > this.#maxBytes) {
       throw new CodedError("limit_exceeded", "the files of one commit are too large together", { maxBytes: this.#maxBytes });
     }
-    this.#pieces.push(piece);
-    this.#pieceBytes += piece.length + pieceCostBytes;
-    if (this.#start === undefined && this.#heldBytes + this.#pieceBytes <= this.#maxHeldBytes)
-      return this.#memory?.grow(piece.length + pieceCostBytes);
+    this.#chunks.push(piece);
+    this.#chunkBytes += piece.length + chunkOverheadBytes;
+    if (this.#start === undefined && this.#bufferedBytes + this.#chunkBytes <= this.#maxBufferedBytes)
+      return this.#memory?.grow(piece.length + chunkOverheadBytes);
     const file = await this.#openFile();
     this.#start ??= file.sizeBytes;
-    for (const bytes of this.#pieces) {
+    for (const bytes of this.#chunks) {
       await file.handle.writeFile(bytes);
       file.sizeBytes += bytes.length;
     }
-    this.#pieces = [];
-    this.#pieceBytes = 0;
+    this.#chunks = [];
+    this.#chunkBytes = 0;
   }
 
-  /** Ends the content, which is empty if nothing was added. */
+  /** Completes the current content, which is empty if nothing was added. */
   async finish(): Promise<NewContent> {
-    if (this.#slices.isOver(4 + (this.#pieceBytes >> 10))) await nextSlice();
+    if (this.#slices.isOver(4 + (this.#chunkBytes >> 10))) await nextSlice();
     const { objectFormat } = this.#write.base;
     const start = this.#start;
     if (start !== undefined && this.#file) {
@@ -86,10 +86,10 @@ export class NewContents implements AsyncDisposable {
       for await (const chunk of read()) hash.update(chunk);
       return { oid: hash.digest("hex"), object: { type: "blob", sizeBytes, read } };
     }
-    const object: NewObject = { type: "blob", content: Buffer.concat(this.#pieces) };
-    this.#heldBytes += object.content.length;
-    this.#pieces = [];
-    this.#pieceBytes = 0;
+    const object: NewObject = { type: "blob", content: Buffer.concat(this.#chunks) };
+    this.#bufferedBytes += object.content.length;
+    this.#chunks = [];
+    this.#chunkBytes = 0;
     return { oid: objectIdOf(object, objectFormat), object };
   }
 

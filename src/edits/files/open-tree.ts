@@ -10,13 +10,13 @@ interface KeyedEntry {
   readonly key: ByteString;
 }
 
-/** A tree that takes changes. Entries that nobody looks at stay as bytes. */
-export class OpenTree {
+/** A tree that can be edited. Entries that are never accessed are not decoded. */
+export class MutableTree {
   readonly #stored: StoredTree;
-  /** The entries that were looked at or changed. Undefined means that there is no such entry. */
-  readonly #own = new Map<ByteString, TreeEntry | OpenTree | undefined>();
-  /** The indexes of the stored entries that `#own` replaces. */
-  readonly #taken: number[] = [];
+  /** The entries that were accessed or changed. Undefined means that there is no such entry. */
+  readonly #overrides = new Map<ByteString, TreeEntry | MutableTree | undefined>();
+  /** The indexes of the stored entries that `#overrides` replaces. */
+  readonly #overridden: number[] = [];
   #size: number;
   /** The id of the tree. Undefined once something in it has changed. */
   oid: string | undefined;
@@ -33,24 +33,24 @@ export class OpenTree {
   }
 
   /** A second call returns the same entry. */
-  get(name: ByteString): TreeEntry | OpenTree | undefined {
-    if (this.#own.has(name)) return this.#own.get(name);
+  get(name: ByteString): TreeEntry | MutableTree | undefined {
+    if (this.#overrides.has(name)) return this.#overrides.get(name);
     const index = this.#stored.find(name);
     const entry = index === undefined ? undefined : this.#stored.entryAt(index);
-    if (index !== undefined) this.#taken.push(index);
-    this.#own.set(name, entry);
+    if (index !== undefined) this.#overridden.push(index);
+    this.#overrides.set(name, entry);
     return entry;
   }
 
-  /** Also replaces what has this name. */
-  set(name: ByteString, entry: TreeEntry | OpenTree): void {
+  /** Replaces any entry with this name. */
+  set(name: ByteString, entry: TreeEntry | MutableTree): void {
     if (!this.get(name)) this.#size++;
-    this.#own.set(name, entry);
+    this.#overrides.set(name, entry);
   }
 
   delete(name: ByteString): void {
     if (this.get(name)) this.#size--;
-    this.#own.set(name, undefined);
+    this.#overrides.set(name, undefined);
   }
 
   /** Returns the id of the tree. Adds the new tree objects in it to `trees`. */
@@ -59,9 +59,9 @@ export class OpenTree {
     // This also unwinds the stack, which a deep tree would overflow.
     await (slices.isOver(8) ? nextSlice() : undefined);
     const entries: KeyedEntry[] = [];
-    for (const [name, own] of this.#own) {
+    for (const [name, own] of this.#overrides) {
       if (slices.isOver()) await nextSlice();
-      const entry = own instanceof OpenTree ? { name, mode: treeMode, oid: await own.write(format, trees, slices) } : own;
+      const entry = own instanceof MutableTree ? { name, mode: treeMode, oid: await own.write(format, trees, slices) } : own;
       if (entry) entries.push({ entry, key: sortKey(entry) });
     }
     const written: NewObject = { type: "tree", content: await this.#contentWith(entries) };
@@ -70,10 +70,10 @@ export class OpenTree {
     return this.oid;
   }
 
-  /** Puts `entries` between the stored ones that stay. */
+  /** Merges `entries` with the remaining stored entries. */
   async #contentWith(entries: KeyedEntry[]): Promise<Uint8Array> {
     const stored = this.#stored;
-    const gaps = this.#taken.toSorted((a, b) => b - a);
+    const gaps = this.#overridden.toSorted((a, b) => b - a);
     const parts: Uint8Array[] = [];
     let from = 0;
     const copyUpTo = (end: number) => {

@@ -16,14 +16,14 @@ export function sortKey({ name, mode }: TreeEntry): ByteString {
 export class StoredTree {
   #content: Uint8Array;
   readonly #oidLength: number;
-  /** Where each entry begins, and then where the last one ends. */
+  /** The offset of each entry, followed by the end offset of the last one. */
   #starts: readonly number[];
 
   constructor(content: Uint8Array, oidLength: number) {
     this.#oidLength = oidLength;
     this.#content = content;
     this.#starts = entryStarts(content, oidLength);
-    if (this.#isRegular()) return;
+    if (this.#isCanonical()) return;
     const entries = new Map<ByteString, TreeEntry>();
     for (const entry of parseTree(content, oidLength)) if (!entries.has(entry.name)) entries.set(entry.name, entry);
     this.#content = treeContent([...entries.values()].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)));
@@ -64,8 +64,8 @@ export class StoredTree {
     return this.#content.subarray(this.#starts[from], this.#starts[to]);
   }
 
-  /** Other programs have written entries out of order, twice, or with a zero before the mode. Git refuses that in new trees. */
-  #isRegular(): boolean {
+  /** Other tools have written unsorted or duplicate entries, and zero-padded modes. Git rejects these in new trees. */
+  #isCanonical(): boolean {
     for (let index = 0; index < this.size; index++) {
       if (this.#content[this.#starts[index] as number] === zero) return false;
       if (index > 0 && !this.#followsInOrder(index)) return false;
@@ -75,10 +75,10 @@ export class StoredTree {
 
   #followsInOrder(index: number): boolean {
     const content = this.#content;
-    let before = this.#nameStart(index - 1);
-    let own = this.#nameStart(index);
-    for (; content[own] !== 0 && content[before] === content[own]; own++) before++;
-    return (content[before] || this.#afterName(index - 1)) < (content[own] || this.#afterName(index));
+    let previous = this.#nameStart(index - 1);
+    let current = this.#nameStart(index);
+    for (; content[current] !== 0 && content[previous] === content[current]; current++) previous++;
+    return (content[previous] || this.#afterName(index - 1)) < (content[current] || this.#afterName(index));
   }
 
   /** Negative if the entry comes before `key`. */
@@ -97,13 +97,13 @@ export class StoredTree {
     return at;
   }
 
-  /** The byte that git compares where the name has ended. */
+  /** The byte that git compares past the end of the name. */
   #afterName(index: number): number {
     return this.#content[this.#starts[index] as number] === firstOfTree ? slash : 0;
   }
 }
 
-/** A malformed end is left out. */
+/** A malformed tail is ignored. */
 function entryStarts(content: Uint8Array, oidLength: number): readonly number[] {
   const starts: number[] = [];
   for (let at = 0; at <= content.length; at += 1 + oidLength / 2) {

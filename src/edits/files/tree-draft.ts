@@ -3,14 +3,14 @@ import { type NewObject, type TreeEntry, typeOfMode } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { FileRefused } from "./file-refused.ts";
-import { OpenTree } from "./open-tree.ts";
+import { MutableTree } from "./open-tree.ts";
 
-/** The mode and the object of what is at a path. */
-export type Found = Pick<TreeEntry, "mode" | "oid">;
+/** The mode and object id at a path. */
+export type PathEntry = Pick<TreeEntry, "mode" | "oid">;
 
 const treeMode = 0o040000;
-/** So many trees are asked for at once. */
-const maxTogether = 256;
+/** Trees per batched read. */
+const batchSize = 256;
 /** The directories that one draft may read or create. All of them are in memory. */
 const maxTrees = 50_000;
 const maxTreeBytes = 64 * 1024 ** 2;
@@ -20,7 +20,7 @@ const treeOverheadBytes = 1500;
 /** A path whose first parts are open. */
 interface PathPosition {
   readonly path: ByteString;
-  tree: OpenTree;
+  tree: MutableTree;
   /** Where the next part begins. */
   at: number;
 }
@@ -35,11 +35,11 @@ export class TreeDraft {
   readonly #start: string | undefined;
   readonly #memory: MemoryReservation | undefined;
   readonly #slices = new Slices();
-  #root: OpenTree | undefined;
+  #root: MutableTree | undefined;
   #trees = 0;
   #treeBytes = 0;
 
-  /** Begins with `start`, a tree or the tree of a commit. Undefined: with an empty one. */
+  /** Starts from `start`, a tree or commit. Undefined: from an empty tree. */
   constructor(source: Pick<RepositoryVersion, "readObject" | "objectFormat">, start: string | undefined, memory?: MemoryReservation) {
     this.#memory = memory;
     this.#source = source;
@@ -47,8 +47,11 @@ export class TreeDraft {
     this.#start = start;
   }
 
-  /** Reads the trees above many paths, those of one depth together, so that changes there need not wait. `version` has the start. */
-  async prepare(version: Pick<RepositoryVersion, "readMany">, paths: readonly ByteString[], signal: AbortSignal): Promise<void> {
+  /**
+   * Prefetches the parent trees of many paths, batched by depth, so that changes there need not wait. `version` must contain the start
+   * tree.
+   */
+  async prefetch(version: Pick<RepositoryVersion, "readMany">, paths: readonly ByteString[], signal: AbortSignal): Promise<void> {
     const root = await this.#openRoot(signal);
     let positions = paths.map((path): PathPosition => ({ path, tree: root, at: 0 }));
     while (positions.length > 0) {
@@ -70,16 +73,16 @@ export class TreeDraft {
     }
   }
 
-  /** What is at `path`. `oid` is undefined for a tree that has changed. */
+  /** The entry at `path`. `oid` is undefined for a tree that has changed. */
   async find(path: ByteString, signal: AbortSignal): Promise<{ readonly mode: number; readonly oid: string | undefined } | undefined> {
     const { parents, rest } = await this.#walk(path, signal);
     const entry = rest.length === 1 ? parents.at(-1)?.get(rest[0] as ByteString) : undefined;
     if (!entry) return undefined;
-    return entry instanceof OpenTree ? { mode: treeMode, oid: entry.oid } : entry;
+    return entry instanceof MutableTree ? { mode: treeMode, oid: entry.oid } : entry;
   }
 
-  /** Puts a file at `path`, instead of whatever is there, and makes the directories above it. Errors: `FileRefused` if a file is above it. */
-  async set(path: ByteString, { mode, oid }: Found, signal: AbortSignal): Promise<void> {
+  /** Sets the file at `path`, replacing any entry, and creates its parent directories. Errors: `FileRefused` if a parent is a file. */
+  async set(path: ByteString, { mode, oid }: PathEntry, signal: AbortSignal): Promise<void> {
     const { parents, rest } = await this.#walk(path, signal);
     const name = rest.pop() as ByteString;
     const [blocked] = rest;
@@ -88,15 +91,15 @@ export class TreeDraft {
     }
     for (const part of rest) {
       if (this.#slices.isOver()) await nextSlice();
-      const made = this.#newTree();
-      parents.at(-1)?.set(part, made);
-      parents.push(made);
+      const subtree = this.#newTree();
+      parents.at(-1)?.set(part, subtree);
+      parents.push(subtree);
     }
     parents.at(-1)?.set(name, { name, mode, oid });
     for (const parent of parents) parent.oid = undefined;
   }
 
-  /** Removes what is at `path`, and the directories above it that become empty. */
+  /** Removes the entry at `path`, and the parent directories that become empty. */
   async remove(path: ByteString, signal: AbortSignal): Promise<void> {
     const { parents } = await this.#walk(path, signal);
     const names = path.split("/");
@@ -107,14 +110,17 @@ export class TreeDraft {
     for (const parent of parents) parent.oid = undefined;
   }
 
-  /** The id of the whole tree, and the new tree objects by their ids. */
+  /** The id of the root tree, and the new tree objects by their ids. */
   async finish(signal: AbortSignal): Promise<{ readonly oid: string; readonly trees: ReadonlyMap<string, NewObject> }> {
     const trees = new Map<string, NewObject>();
     return { oid: await (await this.#openRoot(signal)).write(this.objectFormat, trees), trees };
   }
 
-  /** Opens the trees above `path`. `rest` begins where there is no further one, and has at least the last part. */
-  async #walk(path: ByteString, signal: AbortSignal): Promise<{ readonly parents: OpenTree[]; readonly rest: ByteString[] }> {
+  /**
+   * Opens the parent trees of `path`. `rest` starts at the first component that is not an existing parent tree, and has at least the last
+   * one.
+   */
+  async #walk(path: ByteString, signal: AbortSignal): Promise<{ readonly parents: MutableTree[]; readonly rest: ByteString[] }> {
     const rest = path.split("/");
     let last = await this.#openRoot(signal);
     const parents = [last];
@@ -126,7 +132,7 @@ export class TreeDraft {
       const part = rest[parents.length - 1] as ByteString;
       const entry = last.get(part);
       if (!entry) break;
-      if (entry instanceof OpenTree) last = entry;
+      if (entry instanceof MutableTree) last = entry;
       else if (typeOfMode(entry.mode) !== "tree") break;
       else {
         const opened = await this.#open(entry.oid, signal);
@@ -138,25 +144,25 @@ export class TreeDraft {
     return { parents, rest: rest.slice(parents.length - 1) };
   }
 
-  async #openRoot(signal: AbortSignal): Promise<OpenTree> {
-    this.#root ??= this.#start === undefined ? new OpenTree() : await this.#open(this.#start, signal);
+  async #openRoot(signal: AbortSignal): Promise<MutableTree> {
+    this.#root ??= this.#start === undefined ? new MutableTree() : await this.#open(this.#start, signal);
     return this.#root;
   }
 
-  async #open(revision: string, signal: AbortSignal): Promise<OpenTree> {
+  async #open(revision: string, signal: AbortSignal): Promise<MutableTree> {
     const tree = await this.#source.readObject(revision, { as: "tree" }, signal);
     if (!tree) throw new CodedError("corrupt", "git does not find a tree", { revision });
     return this.#newTree(tree);
   }
 
-  /** Leaves out the very large ones, which are read when somebody needs them. */
+  /** Skips very large trees, which are read on demand. */
   async *#openMany(
     version: Pick<RepositoryVersion, "readMany">,
     entries: readonly TreeEntry[],
     signal: AbortSignal,
-  ): AsyncGenerator<readonly [TreeEntry, OpenTree]> {
-    for (let at = 0; at < entries.length; at += maxTogether) {
-      const part = entries.slice(at, at + maxTogether);
+  ): AsyncGenerator<readonly [TreeEntry, MutableTree]> {
+    for (let at = 0; at < entries.length; at += batchSize) {
+      const part = entries.slice(at, at + batchSize);
       const trees = await version.readMany(
         part.map(({ oid }) => oid),
         "tree",
@@ -170,14 +176,14 @@ export class TreeDraft {
     }
   }
 
-  #newTree(object?: { readonly oid: string; readonly content: Uint8Array }): OpenTree {
+  #newTree(object?: { readonly oid: string; readonly content: Uint8Array }): MutableTree {
     const bytes = object?.content.length ?? 0;
     this.#treeBytes += bytes;
     if (++this.#trees > maxTrees || this.#treeBytes > maxTreeBytes) {
       throw new CodedError("limit_exceeded", `a commit may change at most ${maxTrees} directories, with ${maxTreeBytes} bytes of trees`);
     }
     this.#memory?.grow(3 * bytes + treeOverheadBytes);
-    return new OpenTree(object);
+    return new MutableTree(object);
   }
 }
 
@@ -185,5 +191,5 @@ export class TreeDraft {
 function storedTreeAt({ path, tree, at }: PathPosition): TreeEntry | undefined {
   const end = path.indexOf("/", at);
   const entry = end < 0 ? undefined : tree.get(path.slice(at, end));
-  return entry && !(entry instanceof OpenTree) && typeOfMode(entry.mode) === "tree" ? entry : undefined;
+  return entry && !(entry instanceof MutableTree) && typeOfMode(entry.mode) === "tree" ? entry : undefined;
 }

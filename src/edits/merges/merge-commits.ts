@@ -3,7 +3,7 @@ import type { Draft } from "../draft.ts";
 import { cleanTree } from "./merge-conflict.ts";
 import { mergeHistories } from "./merge-trees.ts";
 
-/** What a merge brings together, and what its commit says. */
+/** The two commits to merge, and the fields of the merge commit. */
 export interface CommitsToMerge extends Omit<SignableParts, "tree" | "parents"> {
   readonly ours: string;
   readonly theirs: string;
@@ -11,7 +11,7 @@ export interface CommitsToMerge extends Omit<SignableParts, "tree" | "parents"> 
   readonly squash?: boolean;
 }
 
-/** Makes a commit with the changes of two others, also if one of them has the other in its history. Returns its id. Errors: `MergeConflict`, `git_failed`. */
+/** Creates a merge commit, even if a fast-forward is possible. Returns its id. Errors: `MergeConflict`, `git_failed`. */
 export async function mergeCommits(draft: Draft, merge: CommitsToMerge, signal: AbortSignal): Promise<string> {
   const { ours, theirs, squash = false } = merge;
   const tree = cleanTree(await mergeHistories(draft, { ours, theirs }, signal));

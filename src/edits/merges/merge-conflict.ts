@@ -1,7 +1,7 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import type { MergedTree } from "./merge-trees.ts";
 
-/** Two changes touch the same lines, so a person has to bring them together. */
+/** A merge has conflicts. */
 export class MergeConflict extends CodedError {
   /** The paths, each once. May be empty if directories were renamed. */
   readonly files: readonly ByteString[];

@@ -4,7 +4,7 @@ import { commitObject } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import type { Signature } from "../signature.ts";
 
-/** One of the up to three versions of a file that a merge could not bring together. */
+/** One of the up to three stages of a conflicted file. */
 interface ConflictEntry {
   readonly path: ByteString;
   readonly side: "base" | "ours" | "theirs";
@@ -13,9 +13,9 @@ interface ConflictEntry {
 }
 
 export interface MergedTree {
-  /** The id of the tree. Files with conflicts have both sides between marks. */
+  /** The id of the tree. Conflicted files contain conflict markers. */
   readonly tree: string;
-  /** Whether git could decide everything. */
+  /** Whether the merge had no conflicts. */
   readonly isClean: boolean;
   /** May be empty even if the merge is not clean. */
   readonly conflicts: readonly ConflictEntry[];
@@ -24,7 +24,7 @@ export interface MergedTree {
 const sides = { 1: "base", 2: "ours", 3: "theirs" } as const;
 const nobody: Signature = { name: "nobody", email: "nobody", date: "0 +0000" };
 
-/** Merges two commits. Their histories need not have a commit in common. Errors: `git_failed`. */
+/** Merges two commits, which may have unrelated histories. Errors: `git_failed`. */
 export async function mergeHistories(
   draft: Draft,
   { ours, theirs }: { readonly ours: string; readonly theirs: string },
@@ -36,11 +36,11 @@ export async function mergeHistories(
   for await (const lines of readLines(output, "\0")) fields.push(...lines);
   const [tree = "", ...rest] = fields;
   if (!/^[0-9a-f]{40,64}$/.test(tree)) throw new CodedError("git_failed", "git merged no tree");
-  // An empty field ends the list of conflicts. Messages for people follow, but only if there are conflicts.
+  // An empty field ends the list of conflicts. Informational messages follow, but only if there are conflicts.
   return { tree, isClean: rest.length === 0, conflicts: rest.slice(0, rest.indexOf("")).map(parseConflict) };
 }
 
-/** Applies to the tree `ours` what changed between the trees `base` and `theirs`. Errors: `git_failed`. */
+/** A three-way merge of trees. Errors: `git_failed`. */
 export async function mergeTrees(
   draft: Draft,
   { base, ours, theirs }: { readonly base: string; readonly ours: string; readonly theirs: string },
@@ -48,7 +48,7 @@ export async function mergeTrees(
 ): Promise<MergedTree> {
   if (ours === base || ours === theirs) return { tree: theirs, isClean: true, conflicts: [] };
   if (theirs === base) return { tree: ours, isClean: true, conflicts: [] };
-  // Git before 2.40 has no option for the base, but finds the common parent of commits.
+  // Git before 2.40 has no `--merge-base`, so the trees are wrapped in commits with a common parent.
   const commit = (tree: string, ...parents: string[]) =>
     draft.add(commitObject({ tree, parents, author: nobody, committer: nobody, message: new Uint8Array() }));
   const parent = await commit(base);

@@ -4,7 +4,7 @@ import type { Draft, DraftedCommit } from "../draft.ts";
 import { cleanTree } from "./merge-conflict.ts";
 import { mergeTrees } from "./merge-trees.ts";
 
-/** A commit to pick or to revert. */
+/** A commit to cherry-pick or revert. */
 export interface CommitToPick extends Omit<SignableParts, "tree" | "parents"> {
   readonly picked: DraftedCommit;
   /** The parent of the new commit. */
@@ -14,13 +14,13 @@ export interface CommitToPick extends Omit<SignableParts, "tree" | "parents"> {
 /** The result of a commit's changes on top of another commit. */
 export interface AppliedChange {
   readonly tree: string;
-  /** Whether this is the tree of the other commit. */
+  /** Whether the tree equals that of the other commit. */
   readonly isEmpty: boolean;
-  /** Whether the commit changes nothing itself. */
+  /** Whether the picked commit itself is empty. */
   readonly wasEmpty: boolean;
 }
 
-/** Applies the changes of a commit since its first parent to the commit `onto`, or undoes them there. Errors: `MergeConflict`, `git_failed`. */
+/** Applies a commit's diff against its first parent to `onto`, or reverts it there. Errors: `MergeConflict`, `git_failed`. */
 export async function applyChange(
   draft: Draft,
   picked: DraftedCommit,
@@ -37,17 +37,14 @@ export async function applyChange(
   return { tree, isEmpty: tree === ours, wasEmpty: before === after };
 }
 
-/**
- * Makes a commit with the changes of another one. Undefined if nothing is left to change. Errors: those of `applyChange`, `failed_precondition` if the
- * other commit has no parent.
- */
+/** Cherry-picks a commit. Undefined if the result is empty. Errors: those of `applyChange`, `failed_precondition` for a root commit. */
 export async function pickCommit(draft: Draft, pick: CommitToPick, signal: AbortSignal): Promise<string | undefined> {
   const { oid, headers } = pick.picked;
   if (headers.first("parent") === undefined) throw new CodedError("failed_precondition", "the commit has no parent", { oid });
   return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal), signal);
 }
 
-/** Makes a commit that undoes the changes of another one. Undefined if nothing is left to undo. Errors: those of `applyChange`. */
+/** Reverts a commit. Undefined if the result is empty. Errors: those of `applyChange`. */
 export async function revertCommit(draft: Draft, pick: CommitToPick, signal: AbortSignal): Promise<string | undefined> {
   return await commitChange(draft, pick, await applyChange(draft, pick.picked, pick.onto, signal, { isReverted: true }), signal);
 }

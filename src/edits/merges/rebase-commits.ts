@@ -7,13 +7,12 @@ import { authorOf } from "./author-of.ts";
 import { MergeConflict } from "./merge-conflict.ts";
 import { applyChange } from "./pick-commit.ts";
 
-/** What is to be rebased. */
 export interface CommitsToRebase {
-  /** The last of the commits. */
+  /** The tip of the commits to rebase. */
   readonly branch: string;
-  /** The commit that they are to follow. */
+  /** The commit to rebase onto. */
   readonly upstream: string;
-  /** An ancestor of `branch` whose history is left out. Default: none. */
+  /** An ancestor of `branch` whose history is excluded. Default: none. */
   readonly base?: string | undefined;
   readonly committer: Signature;
 }
@@ -29,8 +28,8 @@ export class RebaseConflict extends MergeConflict {
 }
 
 /**
- * Applies the commits that only `branch` has to `upstream`, and returns the last new one. Leaves out merges, commits whose changes `upstream` has,
- * and those that would change nothing any more. Errors: `RebaseConflict`, `failed_precondition` if the commits have no common history, `git_failed`.
+ * Rebases the commits that only `branch` has onto `upstream`, and returns the new tip. Skips merges, commits whose changes `upstream` has,
+ * and commits that become empty. Errors: `RebaseConflict`, `failed_precondition` if the commits have no common history, `git_failed`.
  */
 export async function rebaseCommits(draft: Draft, rebase: CommitsToRebase, signal: AbortSignal): Promise<string> {
   const { branch, upstream, committer } = rebase;
@@ -38,20 +37,20 @@ export async function rebaseCommits(draft: Draft, rebase: CommitsToRebase, signa
   if (common === undefined) throw new CodedError("failed_precondition", "the commits have no common history", { upstream, branch });
   if (common === upstream) return branch;
   if (common === branch) return upstream;
-  let last = upstream;
+  let tip = upstream;
   for (const oid of await commitsOf(draft, rebase, signal)) {
     const picked = (await draft.readCommit(oid, signal)) as DraftedCommit;
-    const change = await applyChange(draft, picked, last, signal).catch((error: unknown) => {
+    const change = await applyChange(draft, picked, tip, signal).catch((error: unknown) => {
       throw error instanceof MergeConflict ? new RebaseConflict(oid, error.files) : error;
     });
     if (change.isEmpty && !change.wasEmpty) continue;
     const message = Buffer.from(picked.headers.message, "latin1");
-    last = await draft.add(commitObject({ tree: change.tree, parents: [last], author: authorOf(picked), committer, message }));
+    tip = await draft.add(commitObject({ tree: change.tree, parents: [tip], author: authorOf(picked), committer, message }));
   }
-  return last;
+  return tip;
 }
 
-/** The commits to apply, the first one first. */
+/** The commits to apply, oldest first. */
 async function commitsOf(draft: Draft, { upstream, branch, base }: CommitsToRebase, signal: AbortSignal): Promise<readonly string[]> {
   const flags = ["--cherry-pick", "--right-only", "--no-merges", "--topo-order", "--reverse"];
   const revisions = [`${upstream}...${branch}`, ...(base === undefined ? [] : [`^${base}`])];

@@ -8,9 +8,9 @@ import { mergeTrees } from "../merges/merge-trees.ts";
 import { checkSignature, type Signature } from "../signature.ts";
 import { type MailedPatch, readPatches } from "./read-patches.ts";
 
-/** A patch of a series does not fit. */
+/** A patch of a series does not apply. */
 export class PatchRefused extends CodedError {
-  /** Its place in the series, from 1. */
+  /** Its 1-based position in the series. */
   readonly at: number;
   /** The first line of its message. */
   readonly subject: string;
@@ -23,8 +23,8 @@ export class PatchRefused extends CodedError {
 }
 
 /**
- * Makes a commit of each patch in `mails`, as `git am --3way` would, but without a work tree. Returns the id of the last one. Errors:
- * `PatchRefused`, `git_failed` and `invalid_argument` for what is no patch.
+ * Commits each patch in `mails`, as `git am --3way` would, but without a work tree. Returns the id of the last commit. Errors:
+ * `PatchRefused`, `git_failed`, and `invalid_argument` for input that is not a patch.
  */
 export async function applyPatches(
   draft: Draft,
@@ -54,8 +54,9 @@ async function applyOne(
   signal: AbortSignal,
 ): Promise<string> {
   if (await index.apply(patch.file)) return await index.write();
-  // The files may have changed or moved since the patch was made. It names their old versions, which may be here.
-  if (!(await index.readOldVersions(patch.file))) throw new PatchRefused(at, patch);
+  // Three-way fallback: the files may have changed or moved since the patch was made. It names their preimage blobs, which the repository
+  // may have.
+  if (!(await index.buildFakeAncestor(patch.file))) throw new PatchRefused(at, patch);
   const base = await index.write();
   if (!(await index.apply(patch.file))) throw new PatchRefused(at, patch);
   const merged = await mergeTrees(draft, { base, ours: tree, theirs: await index.write() }, signal);
@@ -63,7 +64,7 @@ async function applyOne(
   return await index.read(merged.tree);
 }
 
-/** The index of a draft, which stands for a work tree. */
+/** The index of a draft, used instead of a work tree. */
 class Index {
   readonly #draft: Draft;
   readonly #signal: AbortSignal;
@@ -83,17 +84,17 @@ class Index {
     return (await this.#run({ command: "write-tree", flags: [] })).trim();
   }
 
-  /** Whether the patch fits. If not, the index stays as it is. */
+  /** Returns whether the patch applies. If not, the index is unchanged. */
   async apply(patch: string): Promise<boolean> {
-    return await this.#tries(["--cached"], patch);
+    return await this.#tryApply(["--cached"], patch);
   }
 
-  /** Fills the index with the files as they were before the patch. False if the repository lacks some. */
-  async readOldVersions(patch: string): Promise<boolean> {
-    return await this.#tries([`--build-fake-ancestor=${join(this.#draft.dir, "index")}`], patch);
+  /** Fills the index with the patch's preimages. False if the repository lacks some. */
+  async buildFakeAncestor(patch: string): Promise<boolean> {
+    return await this.#tryApply([`--build-fake-ancestor=${join(this.#draft.dir, "index")}`], patch);
   }
 
-  async #tries(flags: readonly string[], patch: string): Promise<boolean> {
+  async #tryApply(flags: readonly string[], patch: string): Promise<boolean> {
     try {
       await this.#run({ command: "apply", flags, input: createReadStream(patch) });
       return true;

@@ -1,21 +1,21 @@
 import { mkdir, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, CodedError, withoutEnd } from "../../base/index.ts";
+import { type ByteString, CodedError, trimTrailing } from "../../base/index.ts";
 import type { Draft } from "../draft.ts";
 
-/** What a mail says about the commit in it. */
+/** The commit metadata of a patch mail. */
 export interface MailedPatch {
   readonly name: ByteString;
   readonly email: ByteString;
-  /** As in a commit; undefined if the mail has no valid one. */
+  /** In a commit's date format; undefined if the mail has no valid date. */
   readonly date: ByteString | undefined;
   readonly message: Buffer;
-  /** The file that has the differences. */
+  /** The file that contains the diff. */
   readonly file: string;
 }
 
 const maxPatches = 10_000;
-/** All mails together are no larger. */
+/** Maximum total size of the mails. */
 const maxMailBytes = 1024 ** 3;
 const maxMessageBytes = 16 * 1024 * 1024;
 
@@ -23,23 +23,23 @@ const maxMessageBytes = 16 * 1024 * 1024;
 export async function* readPatches(draft: Draft, mails: AsyncIterable<Uint8Array>, signal: AbortSignal): AsyncGenerator<MailedPatch> {
   const dir = join(draft.dir, "mails");
   await mkdir(dir);
-  for await (const _count of draft.output({ command: "mailsplit", flags: ["-b", "-d8", `-o${dir}`], input: bounded(mails) }, signal));
+  for await (const _count of draft.output({ command: "mailsplit", flags: ["-b", "-d8", `-o${dir}`], input: enforceLimits(mails) }, signal));
   const names = (await readdir(dir)).sort();
   for (const name of names) yield await readMail(draft, join(dir, name), signal);
 }
 
-/** The same bytes. Errors: `limit_exceeded`, before git makes a file of each of too many mails. */
-async function* bounded(mails: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const begin = "\nFrom ";
+/** Passes the bytes through. Errors: `limit_exceeded`, before git splits too many mails into files. */
+async function* enforceLimits(mails: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const separator = "\nFrom ";
   let [bytes, patches, rest] = [0, 0, "\n"];
   for await (const chunk of mails) {
     const text = rest + Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength).toString("latin1");
     bytes += chunk.length;
-    patches += text.split(begin).length - 1;
+    patches += text.split(separator).length - 1;
     if (bytes > maxMailBytes || patches > maxPatches) {
       throw new CodedError("limit_exceeded", "too many patches in one call", { maxPatches, maxMailBytes });
     }
-    rest = text.slice(1 - begin.length);
+    rest = text.slice(1 - separator.length);
     yield chunk;
   }
 }
@@ -55,7 +55,7 @@ async function readMail(draft: Draft, mail: string, signal: AbortSignal): Promis
     name: field("Author"),
     email: field("Email"),
     date: dateOf(field("Date")),
-    message: cleaned(subject, await readMessage(messageFile)),
+    message: cleanMessage(subject, await readMessage(messageFile)),
     file,
   };
 }
@@ -67,9 +67,9 @@ async function readMessage(file: string): Promise<ByteString> {
   return await handle.readFile("latin1");
 }
 
-/** The message without spaces at the ends of lines, and with one empty line where there are several, as `git am` has it. */
-function cleaned(subject: ByteString, body: ByteString): Buffer {
-  const lines = `${subject}\n\n${body}`.split("\n").map((line) => withoutEnd(line, " \t\r"));
+/** Strips trailing whitespace from lines and collapses repeated empty lines, as `git am` does. */
+function cleanMessage(subject: ByteString, body: ByteString): Buffer {
+  const lines = `${subject}\n\n${body}`.split("\n").map((line) => trimTrailing(line, " \t\r"));
   const text = lines
     .join("\n")
     .replace(/\n{3,}/g, "\n\n")

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { CodedError } from "../../base/index.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import { type ProgramOutput, talk } from "../processes/talk.ts";
+import { type ProgramOutput, runInteractive } from "../processes/talk.ts";
 import { encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
@@ -10,13 +10,13 @@ import type { RepositoryView } from "../repository-view.ts";
 const maxArguments = 64;
 /** Each argument may be as long as a path. */
 const maxRequestBytes = 320 * 1024;
-/** Git knows its options also by the beginnings of their names. */
+/** Git also accepts abbreviated option names. */
 const formatOption = /^--f(?:o(?:r(?:m(?:at?)?)?)?)?(?:=(.*))?$/s;
-/** A repository's configuration can have a program make any other format. */
+/** Any other format could run a program from the repository's configuration. */
 const formats: readonly (string | undefined)[] = ["tar", "tgz", "tar.gz", "zip"];
 
 /**
- * Reads what the client of `git archive --remote` asks for: the arguments of `git archive`. Errors: `invalid_argument` for an unusual format,
+ * Reads the request of `git archive --remote`: the arguments for `git archive`. Errors: `invalid_argument` for an unsupported format,
  * `protocol_error`, `limit_exceeded`, those of `stdin`.
  */
 export async function readArchiveRequest(stdin: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<Uint8Array> {
@@ -41,7 +41,7 @@ export async function readArchiveRequest(stdin: AsyncIterable<Uint8Array>, signa
   }
 }
 
-/** Answers `git archive --remote`. Errors: `git_failed`. */
+/** Serves `git archive --remote`. Errors: `git_failed`. */
 export async function* uploadArchive(
   gate: ProcessGate,
   view: RepositoryView,
@@ -50,5 +50,5 @@ export async function* uploadArchive(
 ): AsyncGenerator<ProgramOutput, void, undefined> {
   const directories = await view.snapshot(signal, { withRefs: true });
   const invocation = { command: "upload-archive", flags: [], operands: { path: directories.gitDir }, directories } as const;
-  yield* talk(gate, { invocation, stdin: Readable.from([request]).iterator() }, signal);
+  yield* runInteractive(gate, { invocation, stdin: Readable.from([request]).iterator() }, signal);
 }

@@ -3,7 +3,7 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { delimPkt, encodePkt, flushPkt } from "../protocol/pkt-line.ts";
 import { sideBand } from "../protocol/side-band.ts";
 
-/** A pack that a client downloads by itself. */
+/** A pack that the client downloads from a packfile URI. */
 export interface RemotePack {
   /** The checksum at the pack's end, in hex. */
   readonly checksum: string;
@@ -11,16 +11,16 @@ export interface RemotePack {
 }
 
 /**
- * The answer to a clone that gets its objects from `remote` and from the pack `own`, which may be empty and has no delta of a remote object. Git's
- * client downloads the remote packs one after the other, and fails if it cannot. It expects nothing before this answer, not even a keep-alive
- * packet.
+ * The response to a clone that gets its objects from `remote` and from the pack `inline`, which may be empty and has no delta against a
+ * remote object. Git's client downloads the remote packs sequentially, and fails if it cannot. It accepts nothing before this response, not
+ * even a keep-alive packet.
  */
-export function* answerWithPacks(remote: readonly RemotePack[], own: Uint8Array): Generator<Uint8Array, void, undefined> {
+export function* packfileUrisResponse(remote: readonly RemotePack[], inline: Uint8Array): Generator<Uint8Array, void, undefined> {
   yield encodePkt("packfile-uris\n");
   for (const { checksum, url } of remote) yield encodePkt(`${checksum} ${url}\n`);
   yield delimPkt;
   yield encodePkt("packfile\n");
-  yield* sideBand(1, own);
+  yield* sideBand(1, inline);
   yield flushPkt;
 }
 

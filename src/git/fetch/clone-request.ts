@@ -3,22 +3,22 @@ import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import { delimPkt, encodePkt, flushPkt, type Pkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 
-/** A client without any objects asks for whole histories, and can download packs by itself. */
+/** A full clone by a client that supports packfile URIs. */
 export interface CloneRequest {
   readonly wants: ReadonlySet<string>;
-  /** The protocols by which it downloads, for example "https". */
+  /** The URI protocols that the client accepts, for example "https". */
   readonly protocols: ReadonlySet<string>;
 }
 
 /** A request of protocol version 2 whose start was read. Disposing closes its source. */
 export interface OpenedRequest extends Disposable {
-  /** Undefined for any other request, also for a clone of a limited depth or with a filter. */
+  /** Undefined for any other request, including shallow and partial clones. */
   readonly clone: CloneRequest | undefined;
-  /** The request for git's upload-pack, which refuses the protocols because it did not ask for them. Can be read once. */
+  /** The request without its `packfile-uris` line, which upload-pack would reject because it did not advertise it. Can be read once. */
   readonly body: AsyncIterable<Uint8Array>;
 }
 
-/** Git answers longer requests. A clone of 300,000 refs fits in. */
+/** Longer requests are left to git. A clone of 300,000 refs fits. */
 const maxStartBytes = 16 * 1024 * 1024;
 /** A shorter packet counts as one of this size. */
 const minPacketBytes = 48;
@@ -35,7 +35,7 @@ export async function openRequest(
   signal: AbortSignal,
   budget = new MemoryBudget(),
 ): Promise<OpenedRequest> {
-  // Git's side limits the size.
+  // The upload-pack path limits the size.
   const reader = new PktReader({ maxBytes: Number.MAX_SAFE_INTEGER }, untilAborted(source, signal));
   const memory = budget.reserve();
   const close = () => {
@@ -44,7 +44,7 @@ export async function openRequest(
   };
   try {
     const { held, clone } = await readStart(reader, format, memory);
-    return { clone, body: joined(held, reader, memory), [Symbol.dispose]: close };
+    return { clone, body: concatBody(held, reader, memory), [Symbol.dispose]: close };
   } catch (error) {
     close();
     throw error;
@@ -86,7 +86,7 @@ async function readStart(
   }
 }
 
-async function* joined(held: Uint8Array[], reader: PktReader, memory: MemoryReservation): AsyncGenerator<Uint8Array, void, undefined> {
+async function* concatBody(held: Uint8Array[], reader: PktReader, memory: MemoryReservation): AsyncGenerator<Uint8Array, void, undefined> {
   const packets = held.length;
   const start = Buffer.concat(held.splice(0));
   // A slow client may read the response for hours.

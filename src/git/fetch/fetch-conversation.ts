@@ -2,12 +2,12 @@ import { encodePkt } from "../protocol/pkt-line.ts";
 import { PktScanner } from "../protocol/pkt-scanner.ts";
 import { sideBand } from "../protocol/side-band.ts";
 
-/** So much of each packet is examined. An error message is recognised by its start. */
+/** Bytes examined of each packet. An error message is recognised by its prefix. */
 const prefixBytes = 160;
 const maxReasonBytes = 1000;
 
 /** Git's messages about faulty requests. Any other message may come from damaged files, or from a lack of memory or disk space. */
-const clientMistake = new RegExp(
+const clientErrorPattern = new RegExp(
   [
     "no commits selected for shallow requests",
     "deepen",
@@ -29,69 +29,69 @@ const clientMistake = new RegExp(
   ].join("|"),
 );
 
-/** Follows what client and server send in one fetch, to know how the answer may end. */
-export class FetchConversation {
+/** Tracks the request and response of one fetch, to know how an error can be sent. */
+export class FetchSession {
   readonly #version: 0 | 1 | 2;
   readonly #request: PktScanner;
-  readonly #answer: PktScanner;
-  #answeredBytes = 0;
+  readonly #response: PktScanner;
+  #responseBytes = 0;
   #deepens = false;
   #onlyShallow = true;
   /** Whether the pack has begun: its packets start with a band number. */
   #inPack = false;
   #last: "error" | "other" = "other";
-  #sawClientMistake = false;
+  #sawClientError = false;
 
   constructor(version: 0 | 1 | 2) {
     this.#version = version;
     this.#request = new PktScanner({ prefixBytes }, (prefix) => {
       if (prefix.startsWith("deepen")) this.#deepens = true;
     });
-    this.#answer = new PktScanner({ prefixBytes }, (prefix) => this.#onAnswerPacket(prefix));
+    this.#response = new PktScanner({ prefixBytes }, (prefix) => this.#onResponsePacket(prefix));
   }
 
   onRequest(chunk: Uint8Array): void {
     this.#request.push(chunk);
   }
 
-  onAnswer(chunk: Uint8Array): void {
-    this.#answeredBytes += chunk.length;
-    this.#answer.push(chunk);
+  onResponse(chunk: Uint8Array): void {
+    this.#responseBytes += chunk.length;
+    this.#response.push(chunk);
   }
 
-  get hasAnswer(): boolean {
-    return this.#answeredBytes > 0;
+  get hasResponse(): boolean {
+    return this.#responseBytes > 0;
   }
 
   /** Before version 2, a client that asked for a depth leaves after the shallow lines. Git exits with an error then. */
   get clientLeftEarly(): boolean {
-    return this.#version < 2 && this.hasAnswer && this.#deepens && this.#onlyShallow && this.#answer.atBorder;
+    return this.#version < 2 && this.hasResponse && this.#deepens && this.#onlyShallow && this.#response.atPacketBoundary;
   }
 
   /** Whether git failed because of the request. `fatalText` is git's last message. */
-  isClientMistake(fatalText: string): boolean {
-    return this.#sawClientMistake || clientMistake.test(fatalText);
+  isClientError(fatalText: string): boolean {
+    return this.#sawClientError || clientErrorPattern.test(fatalText);
   }
 
   /**
-   * The packets that send `reason` to the client and end the answer. There are none if git has sent its reason already. Undefined if the
-   * client would take a message for a part of the pack.
+   * The packets that send `reason` to the client and end the response. Empty if git has already sent its reason. Undefined if the client
+   * would parse a message as pack data.
    */
-  ending(reason: string): Iterable<Uint8Array> | undefined {
-    if (!this.#answer.atBorder) return undefined;
+  errorPackets(reason: string): Iterable<Uint8Array> | undefined {
+    if (!this.#response.atPacketBoundary) return undefined;
     if (this.#last === "error") return [];
     const text = reason.slice(0, maxReasonBytes);
     if (this.#inPack) return sideBand(3, text);
-    // Before version 2, the answer does not show whether the client expects a pack or a packet next.
+    // Before version 2, the response does not show whether the client expects a pack or a packet next.
     return this.#version === 2 || this.#onlyShallow ? [encodePkt(`ERR ${text}`)] : undefined;
   }
 
-  #onAnswerPacket(prefix: string): void {
+  #onResponsePacket(prefix: string): void {
     const isBand = prefix !== "" && prefix < "\x04";
     if (this.#version === 2 ? prefix === "packfile\n" : isBand) this.#inPack = true;
     const isError = this.#inPack ? prefix.startsWith("\x03") : prefix.startsWith("ERR ");
     this.#last = isError ? "error" : "other";
-    if (this.#inPack && prefix.startsWith("\x02") && clientMistake.test(prefix)) this.#sawClientMistake = true;
+    if (this.#inPack && prefix.startsWith("\x02") && clientErrorPattern.test(prefix)) this.#sawClientError = true;
     if (!/^(un)?shallow /.test(prefix)) this.#onlyShallow = false;
   }
 }

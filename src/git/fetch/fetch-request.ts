@@ -7,9 +7,9 @@ import { untilAborted } from "../protocol/until-aborted.ts";
 export interface FetchCommand {
   /** The whole request. */
   readonly bytes: Uint8Array;
-  /** Equal for commands that ask for the same, whichever client sent them. */
+  /** Equal for equivalent commands, whichever client sent them. */
   readonly digest: string;
-  /** Which refs the answer depends on, beside the objects that the command names. */
+  /** Which refs the response depends on, besides the objects that the command names. */
   readonly refs: "none" | "tags" | "all";
   /** Whether the client has no objects yet. */
   readonly isClone: boolean;
@@ -31,7 +31,7 @@ const maxCommandBytes = 1024 * 1024;
 /** What a chunk takes in memory beside two copies of its bytes. */
 const chunkOverheadBytes = 200;
 
-const sender = /^(agent|session-id)=/;
+const clientIdentityLine = /^(agent|session-id)=/;
 const anyRef = /^(deepen-not |filter .*sparse:oid=)/;
 const otherLines = [
   /^(command=fetch|object-format=[a-z0-9]+|thin-pack|no-progress|include-tag|ofs-delta|wait-for-done|done|deepen-relative)$/,
@@ -95,7 +95,7 @@ async function readCommand(source: AsyncIterable<Uint8Array>, seen: readonly Uin
     const line = pkt.type === "data" ? pkt.payload.toString("latin1").replace(/\n$/, "") : "";
     if (isFirst && line !== "command=fetch") return undefined;
     isFirst = false;
-    if (sender.test(line)) continue;
+    if (clientIdentityLine.test(line)) continue;
     if (pkt.type === "data" && ![anyRef, ...otherLines].some((known) => known.test(line))) return undefined;
     if (anyRef.test(line)) refs = "all";
     else if (line === "include-tag" && refs === "none") refs = "tags";

@@ -10,7 +10,7 @@ const maxPrefixBytes = 4 * 1024 ** 2;
 const maxLines = 1_000_000;
 /** What a prefix takes in memory beside its bytes. */
 const prefixOverheadBytes = 64;
-const maxCachedAnswers = 8;
+const maxCachedResponses = 8;
 
 interface LsRefsRequest {
   readonly peel: boolean;
@@ -25,17 +25,17 @@ const cache = new WeakMap<RefView, Map<string, Buffer>>();
 /** Answers `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`, `limit_exceeded`. */
 export async function lsRefs(view: RefSnapshot, reader: PktReader, memory?: MemoryReservation): Promise<Uint8Array> {
   const request = await readRequest(view, reader, memory);
-  const known = cache.get(view.refs) ?? new Map<string, Buffer>();
-  cache.set(view.refs, known);
+  const responses = cache.get(view.refs) ?? new Map<string, Buffer>();
+  cache.set(view.refs, responses);
   const key = JSON.stringify([view.head, request]);
-  let answer = known.get(key);
-  if (!answer) {
-    answer = await joinPackets(listing(view, request));
-    const oldest = known.size >= maxCachedAnswers ? known.keys().next().value : undefined;
-    if (oldest !== undefined) known.delete(oldest);
-    if (key.length < 4096) known.set(key, answer);
+  let response = responses.get(key);
+  if (!response) {
+    response = await joinPackets(listing(view, request));
+    const oldest = responses.size >= maxCachedResponses ? responses.keys().next().value : undefined;
+    if (oldest !== undefined) responses.delete(oldest);
+    if (key.length < 4096) responses.set(key, response);
   }
-  return answer;
+  return response;
 }
 
 async function readRequest(view: RefSnapshot, reader: PktReader, memory: MemoryReservation | undefined): Promise<LsRefsRequest> {

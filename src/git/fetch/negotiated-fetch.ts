@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { UploadPackOptions } from "../git.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import { type ProgramOutput, talk } from "../processes/talk.ts";
+import { type ProgramOutput, runInteractive } from "../processes/talk.ts";
 import { delimPkt, encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
@@ -16,9 +16,9 @@ const maxHeldBytes = 64 * 1024;
 const unlimited = { maxBytes: Number.MAX_SAFE_INTEGER };
 
 /**
- * Serves a fetch of protocol version 0 or 1 over a connection that stays open, where client and server find out in turns what they have in common.
- * The client has got the refs already. Git starts once the client has said what it wants. Errors: `git_failed`, `limit_exceeded`,
- * `protocol_error`, those of `stdin`.
+ * Serves a stateful fetch of protocol version 0 or 1, in which client and server negotiate over one connection. The client already has the
+ * ref advertisement. Git starts once the client has sent its wants. Errors: `git_failed`, `limit_exceeded`, `protocol_error`, those of
+ * `stdin`.
  */
 export async function* negotiatedFetch(
   gate: ProcessGate,
@@ -31,21 +31,21 @@ export async function* negotiatedFetch(
   try {
     const wants = await readWants(reader);
     if (!wants) return;
-    using _turn = await startPacking?.(signal);
+    using _permit = await startPacking?.(signal);
     const directories = await view.snapshot(signal, { withRefs: true });
-    const wishes = {
+    const extraOptions = {
       ...(protocolVersion(gitProtocol) > 0 && { protocol: gitProtocol }),
       ...(onlyListed && { onlyWithout: hideRefs }),
     };
     const operands = { path: directories.gitDir };
-    const invocation = { command: "upload-pack", flags: ["--strict"], operands, directories, ...wishes } as const;
-    yield* talk(gate, { invocation, stdin: joined(wants, reader, maxRequestBytes), select: afterRefs }, signal);
+    const invocation = { command: "upload-pack", flags: ["--strict"], operands, directories, ...extraOptions } as const;
+    yield* runInteractive(gate, { invocation, stdin: concatRequest(wants, reader, maxRequestBytes), select: skipAdvertisement }, signal);
   } finally {
     reader.close();
   }
 }
 
-/** Undefined if the client wants nothing. A client that leaves in the middle is left to git, which says so. */
+/** Undefined if the client sends no wants. A truncated request is passed on to git, which reports it. */
 async function readWants(reader: PktReader): Promise<Uint8Array | undefined> {
   const lines: Uint8Array[] = [];
   for (let heldBytes = 0; ; heldBytes += lines.at(-1)?.length ?? 0) {
@@ -57,7 +57,7 @@ async function readWants(reader: PktReader): Promise<Uint8Array | undefined> {
   }
 }
 
-async function* joined(wants: Uint8Array, reader: PktReader, maxBytes: number): AsyncGenerator<Uint8Array, void, undefined> {
+async function* concatRequest(wants: Uint8Array, reader: PktReader, maxBytes: number): AsyncGenerator<Uint8Array, void, undefined> {
   yield wants;
   let bytes = wants.length;
   for await (const chunk of reader.rest()) {
@@ -67,8 +67,8 @@ async function* joined(wants: Uint8Array, reader: PktReader, maxBytes: number): 
   }
 }
 
-/** Git lists the refs at first, as on any connection. */
-async function* afterRefs(stdout: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+/** Git starts with its own ref advertisement, as on any connection. */
+async function* skipAdvertisement(stdout: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   const reader = new PktReader(unlimited, stdout);
   for (let pkt = await reader.next(); pkt && pkt.type !== "flush"; ) pkt = await reader.next();
   yield* reader.rest();

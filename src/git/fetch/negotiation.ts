@@ -1,17 +1,17 @@
 import { boundedChunks } from "../protocol/bounded-chunks.ts";
 import { PktScanner } from "../protocol/pkt-scanner.ts";
 
-/** What a client has said in a fetch, before its "done". */
+/** What a client sent in a fetch before its "done". */
 export interface NegotiationStatistics {
   /** The bytes in all packets. */
   readonly payloadBytes: number;
   readonly packets: number;
-  /** What the client can do, as it says in protocol versions 0 and 1. */
+  /** The client's capabilities, in protocol versions 0 and 1. */
   readonly capabilities: readonly string[];
   readonly wants: number;
   readonly haves: number;
   readonly shallows: number;
-  /** The last line about the depth of the history, for example "deepen 1"; "" if there is none. */
+  /** The last deepen line, for example "deepen 1"; "" if there is none. */
   readonly deepen: string;
   /** The filter of a partial clone, for example "blob:none"; "" if there is none. */
   readonly filter: string;
@@ -19,24 +19,24 @@ export interface NegotiationStatistics {
 
 const prefixBytes = 1024;
 
-/** Listens to what a client sends in a fetch. */
+/** Collects statistics on the client's side of a fetch negotiation. */
 export class Negotiation {
   readonly #scanner = new PktScanner({ prefixBytes, onMarker: () => this.#count(0) }, (line, bytes) => this.#onPacket(line, bytes));
-  readonly #found = { payloadBytes: 0, packets: 0, wants: 0, haves: 0, shallows: 0, deepen: "", filter: "" };
+  readonly #counts = { payloadBytes: 0, packets: 0, wants: 0, haves: 0, shallows: 0, deepen: "", filter: "" };
   #capabilities: readonly string[] = [];
   #isDone = false;
 
-  /** Whether the client has said everything that git needs for its answer. */
+  /** Whether the client has sent "done". */
   get isDone(): boolean {
     return this.#isDone;
   }
 
   get statistics(): NegotiationStatistics {
-    return { ...this.#found, capabilities: this.#capabilities };
+    return { ...this.#counts, capabilities: this.#capabilities };
   }
 
-  /** The same bytes, which are counted as they are read. */
-  async *listen(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+  /** Passes the stream through and counts its packets. */
+  async *observe(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
     for await (const chunk of boundedChunks(stream)) {
       if (!this.#isDone) this.#scanner.push(chunk);
       yield chunk;
@@ -45,8 +45,8 @@ export class Negotiation {
 
   #count(payloadBytes: number): void {
     if (this.#isDone) return;
-    this.#found.packets++;
-    this.#found.payloadBytes += payloadBytes;
+    this.#counts.packets++;
+    this.#counts.payloadBytes += payloadBytes;
   }
 
   #onPacket(text: string, payloadBytes: number): void {
@@ -56,16 +56,16 @@ export class Negotiation {
     const [word, value = "", ...rest] = line.split(" ");
     if (word === "done") {
       this.#isDone = true;
-      this.#found.payloadBytes += bytes;
+      this.#counts.payloadBytes += bytes;
       return;
     }
     this.#count(bytes);
     if (word === "want") {
-      this.#found.wants++;
+      this.#counts.wants++;
       if (rest.length > 0) this.#capabilities = rest;
-    } else if (word === "have") this.#found.haves++;
-    else if (word === "shallow") this.#found.shallows++;
-    else if (word === "filter") this.#found.filter = value;
-    else if (word?.startsWith("deepen") && value !== "") this.#found.deepen = line;
+    } else if (word === "have") this.#counts.haves++;
+    else if (word === "shallow") this.#counts.shallows++;
+    else if (word === "filter") this.#counts.filter = value;
+    else if (word?.startsWith("deepen") && value !== "") this.#counts.deepen = line;
   }
 }

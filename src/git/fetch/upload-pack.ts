@@ -13,8 +13,8 @@ import { encodePkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
-import { answeredFailure } from "./answered-failure.ts";
-import { FetchConversation } from "./fetch-conversation.ts";
+import { reportedFailure } from "./answered-failure.ts";
+import { FetchSession } from "./fetch-conversation.ts";
 import { lsRefs } from "./ls-refs.ts";
 
 export interface UploadPackLimits {
@@ -50,10 +50,10 @@ export class UploadPack {
     const reader = new PktReader({ maxBytes: this.#limits.maxRequestBytes }, untilAborted(body, options.signal));
     try {
       const first = await reader.next();
-      // A client ends a conversation with an empty request.
+      // A client ends a session with an empty request.
       if (first === undefined || first.type !== "data") return;
       if (protocolVersion(options.gitProtocol) === 2 && /^command=ls-refs\n?$/.test(first.payload.toString("latin1"))) {
-        yield await answerLsRefs(withoutHidden(view, options.hideRefs), reader, this.#deps.memory);
+        yield await serveLsRefs(withoutHidden(view, options.hideRefs), reader, this.#deps.memory);
         await reader.drain(this.#limits.maxRequestBytes);
       } else {
         yield* this.#runChild(view, this.#withFirst(first.payload, reader), options);
@@ -82,10 +82,10 @@ export class UploadPack {
     request: AsyncIterable<Uint8Array>,
     { gitProtocol, signal, startPacking, onFailure, onlyListed, hideRefs = [] }: UploadPackOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    using _turn = await startPacking?.(signal);
+    using _permit = await startPacking?.(signal);
     const directories = await view.snapshot(signal, { withRefs: true });
     const version = protocolVersion(gitProtocol);
-    const conversation = new FetchConversation(version);
+    const session = new FetchSession(version);
     await using child = await this.#deps.gate.start(
       {
         command: "upload-pack",
@@ -97,36 +97,36 @@ export class UploadPack {
       },
       signal,
     );
-    const feeding = feedRequest(request, child, conversation);
+    const feeding = feedRequest(request, child, session);
     for await (const chunk of child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-      conversation.onAnswer(chunk);
+      session.onResponse(chunk);
       yield chunk;
     }
     const exit = await child.exited;
     signal.throwIfAborted();
     const feedError = await feeding;
     if (feedError !== undefined) throw feedError;
-    if (exit.code === 0 || conversation.clientLeftEarly) return;
+    if (exit.code === 0 || session.clientLeftEarly) return;
     onFailure?.(gitFailed("upload-pack", { ...exit, stderr: withoutLocalPaths(exit.stderr, directories) }));
-    yield* this.#explain(exit, conversation, directories);
+    yield* this.#reportFailure(exit, session, directories);
   }
 
-  /** Ends the answer after the child failed. Errors: `git_failed`, unless the request is at fault and the reason could be sent. */
-  *#explain(exit: ChildExit, conversation: FetchConversation, directories: GitDirectories): Generator<Uint8Array, void, undefined> {
+  /** Ends the response after the child failed. Errors: `git_failed`, unless it is a client error and the reason could be sent. */
+  *#reportFailure(exit: ChildExit, session: FetchSession, directories: GitDirectories): Generator<Uint8Array, void, undefined> {
     const failure = gitFailed("upload-pack", exit);
-    // Git never worked on the request: the caller answers with an error of its own.
-    if (exit.code === undefined && !conversation.hasAnswer) throw failure;
+    // Git never processed the request: the caller responds with its own error.
+    if (exit.code === undefined && !session.hasResponse) throw failure;
     const fatalText = failure.code !== "git_failed" ? failure.message : /^fatal: (?:git upload-pack: )?(.*)$/m.exec(exit.stderr)?.[1];
-    const ending = conversation.ending(withoutLocalPaths(fatalText ?? "git upload-pack failed", directories));
-    if (!ending) throw failure;
-    yield* ending;
-    if (conversation.isClientMistake(fatalText ?? "")) return;
+    const errorPackets = session.errorPackets(withoutLocalPaths(fatalText ?? "git upload-pack failed", directories));
+    if (!errorPackets) throw failure;
+    yield* errorPackets;
+    if (session.isClientError(fatalText ?? "")) return;
     this.#deps.logger.warn("git could not serve a fetch", { error: failure });
-    throw answeredFailure(failure);
+    throw reportedFailure(failure);
   }
 }
 
-async function answerLsRefs(view: RefSnapshot, reader: PktReader, budget: MemoryBudget): Promise<Uint8Array> {
+async function serveLsRefs(view: RefSnapshot, reader: PktReader, budget: MemoryBudget): Promise<Uint8Array> {
   using memory = budget.reserve();
   try {
     return await lsRefs(view, reader, memory);
@@ -138,12 +138,12 @@ async function answerLsRefs(view: RefSnapshot, reader: PktReader, budget: Memory
 }
 
 /** Feeds the request to the child. Returns the error of the request's stream, if it had one. */
-async function feedRequest(request: AsyncIterable<Uint8Array>, child: GitChild, conversation: FetchConversation): Promise<unknown> {
+async function feedRequest(request: AsyncIterable<Uint8Array>, child: GitChild, session: FetchSession): Promise<unknown> {
   const source = request[Symbol.asyncIterator]();
   const watched: AsyncIterator<Uint8Array> = {
     next: async () => {
       const result = await source.next();
-      if (!result.done) conversation.onRequest(result.value);
+      if (!result.done) session.onRequest(result.value);
       return result;
     },
   };

@@ -8,7 +8,7 @@ import { type ObjectSnapshot, objectsOf, type RepositoryView } from "../reposito
 import { Catfile } from "./catfile.ts";
 
 export interface CatfilePoolOptions {
-  /** This many processes run at once. The process that was idle for longest makes room; if none is idle, calls wait. Default: 32. */
+  /** The maximum number of processes. At the limit, the longest-idle process is evicted; if none is idle, calls wait. Default: 32. */
   readonly maxProcesses: number;
   /** A process ends after it was idle for this long. Default: 30 s. */
   readonly idleMs: number;
@@ -32,7 +32,7 @@ interface Source extends ObjectSnapshot {
 
 interface Entry {
   readonly catfile: Catfile;
-  readonly place: Disposable;
+  readonly permit: Disposable;
   users: number;
   idle: Disposable | undefined;
 }
@@ -49,7 +49,7 @@ export class CatfilePool implements AsyncDisposable {
   readonly #starting = new SingleFlight<Entry>();
   readonly #ending = new Set<Promise<void>>();
   readonly #lookups: Counter;
-  readonly #places: Semaphore;
+  readonly #permits: Semaphore;
   readonly #preparing = new Mutex();
   #waiting = 0;
   #closed = false;
@@ -57,7 +57,7 @@ export class CatfilePool implements AsyncDisposable {
   constructor(options: CatfilePoolOptions, deps: CatfilePoolDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#places = new Semaphore(options.maxProcesses, maxWaiting);
+    this.#permits = new Semaphore(options.maxProcesses, maxWaiting);
     this.#lookups = deps.metrics.counter("gitaly_catfile_cache_total", "Uses of pooled cat-file processes", ["type"]);
     deps.metrics.gauge("gitaly_catfile_cache_members", "Pooled cat-file processes", [], (gauge) => gauge.set(this.#entries.size));
   }
@@ -73,7 +73,7 @@ export class CatfilePool implements AsyncDisposable {
       } catch (error) {
         if (attempt === 2 || entry.catfile.usable || signal.aborted) throw error;
       } finally {
-        this.#giveBack(key, entry);
+        this.#release(key, entry);
       }
     }
   }
@@ -85,7 +85,7 @@ export class CatfilePool implements AsyncDisposable {
   }
 
   async #borrow(key: string, source: Source, signal: AbortSignal): Promise<Entry> {
-    if (this.#closed) throw isClosed();
+    if (this.#closed) throw closedError();
     let entry = this.#entries.get(key);
     if (entry && !entry.catfile.usable) {
       this.#drop(key);
@@ -104,21 +104,21 @@ export class CatfilePool implements AsyncDisposable {
   }
 
   async #start(key: string, source: Source, signal: AbortSignal): Promise<Entry> {
-    const place = await this.#place(signal);
+    const permit = await this.#acquirePermit(signal);
     if (this.#closed) {
-      place[Symbol.dispose]();
-      throw isClosed();
+      permit[Symbol.dispose]();
+      throw closedError();
     }
     const catfile = await this.#startProcess(source).catch((error: unknown) => {
-      place[Symbol.dispose]();
+      permit[Symbol.dispose]();
       throw error;
     });
-    const entry: Entry = { catfile, place, users: 0, idle: undefined };
-    // Drops a process whose callers left while it started.
+    const entry: Entry = { catfile, permit, users: 0, idle: undefined };
+    // Drops a process whose callers were cancelled while it started.
     this.#drop(key);
     this.#entries.set(key, entry);
-    // The process is idle at first: its caller may have left.
-    this.#rest(key, entry);
+    // The process starts out idle: its caller may have been cancelled.
+    this.#startIdleTimer(key, entry);
     if (this.#closed) this.#drop(key);
     return entry;
   }
@@ -130,36 +130,36 @@ export class CatfilePool implements AsyncDisposable {
     return await Catfile.start(this.#deps.gate, { gitDir, objectDir, alternates }, neverAborted, { longLived: true });
   }
 
-  async #place(signal: AbortSignal): Promise<Disposable> {
+  async #acquirePermit(signal: AbortSignal): Promise<Disposable> {
     this.#waiting++;
     try {
-      this.#makeRoom();
-      return await this.#places.acquire(signal);
+      this.#evictIdle();
+      return await this.#permits.acquire(signal);
     } finally {
       this.#waiting--;
     }
   }
 
-  /** Ends idle processes until every waiting call has a place. */
-  #makeRoom(): void {
+  /** Ends idle processes until every waiting call can get a permit. */
+  #evictIdle(): void {
     for (const [key, entry] of this.#entries) {
       if (this.#entries.size + this.#waiting <= this.#options.maxProcesses) return;
       if (entry.users === 0 && entry.idle) this.#drop(key);
     }
   }
 
-  #giveBack(key: string, entry: Entry): void {
+  #release(key: string, entry: Entry): void {
     entry.users--;
     if (entry.users > 0) return;
     if (this.#entries.get(key) !== entry) this.#end(entry);
     else if (!entry.catfile.usable) this.#drop(key);
     else {
-      this.#rest(key, entry);
-      this.#makeRoom();
+      this.#startIdleTimer(key, entry);
+      this.#evictIdle();
     }
   }
 
-  #rest(key: string, entry: Entry): void {
+  #startIdleTimer(key: string, entry: Entry): void {
     entry.idle = this.#deps.clock.timer(this.#options.idleMs, () => this.#drop(key));
   }
 
@@ -177,12 +177,12 @@ export class CatfilePool implements AsyncDisposable {
     this.#ending.add(ending);
     void ending.finally(() => {
       this.#ending.delete(ending);
-      entry.place[Symbol.dispose]();
+      entry.permit[Symbol.dispose]();
     });
   }
 }
 
-/** How often a skeleton is written while another program removes its directory. */
+/** Attempts to write a skeleton, in case another program removes its directory meanwhile. */
 const maxSkeletonAttempts = 3;
 
 /** Makes an empty repository in `dir`, unless a complete one exists. */
@@ -207,6 +207,6 @@ async function writeSkeleton(dir: string, format: ObjectFormat): Promise<void> {
   await writeFile(join(dir, "config"), `[core]\n\trepositoryFormatVersion = ${version}\n\tbare = true\n${extension}`);
 }
 
-function isClosed(): CodedError {
+function closedError(): CodedError {
   return new CodedError("git_failed", "git is closed");
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import { hasId, IndexIds } from "./index-ids.ts";
 
-/** How many different objects the packs of a directory have. One object may be in several packs, but only once in each. */
+/** Counts the distinct objects in the packs of a directory. An object may be in several packs, but only once in each. */
 export async function countPackedObjects(packDir: string, format: ObjectFormat): Promise<number> {
   const files = (await readdir(packDir)).filter((name) => name.endsWith(".idx"));
   const packs = await Promise.all(files.map((name) => IndexIds.open(join(packDir, name), format)));

@@ -6,8 +6,8 @@ import { findTreeEntry, typeOfMode } from "./parse-tree.ts";
 const maxTreeBytes = 64 * 1024 * 1024;
 
 /**
- * Follows `path` from the tree `root` and returns the id of what is there. Undefined if there is nothing, or a submodule. Errors: `corrupt` if a
- * tree names an object that git does not find, `limit_exceeded`.
+ * Follows `path` from the tree `root` and returns the id of its entry. Undefined if there is none, or for a submodule. Errors: `corrupt` if
+ * a tree references a missing object, `limit_exceeded`.
  */
 export async function followPath(catfile: Catfile, root: string, path: ByteString, signal: AbortSignal): Promise<string | undefined> {
   let oid = (await catfile.info(root, signal))?.oid;

@@ -8,8 +8,8 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { type NewObject, objectIdOf } from "../push/make-pack.ts";
 
 const compress = promisify(deflate);
-/** Other calls get their turn after the objects of so many folders. */
-const foldersPerTurn = 8;
+/** Yields to the event loop after this many folders. */
+const foldersPerBatch = 8;
 
 /** New objects that belong to no repository yet. Commands that get `objectDir` find them beside a repository's own, and add to them. Disposing removes them. */
 export class ObjectDraft implements AsyncDisposable {
@@ -40,14 +40,14 @@ export class ObjectDraft implements AsyncDisposable {
     return oid;
   }
 
-  /** Reads all objects that have a file of their own, by their ids. Undefined if they exceed the limits. */
+  /** Reads all loose objects, by id. Undefined if they exceed the limits. */
   async readAll(limits: { readonly maxObjects: number; readonly maxBytes: number }): Promise<Map<string, NewObject> | undefined> {
     const objects = new Map<string, NewObject>();
     let leftBytes = limits.maxBytes;
     const folders = (await readdir(this.objectDir)).filter((name) => /^[0-9a-f]{2}$/.test(name));
     const oidsIn = async (folder: string) => (await readdir(join(this.objectDir, folder))).map((name) => folder + name);
     while (folders.length > 0) {
-      const oids = (await Promise.all(folders.splice(0, foldersPerTurn).map(oidsIn))).flat();
+      const oids = (await Promise.all(folders.splice(0, foldersPerBatch).map(oidsIn))).flat();
       if (objects.size + oids.length > limits.maxObjects) return undefined;
       for (const oid of oids) {
         const object = readLoose(join(this.objectDir, oid.slice(0, 2), oid.slice(2)), leftBytes);
@@ -60,7 +60,7 @@ export class ObjectDraft implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    // Nobody waits for this. What is left goes with the directory above.
+    // Not awaited. Leftovers are removed with the parent directory.
     void rm(this.objectDir, { recursive: true, force: true }).catch(() => {});
   }
 }

@@ -12,14 +12,14 @@ export interface ObjectFile {
 }
 
 const chunkBytes = 128 * 1024;
-/** Others may replace packs while this process opens them. */
-const maxTries = 5;
+/** Other processes may replace packs while this one opens them. */
+const maxAttempts = 5;
 const packFile = /^pack-[0-9a-f]+\.(?:pack|idx)$/;
 const looseFile = /^(?:[0-9a-f]{38}|[0-9a-f]{62})$/;
 
 /**
- * Reads all files with objects of a repository, and those of its alternates. The content of each must be read before the next one is taken. If
- * git packs the repository anew meanwhile, every object is still in one of the files.
+ * Reads all object files of a repository and of its alternates. The content of each must be read before the next one is taken. If git
+ * repacks meanwhile, every object is still in one of the files.
  */
 export async function* objectFiles(objectDir: string): AsyncGenerator<ObjectFile> {
   const directories = [...new Set([objectDir, ...(await allAlternates(objectDir))])];
@@ -64,7 +64,7 @@ async function openPacks(directory: string): Promise<ReadonlyMap<string, FileHan
       return opened;
     } catch (error) {
       await Promise.all(Array.from(opened.values(), (file) => file.close()));
-      if (errnoOf(error) !== "ENOENT" || tries === maxTries) throw error;
+      if (errnoOf(error) !== "ENOENT" || tries === maxAttempts) throw error;
     }
   }
 }

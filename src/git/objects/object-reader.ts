@@ -1,6 +1,6 @@
 import { type ByteString, CodedError, nextSlice, Slices } from "../../base/index.ts";
 import { oidLength, resolveRevision } from "../../refs/index.ts";
-import type { GitObject, ObjectInfo, ObjectWish } from "../git.ts";
+import type { GitObject, ObjectInfo, ReadObjectOptions } from "../git.ts";
 import { objectsOf, type RepositoryView } from "../repository-view.ts";
 import type { Catfile } from "./catfile.ts";
 import type { CatfilePool } from "./catfile-pool.ts";
@@ -26,33 +26,33 @@ export class ObjectReader {
   }
 
   /**
-   * Undefined if nothing has that name. Errors: `corrupt` if a ref or an object names an object that git does not find,
-   * `invalid_argument`, `limit_exceeded`, `git_failed`.
+   * Undefined if the revision does not resolve. Errors: `corrupt` if a ref or an object references a missing object, `invalid_argument`,
+   * `limit_exceeded`, `git_failed`.
    */
-  async read(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {
-    return await this.#find(view, revision, wish, signal, async (catfile, name, { lasting }) => {
-      const kept = catfile.kept(name);
-      if (kept) return kept;
-      if (!wish.path && (wish.as === "tree" || wish.as === "commit")) {
-        // This saves the question about the size. A path needs that question, because it may lead to a huge blob.
+  async read(view: RepositoryView, revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined> {
+    return await this.#find(view, revision, options, signal, async (catfile, name, { lasting }) => {
+      const cached = catfile.cached(name);
+      if (cached) return cached;
+      if (!options.path && (options.as === "tree" || options.as === "commit")) {
+        // This saves the size request. A path needs that request, because it may lead to a huge blob.
         const [small] = await catfile.smallContents([name], signal);
-        if (small && lasting) catfile.keep(name, small);
+        if (small && lasting) catfile.cache(name, small);
         if (small && small.sizeBytes <= this.#options.maxObjectBytes) return small;
       }
-      const info = await (lasting ? catfile.lastingInfo(name, signal) : catfile.info(name, signal));
+      const info = await (lasting ? catfile.cachedInfo(name, signal) : catfile.info(name, signal));
       if (!info) return undefined;
       if (info.sizeBytes > this.#options.maxObjectBytes) {
         throw new CodedError("limit_exceeded", "object is too large", { oid: info.oid, sizeBytes: info.sizeBytes });
       }
       const object = await catfile.contents(info.oid, signal);
-      if (object && lasting) catfile.keep(name, object);
+      if (object && lasting) catfile.cache(name, object);
       return object;
     });
   }
 
   /**
-   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large ones: `read` knows more about both. Errors:
-   * `invalid_argument`, `git_failed`.
+   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `read` for those.
+   * Errors: `invalid_argument`, `git_failed`.
    */
   async readMany(
     view: RepositoryView,
@@ -72,22 +72,27 @@ export class ObjectReader {
   }
 
   /** The object without its content, of any size. Errors: those of `read`. */
-  async describe(view: RepositoryView, revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    return await this.#find(view, revision, wish, signal, async (catfile, name, { fromRef }) => {
-      const kept = catfile.kept(name);
-      if (kept) return { oid: kept.oid, type: kept.type, sizeBytes: kept.sizeBytes };
+  async describe(
+    view: RepositoryView,
+    revision: ByteString,
+    options: ReadObjectOptions,
+    signal: AbortSignal,
+  ): Promise<ObjectInfo | undefined> {
+    return await this.#find(view, revision, options, signal, async (catfile, name, { fromRef }) => {
+      const cached = catfile.cached(name);
+      if (cached) return { oid: cached.oid, type: cached.type, sizeBytes: cached.sizeBytes };
       // No prune removes what a ref reaches.
-      return await (fromRef ? catfile.lastingInfo(name, signal) : catfile.info(name, signal));
+      return await (fromRef ? catfile.cachedInfo(name, signal) : catfile.info(name, signal));
     });
   }
 
-  /** Calls `look` with a name for `cat-file`. `lasting` says that the name will never mean another object. */
+  /** Calls `lookUp` with a name for `cat-file`. `lasting` means that the name always resolves to the same object. */
   async #find<T>(
     view: RepositoryView,
     revision: ByteString,
-    { as = "any", path = "" }: ObjectWish,
+    { as = "any", path = "" }: ReadObjectOptions,
     signal: AbortSignal,
-    look: (catfile: Catfile, name: string, facts: { readonly lasting: boolean; readonly fromRef: boolean }) => Promise<T | undefined>,
+    lookUp: (catfile: Catfile, name: string, facts: { readonly lasting: boolean; readonly fromRef: boolean }) => Promise<T | undefined>,
   ): Promise<T | undefined> {
     // A caller whose many revisions are all cached or unknown would otherwise never wait.
     if (this.#slices.isOver(4)) await nextSlice();
@@ -99,15 +104,15 @@ export class ObjectReader {
     const lasting = resolved.oid.length === oidLength(view.objectFormat);
     return await this.#pool.with(view, signal, async (catfile) => {
       const name = path === "" ? root : `${root}:${path}`;
-      const found = path === "" || isPlainPath(path) ? await look(catfile, name, { lasting, fromRef }) : undefined;
+      const found = path === "" || isPlainPath(path) ? await lookUp(catfile, name, { lasting, fromRef }) : undefined;
       if (found !== undefined) return found;
       if (path !== "" && (await catfile.info(root, signal))) {
         const oid = await followPath(catfile, `${root}^{tree}`, path, signal);
-        return oid === undefined ? undefined : await look(catfile, oid, { lasting: true, fromRef });
+        return oid === undefined ? undefined : await lookUp(catfile, oid, { lasting: true, fromRef });
       }
       const { shallowOids } = await objectsOf(view, signal);
       const missing = await missingObject(catfile, { ...resolved, suffix }, shallowOids ?? noOids, signal);
-      // Only the caller names this id, so no object is missing.
+      // Nothing in the repository references this id, so this is not corruption.
       if (missing === undefined || (missing === resolved.oid && !fromRef)) return undefined;
       throw new CodedError("corrupt", "git does not find an object that a ref or another object names", { oid: missing });
     });

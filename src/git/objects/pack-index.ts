@@ -11,7 +11,7 @@ export const namesOffset: number = headerBytes + fanoutBytes;
 export const entryTypes = [undefined, "commit", "tree", "blob", "tag"] as const;
 export const offsetDelta = 6;
 export const refDelta = 7;
-/** Git makes shorter chains of deltas. */
+/** Longer than any delta chain that git writes. */
 const maxChain = 10_000;
 
 /** Finds out whether a pack has an object, and of which type, without a child. */
@@ -60,13 +60,13 @@ export class PackIndex implements AsyncDisposable {
     return undefined;
   }
 
-  /** How many objects of the pack are there already under the same id. */
-  async countRepeated(): Promise<number> {
+  /** Counts the entries that repeat an earlier object id. */
+  async countDuplicates(): Promise<number> {
     const width = this.#hashBytes;
     const names = await this.#index.read(headerBytes + fanoutBytes, this.#fanout.readUInt32BE(255 * 4) * width);
-    let repeated = 0;
-    for (let at = width; at < names.length; at += width) if (names.compare(names, at - width, at, at, at + width) === 0) repeated++;
-    return repeated;
+    let duplicates = 0;
+    for (let at = width; at < names.length; at += width) if (names.compare(names, at - width, at, at, at + width) === 0) duplicates++;
+    return duplicates;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -43,7 +43,7 @@ export function findTreeEntry(content: Uint8Array, oidLength: number, name: Byte
 /** Reads the entries of a tree object, in git's order. A malformed end is left out. */
 export function* parseTree(content: Uint8Array, oidLength: number): Generator<TreeEntry> {
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
-  // To take pieces of two strings is much faster than to decode each piece.
+  // Slicing two strings is much faster than decoding each piece.
   const text = bytes.toString("latin1");
   const hex = bytes.toString("hex");
   for (let at = 0; at < bytes.length; ) {

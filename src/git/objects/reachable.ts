@@ -69,11 +69,8 @@ export async function packHistory(
   return { packFile: `${base}.pack`, indexFile: `${base}.idx`, objectCount: await countPackedObjects(dir, view.objectFormat) };
 }
 
-/**
- * Has git read every object and follow every reference, and returns what it complains about, one complaint in each line. Empty if the
- * repository is sound.
- */
-export async function findComplaints(gate: ProcessGate, view: RepositoryView, signal: AbortSignal): Promise<string> {
+/** Runs `git fsck --full` and returns its findings, one per line. Empty if there are none. */
+export async function fsck(gate: ProcessGate, view: RepositoryView, signal: AbortSignal): Promise<string> {
   const directories = await view.snapshot(signal, { withRefs: true });
   const flags = ["--full", "--no-dangling", "--no-progress"];
   const { text, exit } = await readOutput(gate, { command: "fsck", flags, directories }, "", signal);

@@ -14,17 +14,17 @@ import { packedFiles } from "./packed-files.ts";
 /** The directories of packs to replace. */
 export interface PacksToReplace extends RepositorySnapshot {
   readonly objectFormat: ObjectFormat;
-  /** How many different objects the packs have. Needed only if a pack has an object twice; else they are counted. */
+  /** The number of distinct objects in the packs. Needed only if a pack has duplicates; else they are counted. */
   readonly objectCount?: number;
 }
 
-/** All objects of a repository, packed anew. */
+/** The result of a full repack. */
 export interface Repacked {
   /** What the refs reach, with a bitmap. Undefined if there is nothing. */
   readonly reachable: LocalPack | undefined;
   /** Everything else. Undefined if there is nothing else. */
   readonly unreachable: LocalPack | undefined;
-  /** Undefined where so few commits would not gain from one. */
+  /** Undefined if the repository is too small to benefit from one. */
   readonly commitGraphFile: string | undefined;
 }
 
@@ -38,10 +38,10 @@ export interface RecentObjects {
 /** Git parses the commits of a smaller repository faster than it opens a commit-graph. */
 const minObjectsForGraph = 2000;
 
-/** `low` leaves the processors to others. */
+/** `low` leaves the CPU to other processes. */
 export type Priority = "normal" | "low";
 
-/** Packs objects, at low priority unless somebody waits. Neither memory nor threads grow with the repository. */
+/** Packs objects, by default at low priority. Neither memory nor threads grow with the repository. */
 export class Packer {
   readonly #gate: ProcessGate;
 
@@ -63,7 +63,7 @@ export class Packer {
     return merged;
   }
 
-  /** Packs everything in `snapshot` anew into `dir`, an empty private directory on the same disk. Errors: `git_failed`. */
+  /** Repacks everything in `snapshot` into `dir`, an empty private directory on the same disk. Errors: `git_failed`. */
   async repack(snapshot: PacksToReplace, dir: string, signal: AbortSignal): Promise<Repacked> {
     const packDir = await preparePackDir(dir);
     const directories = { ...snapshot, objectDir: join(dir, "objects"), alternates: [snapshot.objectDir] };
@@ -134,7 +134,7 @@ export class Packer {
   }
 }
 
-/** The old packs are given up after this, so nothing that git may have left out is taken on trust. */
+/** The old packs are dropped afterwards, so verify that git has omitted no object. */
 async function checkCount({ objectDir, objectFormat, objectCount }: PacksToReplace, packed: number): Promise<void> {
   const expected = objectCount ?? (await countPackedObjects(join(objectDir, "pack"), objectFormat));
   if (packed !== expected) throw new CodedError("git_failed", "git did not pack every object", { expected, packed });

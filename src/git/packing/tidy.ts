@@ -2,19 +2,19 @@ import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 import type { RepositorySnapshot } from "../repository-view.ts";
 
-/** How much of a plain repository is packed. */
-export interface TidyOptions {
-  /** Everything, or only what is worth it: many loose objects, or many packs. */
+/** Options for `git gc` in a standalone repository. */
+export interface GcOptions {
+  /** Whether to pack everything. Otherwise `--auto` packs only if there are many loose objects or packs. */
   readonly all: boolean;
   /** Whether unreachable objects that are older than 30 minutes are deleted. Default false: other repositories may borrow them. */
   readonly prunes?: boolean;
 }
 
-/** Has git pack objects and refs, at low priority. Errors: `git_failed`. */
-export async function tidy(
+/** Runs `git gc` at low priority. Errors: `git_failed`. */
+export async function gc(
   gate: ProcessGate,
   directories: RepositorySnapshot,
-  { all, prunes }: TidyOptions,
+  { all, prunes }: GcOptions,
   signal: AbortSignal,
 ): Promise<void> {
   const flags = ["--quiet", prunes ? "--prune=30.minutes.ago" : "--no-prune", ...(all ? [] : ["--auto"])];

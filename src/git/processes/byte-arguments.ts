@@ -8,8 +8,8 @@ export interface ProgramCall {
 }
 
 /**
- * Calls `file` with exactly these bytes as its arguments. Node encodes arguments as UTF-8, so a shell makes the others from octal digits and
- * then becomes the program.
+ * Calls `file` with exactly these bytes as its arguments. Node encodes arguments as UTF-8, so a shell builds the others from octal escapes
+ * and then execs the program.
  */
 export function callWithBytes(file: string, args: readonly ByteString[]): ProgramCall {
   const encoded = args.map((arg) => Buffer.from(arg, "latin1"));

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { crc32, identify, isRunning, type Random } from "../../base/index.ts";
+import { crc32, identifyProcess, isRunning, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 /** The limits of one cgroup. 0 sets no limit. */
@@ -144,7 +144,7 @@ function createCgroup(dir: string, settings: Readonly<Record<string, string | fa
 function removeAbandoned(root: string): void {
   for (const name of readdirSync(root)) {
     const pid = /^gitaly-(\d+)$/.exec(name)?.[1];
-    if (pid !== undefined && !isRunning(identify(Number(pid)))) removeCgroup(join(root, name));
+    if (pid !== undefined && !isRunning(identifyProcess(Number(pid)))) removeCgroup(join(root, name));
   }
 }
 

@@ -56,8 +56,8 @@ export class ChildRun {
     const { pid } = this.process;
     if (pid === undefined || this.#exited) return;
     const children = stage === "gentle" ? childrenOf(pid) : [];
-    for (const child of children) send(child, "SIGTERM");
-    if (children.length === 0) send(-pid, stage === "kill" ? "SIGKILL" : "SIGTERM");
+    for (const child of children) sendSignal(child, "SIGTERM");
+    if (children.length === 0) sendSignal(-pid, stage === "kill" ? "SIGKILL" : "SIGTERM");
   }
 }
 
@@ -70,7 +70,7 @@ function lowerPriority(pid: number): void {
   }
 }
 
-function send(pid: number, signal: NodeJS.Signals): void {
+function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {

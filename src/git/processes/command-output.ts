@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { ReadingCommand } from "../git.ts";
+import type { ReadCommand } from "../git.ts";
 import { ObjectDraft } from "../objects/object-draft.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { feed } from "./feed.ts";
@@ -16,12 +16,12 @@ export interface CommandOutputDeps {
 export async function* commandOutput(
   { gate, dir }: CommandOutputDeps,
   view: RepositoryView,
-  { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft }: ReadingCommand,
+  { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft }: ReadCommand,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const source = typeof input === "string" || input instanceof Uint8Array ? undefined : input[Symbol.asyncIterator]();
   try {
-    // The input may come from another child, which is to get its place first.
+    // The input may come from another child, which must get its permit first.
     const first = await source?.next();
     const snapshot = await view.snapshot(signal, { withRefs });
     await using own = trees.length > 0 ? await ObjectDraft.create(dir, view.objectFormat) : undefined;

@@ -54,11 +54,11 @@ interface CommandRule {
   /** Whether object ids may follow the flags, and whether paths may follow them. */
   readonly operands?: "revisions" | "revisions and paths";
   readonly config?: Readonly<Record<string, string>>;
-  /** Whether the `.gitattributes` files of the default branch count, as they would in a work tree. Git takes them from 2.43 on. */
+  /** Whether the `.gitattributes` files of the default branch apply, as they would in a work tree. Git supports this from 2.43 on. */
   readonly readsAttributes?: boolean;
 }
 
-/** Which commits of a history are wanted. The patterns are for bytes, so `.` means any of them. */
+/** Flags that select the commits of a revision walk. The patterns match bytes, so `.` means any byte. */
 const walkFlags = [
   ...["--stdin", "--date-order", "--topo-order", "--reverse", "--first-parent", "--no-walk", "--regexp-ignore-case"],
   /^--(?:max-count|skip|max-parents)=-?[0-9]{1,10}$/,
@@ -66,7 +66,7 @@ const walkFlags = [
   /^--(?:author|grep)=[^\0]*$/,
 ];
 
-/** Which of the objects are wanted that a history reaches. */
+/** Flags that filter the objects of a revision walk. */
 const objectFlags = ["--in-commit-order", "--filter-provided-objects", /^--filter=(?:object:type=(?:blob|tag)|blob:limit=[0-9]{1,12})$/];
 
 /** For new objects that become durable in a pack, or not at all. */
@@ -152,7 +152,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       /^-e[^\0]+$/,
     ],
     operands: "revisions and paths",
-    // Who reads the output relies on these.
+    // The output parser relies on these.
     config: { "color.grep": "false", "grep.column": "false", "submodule.recurse": "false" },
   },
   "index-pack": {
@@ -194,7 +194,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       /^--diff-filter=[ACDMRT]+$/,
     ],
     operands: "revisions and paths",
-    // Who reads patches relies on these.
+    // The patch parser relies on these.
     config: { "core.quotePath": "true", "diff.suppressBlankEmpty": "false" },
     readsAttributes: true,
   },
@@ -219,7 +219,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   // Refs must be durable before the client gets its report.
   "update-ref": {
     flags: ["--stdin", "-z"],
-    // Other programs hold locks for moments only.
+    // Other programs hold locks only briefly.
     config: {
       "core.fsync": "reference",
       "core.filesRefLockTimeout": "2000",
@@ -258,7 +258,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   "merge-tree": {
     flags: ["--write-tree", "-z", "--allow-unrelated-histories"],
     operands: "revisions",
-    // `src/edits/conflicts` reads the marks of this style.
+    // `src/edits/conflicts` parses conflict markers of this style.
     config: { ...draftConfig, "merge.conflictStyle": "merge" },
     readsAttributes: true,
   },
@@ -293,7 +293,7 @@ export interface Operands {
   readonly paths?: readonly ByteString[] | undefined;
 }
 
-/** Object ids with suffixes, and ranges of them. Git cannot take them for options or refs. */
+/** Object ids with suffixes, and ranges of them. Git cannot mistake them for options or refs. */
 const revisionPattern = /^\^?[0-9a-f]{40,64}(?:\^[0-9]*|~[0-9]*|\^\{[a-z]*\})*(?:\.{2,3}[0-9a-f]{40,64})?$/;
 /** Linux takes 2 MiB of arguments and environment, and 128 KiB in one argument. */
 const maxOperandBytes = 1024 * 1024;

@@ -2,7 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { ChildRun } from "./child-run.ts";
 import type { ChildExit, SpawnedChild, Spawner, SpawnRequest } from "./spawner.ts";
 
-/** Starts children from this process. Each fork stops the event loop, for longer the more memory this process has. */
+/** Starts children from this process. Each fork blocks the event loop, longer the more memory this process has. */
 export class DirectSpawner implements Spawner {
   readonly #running = new Set<ChildRun>();
   readonly #ends = new Set<Promise<ChildExit>>();

@@ -1,4 +1,4 @@
-import { type Clock, CodedError, forgetAbort, onAbort, type Requester, requesterOf } from "../../base/index.ts";
+import { type Clock, CodedError, offAbort, onAbort, type Requester, requesterOf } from "../../base/index.ts";
 
 export interface FairPermitsOptions {
   readonly limit: number;
@@ -59,7 +59,7 @@ export class FairPermits {
       const leave = () => {
         this.#waiters.delete(waiter);
         this.#queued.add(requester, -1);
-        forgetAbort(signal, abort);
+        offAbort(signal, abort);
         timer?.[Symbol.dispose]();
       };
       const fail = (error: unknown) => {

@@ -21,7 +21,7 @@ const commonConfig: Readonly<Record<string, string>> = {
   "core.warnAmbiguousRefs": "false",
   "core.bigFileThreshold": "50m",
   "core.alternateRefsCommand": "exit 0 #",
-  // A repository's own configuration counts, but it starts no programs and opens no connections.
+  // A repository's own configuration applies, but it may not start programs or open connections.
   "core.hooksPath": "/dev/null",
   "protocol.allow": "never",
   "pack.windowMemory": "100m",
@@ -39,7 +39,7 @@ export interface GitEnvironmentOptions {
   readonly config: Readonly<Record<string, string | readonly string[]>>;
 }
 
-/** The variables of this process that select a proxy and the trusted authorities, each with the names under which git gets it. */
+/** The variables of this process that select a proxy and the trusted CAs, each with the names under which git gets it. */
 const networkVariables: readonly (readonly [string, ...string[]])[] = [
   ...["all_proxy", "http_proxy", "HTTP_PROXY", "https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY"].map((name) => [name] as const),
   // A libcurl that is built with GnuTLS, as Debian's is, ignores OpenSSL's variables.
@@ -84,7 +84,7 @@ export function gitEnvironment(options: GitEnvironmentOptions): Record<string, s
   return env;
 }
 
-/** What tells a git child where the objects of a repository are. */
+/** The variables that point a git child to a repository's objects. */
 export function objectEnvironment({ objectDir, alternates }: Pick<GitDirectories, "objectDir" | "alternates">): Record<string, string> {
   return {
     GIT_OBJECT_DIRECTORY: objectDir,

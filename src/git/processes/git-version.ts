@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import { gitFailed, type ProcessGate } from "./process-gate.ts";
 
-const oldest = [2, 39] as const;
+const minVersion = [2, 39] as const;
 
 /** The git program's version, for example "2.39.5". Errors: `bad_config` if git does not run or is too old. */
 export async function readGitVersion(gate: ProcessGate, binPath: string, signal: AbortSignal): Promise<string> {
@@ -17,7 +17,7 @@ export async function readGitVersion(gate: ProcessGate, binPath: string, signal:
   if (version === undefined) {
     throw new CodedError("bad_config", "git does not run; see [git] bin_path", { binPath }, { cause: gitFailed("version", exit) });
   }
-  if (!isAtLeast(version, oldest)) {
+  if (!isAtLeast(version, minVersion)) {
     throw new CodedError("bad_config", "git is too old; version 2.39 or newer is needed", { binPath, version });
   }
   return version;

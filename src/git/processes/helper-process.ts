@@ -71,7 +71,7 @@ export class HelperProcess {
     return helper;
   }
 
-  /** False once the helper has ended or lost its socket. Its present children go on; new children need another helper. */
+  /** False once the helper has ended or lost its socket. Its running children continue; new children need another helper. */
   get usable(): boolean {
     return this.#alive && this.#reachable;
   }
@@ -154,7 +154,7 @@ export class HelperProcess {
     if (report.type === "started") job.pid = report.pid;
     else if (report.type === "stderr") job.onStderr(Buffer.from(report.chunk, "latin1"));
     else {
-      // Undefined fields are lost on the way.
+      // IPC serialization drops undefined fields.
       const { code, signal, stderr = "", problem } = report.exit;
       this.#finish(report.id, job, { code, signal, stderr, problem });
     }

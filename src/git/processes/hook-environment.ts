@@ -5,17 +5,17 @@ import { searchPath } from "./git-program.ts";
 /** The repository as a hook sees it. */
 export interface HookDirectories extends Partial<GitDirectories> {
   readonly gitDir: string;
-  /** Absent if the hook may do with the repository whatever git can. Otherwise git reads the objects here and refuses to move refs. */
+  /** Absent if the hook has full access to the repository. Otherwise git reads the objects here and refuses to update refs. */
   readonly objectDir?: string;
 }
 
-/** A program of the operator that looks at a push. */
+/** An operator's hook program to run for a push. */
 export interface HookInvocation {
   /** An absolute path. */
   readonly file: string;
   readonly args: readonly string[];
   readonly directories: HookDirectories;
-  /** What the hook learns about the push. */
+  /** Environment variables that describe the push. */
   readonly variables: Readonly<Record<string, string>>;
   readonly onStderr?: (chunk: Uint8Array) => void;
 }

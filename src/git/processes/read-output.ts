@@ -2,7 +2,7 @@ import type { ByteString } from "../../base/index.ts";
 import type { GitInvocation, ProcessGate } from "./process-gate.ts";
 import type { ChildExit } from "./spawner.ts";
 
-/** Runs a git command that answers briefly. `input` is its standard input. */
+/** Runs a git command and buffers its short output. `input` is its standard input. */
 export async function readOutput(
   gate: ProcessGate,
   invocation: GitInvocation,

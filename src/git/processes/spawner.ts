@@ -10,7 +10,7 @@ export interface SpawnRequest {
   readonly cwd: string;
   /** Runs the child at a low priority. Default false. */
   readonly background?: boolean;
-  /** The child may leave programs running that hold its output open. Its own end counts, and its output ends with it. Default false. */
+  /** The child may leave processes behind that hold its output open. Its output is closed when the child itself exits. Default false. */
   readonly mayLeavePrograms?: boolean;
 }
 

@@ -9,25 +9,25 @@ export interface ProgramOutput {
   readonly bytes: Uint8Array;
 }
 
-export interface TalkOptions {
+export interface InteractiveOptions {
   readonly invocation: GitInvocation & { readonly directories: GitDirectories };
   readonly stdin: AsyncIterator<Uint8Array>;
-  /** Takes what is meant for the client out of the program's output. Default: all of it. */
+  /** Selects the part of the program's output to send to the client. Default: all of it. */
   readonly select?: (stdout: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
 
 /**
- * Lets a client talk to a git program until one of them has enough. The client need not end its side. Errors: `git_failed` if the program fails,
- * those of `stdin`, the signal's reason.
+ * Connects a client to a git program until either side finishes. The client need not end its stream. Errors: `git_failed` if the program
+ * fails, those of `stdin`, the signal's reason.
  */
-export async function* talk(
+export async function* runInteractive(
   gate: ProcessGate,
-  { invocation, stdin, select = (stdout) => stdout }: TalkOptions,
+  { invocation, stdin, select = (stdout) => stdout }: InteractiveOptions,
   signal: AbortSignal,
 ): AsyncGenerator<ProgramOutput, void, undefined> {
-  const complaints: string[] = [];
+  const stderrChunks: string[] = [];
   await using child = await gate.start(
-    { ...invocation, onStderr: (text) => complaints.push(Buffer.from(text).toString("latin1")) },
+    { ...invocation, onStderr: (text) => stderrChunks.push(Buffer.from(text).toString("latin1")) },
     signal,
   );
   const feeding = feed(stdin, child.stdin, child.exited).then(({ error }) => {
@@ -35,18 +35,18 @@ export async function* talk(
     if (error !== undefined) child.stdin.end();
     return error;
   });
-  const said = function* (): Generator<ProgramOutput, void, undefined> {
-    if (complaints.length === 0) return;
-    const text = withoutLocalPaths(complaints.splice(0).join(""), invocation.directories);
+  const flushStderr = function* (): Generator<ProgramOutput, void, undefined> {
+    if (stderrChunks.length === 0) return;
+    const text = withoutLocalPaths(stderrChunks.splice(0).join(""), invocation.directories);
     yield { to: "stderr", bytes: Buffer.from(text, "latin1") };
   };
   for await (const bytes of select(child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>)) {
-    yield* said();
+    yield* flushStderr();
     yield { to: "stdout", bytes };
   }
   const exit = await child.exited;
   signal.throwIfAborted();
-  yield* said();
+  yield* flushStderr();
   const failure = await feeding;
   if (failure !== undefined) throw failure;
   if (exit.code !== 0) throw gitFailed(invocation.command, { ...exit, stderr: withoutLocalPaths(exit.stderr, invocation.directories) });

@@ -1,8 +1,8 @@
 import { CodedError, sharedAbortController } from "../../base/index.ts";
 
 /**
- * A stream whose consumer can leave at any time. `return()` aborts the signal that `make` got, even while a `next()` is pending, and resolves
- * when the generator has cleaned up. A plain generator would first wait for its next value.
+ * A stream whose consumer can stop at any time. `return()` aborts the signal that `make` got, even while a `next()` is pending, and
+ * resolves when the generator has cleaned up. A plain generator would first wait for its next value.
  */
 export function abortOnReturn<T>(signal: AbortSignal, make: (signal: AbortSignal) => AsyncGenerator<T, void, undefined>): AsyncIterable<T> {
   return {

@@ -1,7 +1,7 @@
 import { parsePktLength } from "./pkt-line.ts";
 
 export interface PktScannerOptions {
-  /** So many bytes of each payload are kept for `onPacket`. */
+  /** The number of bytes of each payload that `onPacket` gets. */
   readonly prefixBytes: number;
   /** Called for each packet without a payload, such as a flush. */
   readonly onMarker?: () => void;
@@ -27,7 +27,7 @@ export class PktScanner {
   }
 
   /** Whether all bytes so far are complete packets. */
-  get atBorder(): boolean {
+  get atPacketBoundary(): boolean {
     return !this.#broken && this.#headerLength === 0 && this.#remainingBytes === 0;
   }
 

@@ -13,7 +13,7 @@ const uploadPackCapabilities =
   "multi_ack_detailed allow-tip-sha1-in-want allow-reachable-sha1-in-want filter";
 const receivePackCapabilities = "report-status report-status-v2 delete-refs side-band-64k quiet atomic ofs-delta push-options";
 
-/** Bodies are kept as long as the refs that they were made from. */
+/** Bodies are cached for the lifetime of the refs that they were built from. */
 const cache = new WeakMap<RefView, Map<string, readonly Buffer[]>>();
 
 /** The refs and what the server can do, in pieces of at most 128 KiB. Each is made when it is asked for. */
@@ -26,9 +26,9 @@ export function* advertiseRefs(
 ): Generator<Uint8Array, void, undefined> {
   const version = protocolVersion(gitProtocol);
   const key = [service, version, view.head, view.objectFormat, agent, staysOpen, ...fetchFeatures].join("\0");
-  const known = cache.get(view.refs) ?? new Map<string, readonly Buffer[]>();
-  cache.set(view.refs, known);
-  const cached = known.get(key);
+  const bodies = cache.get(view.refs) ?? new Map<string, readonly Buffer[]>();
+  cache.set(view.refs, bodies);
+  const cached = bodies.get(key);
   if (cached) return yield* cached;
   const chunks: Buffer[] = [];
   let text = staysOpen ? "" : `${encodePktString(`# service=${service}\n`)}0000`;
@@ -43,7 +43,7 @@ export function* advertiseRefs(
     text += packet;
   }
   const last = take();
-  known.set(key, chunks);
+  bodies.set(key, chunks);
   yield last;
 }
 
@@ -55,7 +55,7 @@ function* advertisement(
   { fetchFeatures, staysOpen }: Required<Pick<AdvertiseOptions, "fetchFeatures" | "staysOpen">>,
 ): Generator<string, void, undefined> {
   const upload = service === "git-upload-pack";
-  // Git spares a client over HTTP the request in which it says "done".
+  // Over HTTP, `no-done` saves the client the round trip that sends "done".
   const uploadCapabilities = staysOpen ? uploadPackCapabilities : `${uploadPackCapabilities} no-done`;
   if (version === 2 && upload) return yield* [capabilitiesV2(view, agent, fetchFeatures)];
   const lines = refLines(view, upload);
@@ -86,7 +86,7 @@ function capabilitiesV2(view: RefSnapshot, agent: string, fetchFeatures: readonl
     `fetch=${["shallow wait-for-done filter", ...fetchFeatures].join(" ")}`,
     "server-option",
     `object-format=${view.objectFormat}`,
-    // Git's client asks only for the facts that are listed here, and fails if there are none.
+    // Git's client requests only the attributes that are listed here, and fails if there are none.
     "object-info=size",
   ];
   return `${lines.map((line) => encodePkt(`${line}\n`).toString("latin1")).join("")}0000`;

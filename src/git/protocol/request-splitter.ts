@@ -1,8 +1,8 @@
 import { parsePktLength } from "./pkt-line.ts";
 
 /**
- * Takes the requests of protocol version 2 off one connection, on which each ends with a flush packet. The bytes of a request are passed on as they
- * arrive. Bytes that are no packets belong to the request that they are in.
+ * Splits a protocol version 2 connection into requests, each of which ends with a flush packet. The bytes of a request are streamed as they
+ * arrive. Bytes that are not valid packets belong to the current request.
  */
 export class RequestSplitter {
   readonly #source: AsyncIterator<Uint8Array>;
@@ -13,7 +13,7 @@ export class RequestSplitter {
     this.#source = source[Symbol.asyncIterator]();
   }
 
-  /** The next request, which must be read to its end before another. Undefined if the client has ended, or says that it has finished. */
+  /** The next request, which must be read to its end before another. Undefined at the end of the stream or after an empty request. */
   async next(): Promise<AsyncIterableIterator<Uint8Array> | undefined> {
     if (this.#chunk.length === 0 && !(await this.#fill())) return undefined;
     const request = this.#request();
@@ -65,7 +65,7 @@ export class RequestSplitter {
   }
 }
 
-/** Unlike a generator, this lets the reader leave without ending the request. */
+/** Unlike a generator, this lets the reader stop without ending the request. */
 function prepended(first: Uint8Array, rest: AsyncGenerator<Uint8Array, void, undefined>): AsyncIterableIterator<Uint8Array> {
   let isFirst = true;
   return {

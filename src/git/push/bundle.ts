@@ -1,7 +1,7 @@
 import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../base/index.ts";
 import { isZeroOid, maxRefTableBytes, type ObjectFormat, oidLength } from "../../refs/index.ts";
 
-/** What a git bundle says before its pack. */
+/** The part of a git bundle before its pack. */
 export interface BundleHeader {
   readonly objectFormat: ObjectFormat;
   /** Commits that the repository must have, because the bundle has nothing of their history. */
@@ -34,7 +34,7 @@ export async function openBundle(source: AsyncIterable<Uint8Array>, memory?: Mem
       header.add(line);
     });
     const { objectFormat, prerequisites, refs } = header;
-    return { objectFormat, prerequisites, refs, pack: joined(rest, iterator) };
+    return { objectFormat, prerequisites, refs, pack: prepend(rest, iterator) };
   } catch (error) {
     await iterator.return?.();
     throw error;
@@ -92,7 +92,7 @@ function notABundle(problem: string, line = ""): CodedError {
   return new CodedError("invalid_argument", `this is not a git bundle that the server can read: ${problem}`, { line: line.slice(0, 200) });
 }
 
-async function* joined(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+async function* prepend(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   try {
     yield first;
     for (let item = await rest.next(); !item.done; item = await rest.next()) yield item.value;

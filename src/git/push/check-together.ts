@@ -28,12 +28,12 @@ export async function checkTogether(
   const { objectFormat } = view;
   const quarantine = new Quarantine(quarantineDir, snapshot, deps);
   const { directories } = quarantine;
-  const filled = pushes.map(({ pack }) => pack).filter(({ objectCount }) => objectCount > 0);
+  const nonEmptyPacks = pushes.map(({ pack }) => pack).filter(({ objectCount }) => objectCount > 0);
   await using connectivity = new Connectivity(deps.gate, directories);
   const indexed = await indexObjects(
     quarantine,
     connectivity,
-    filled.length > 0 ? joinPacks(filled, objectFormat) : undefined,
+    nonEmptyPacks.length > 0 ? joinPacks(nonEmptyPacks, objectFormat) : undefined,
     complete,
     signal,
   );
@@ -56,10 +56,10 @@ export async function checkTogether(
   await checkTreeTips(view, directories, trees, deps, signal).catch(failGroup);
   const refused = new Set([...unfit.keys(), ...lacking].map((command) => owners.get(command) as SmallPush));
   const commands = pushes.flatMap((push) => push.commands).map((command) => withPeeled(command, peeled.get(command.newOid)));
-  const repeated = pack && !indexed.linksExist && refused.size === 0 ? await countRepeated(pack, objectFormat) : 0;
-  if (pack && repeated > 0) {
+  const duplicates = pack && !indexed.linksExist && refused.size === 0 ? await countDuplicates(pack, objectFormat) : 0;
+  if (pack && duplicates > 0) {
     // `git verify-pack` refuses a pack that has an object twice.
-    const source = { ...snapshot, objectDir: directories.objectDir, objectFormat, objectCount: pack.objectCount - repeated };
+    const source = { ...snapshot, objectDir: directories.objectDir, objectFormat, objectCount: pack.objectCount - duplicates };
     pack = await deps.packer.merge(source, join(quarantineDir, "merged"), signal, "normal");
   }
   return { pack, commands, refused, complete: staysComplete };
@@ -74,7 +74,7 @@ function failGroup(cause: unknown): never {
 interface Indexed {
   /** Undefined if there are no objects. */
   readonly pack: LocalPack | undefined;
-  /** Whether every object that the pack's objects name is known to exist. */
+  /** Whether every object that the pack's objects reference is known to exist. */
   readonly linksExist: boolean;
 }
 
@@ -89,19 +89,19 @@ async function indexObjects(
     try {
       return { pack: joined && (await quarantine.indexJoinedPack(joined, { followLinks: true }, signal)), linksExist: true };
     } catch (error) {
-      // Two pushes may bring the same object. Git follows links only if none comes twice.
+      // Two pushes may contain the same object. Git checks links only if there are no duplicates.
       if (!CodedError.is(error, "git_failed") || !/appears twice/.test(String(error.fields["stderr"]))) throw error;
     }
   }
-  // The first child to ask for a place is the first to get one, so this one never waits for the other.
+  // Permits are granted in request order, so this child never waits for the other.
   const indexing = joined && quarantine.indexJoinedPack(joined, { followLinks: false }, signal);
   connectivity.startEarly(signal);
   return { pack: await indexing, linksExist: false };
 }
 
-async function countRepeated(pack: LocalPack, objectFormat: ObjectFormat): Promise<number> {
+async function countDuplicates(pack: LocalPack, objectFormat: ObjectFormat): Promise<number> {
   await using index = await PackIndex.open(pack, objectFormat);
-  return await index.countRepeated();
+  return await index.countDuplicates();
 }
 
 function withPeeled(command: RefUpdate, peeledOid: string | undefined): RefUpdate {

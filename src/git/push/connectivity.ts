@@ -6,7 +6,7 @@ import type { RepositoryView } from "../repository-view.ts";
 
 /** A walk stops at this many known tips. More tips cost more than they save. */
 const maxKnownTips = 1000;
-/** As many refs are looked at to find them, since many refs may name one object. */
+/** The maximum number of refs scanned for them, since many refs may point at one object. */
 const maxKnownRefs = 2000;
 /** One push may start this many children to find the refs that lack objects. */
 const maxChecks = 200;
@@ -23,10 +23,10 @@ export class Connectivity implements AsyncDisposable {
     this.#directories = directories;
   }
 
-  /** Starts a child while the objects are still on their way: git looks for them only when it is asked. */
+  /** Starts a child while the objects are still arriving: git looks them up only once it gets its input. */
   startEarly(signal: AbortSignal): void {
     this.#early = this.#start(signal);
-    // Whoever needs the child gets the error.
+    // The error surfaces where the child is awaited.
     this.#early.catch(() => {});
   }
 
@@ -35,7 +35,7 @@ export class Connectivity implements AsyncDisposable {
     await unused?.[Symbol.asyncDispose]();
   }
 
-  /** Starts one child if no object is missing. Otherwise it checks halves of the refs until it has found those that lack objects. */
+  /** Starts one child if no object is missing. Otherwise it bisects the refs to find those that lack objects. */
   async disconnected(
     view: RepositoryView,
     commands: readonly Pick<RefUpdate, "ref" | "newOid">[],
@@ -89,10 +89,10 @@ function knownTips(view: RepositoryView, commands: readonly Pick<RefUpdate, "ref
   };
   add(view.refs.get(view.head)?.oid);
   for (const command of commands.slice(0, maxKnownRefs)) add(view.refs.get(command.ref)?.oid);
-  let looked = 0;
+  let scannedRefs = 0;
   for (const prefix of ["refs/heads/", ""]) {
     for (const ref of view.refs.withPrefix(prefix)) {
-      if (known.size >= maxKnownTips || looked++ >= maxKnownRefs) return known;
+      if (known.size >= maxKnownTips || scannedRefs++ >= maxKnownRefs) return known;
       known.add(ref.oid);
     }
   }

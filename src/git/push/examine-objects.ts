@@ -4,7 +4,7 @@ import type { RepositoryView } from "../repository-view.ts";
 import type { Connectivity } from "./connectivity.ts";
 import { inspectTips, type PushedObjects, type TipsDeps } from "./tips.ts";
 
-/** What is wrong with the objects that updates point refs at. The other updates are right. */
+/** Problems with the new targets of ref updates. All other updates are valid. */
 export interface Examined<T> {
   /** Objects that exist but that the ref must not point at, each with the reason. */
   readonly unfit: ReadonlyMap<T, Rejection>;

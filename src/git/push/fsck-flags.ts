@@ -2,7 +2,7 @@ import { CodedError } from "../../base/index.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 
-/** How bad a finding of fsck is. Only errors refuse a push. */
+/** The severity of an fsck finding. Only errors reject a push. */
 export type Severity = "error" | "warn" | "ignore";
 
 /** Many old repositories have these faults, which do no harm. */
@@ -29,24 +29,24 @@ export interface FsckFlags {
   readonly objects: string;
 }
 
-/** `severities` are those of an operator. An old git takes them only together with a check of the links. */
-export function fsckFlags(severities: Readonly<Record<string, Severity>>, takesSeverities: boolean): FsckFlags {
+/** `severities` come from the operator. An old git accepts them only with `--strict`, which also checks links. */
+export function fsckFlags(severities: Readonly<Record<string, Severity>>, supportsSeverities: boolean): FsckFlags {
   const known = new Map(Object.entries(harmless).map(([name, severity]) => [name.toLowerCase(), `${name}=${severity}`]));
   for (const [name, severity] of Object.entries(severities)) known.set(name.toLowerCase(), `${name}=${severity}`);
   const list = [...known.values()].join(",");
   const strict = `--strict=${list}`;
-  if (takesSeverities) return { strict, objects: `--fsck-objects=${list}` };
+  if (supportsSeverities) return { strict, objects: `--fsck-objects=${list}` };
   return { strict, objects: Object.keys(severities).length > 0 ? strict : "--fsck-objects" };
 }
 
-/** Has git read the names and severities of an operator. Errors: `bad_config` if it does not know one or cannot tolerate it. */
+/** Has git validate the operator's message ids and severities. Errors: `bad_config` if git does not know one or cannot demote it. */
 export async function checkSeverities(
   gate: ProcessGate,
   severities: readonly Readonly<Record<string, Severity>>[],
   signal: AbortSignal,
 ): Promise<void> {
   for (const [name, severity] of severities.flatMap((part) => Object.entries(part))) {
-    // Git reads the flag before it complains that there is no pack.
+    // Git parses the flag before it fails for lack of a pack.
     const { exit } = await readOutput(gate, { command: "index-pack", flags: [`--strict=${name}=${severity}`] }, "", signal);
     const problem = /^fatal: (.*)/.exec(exit.stderr)?.[1];
     if (problem !== undefined) throw new CodedError("bad_config", "git refuses a setting of fsck", { key: "git.config", name, problem });

@@ -11,8 +11,8 @@ export interface WholePack {
   readonly entries: Uint8Array;
 }
 
-/** Takes a pack apart. Undefined if its header or its checksum is wrong. */
-export function openWholePack(pack: Buffer, format: ObjectFormat): WholePack | undefined {
+/** Parses a pack. Undefined if its header or its checksum is wrong. */
+export function parseWholePack(pack: Buffer, format: ObjectFormat): WholePack | undefined {
   const checksumBytes = format === "sha1" ? 20 : 32;
   const end = pack.length - checksumBytes;
   if (end < headerBytes || pack.toString("latin1", 0, 4) !== "PACK" || pack.readUInt32BE(4) !== packVersion) return undefined;
@@ -23,8 +23,8 @@ export function openWholePack(pack: Buffer, format: ObjectFormat): WholePack | u
 }
 
 /**
- * Makes one pack of several. A delta names its base by id or by the distance to it, so the objects can be copied as they are. The pack has an
- * object twice if two of the packs have it.
+ * Concatenates packs. A delta names its base by id or relative offset, so the entries can be copied unchanged. An object that is in two of
+ * the packs is duplicated.
  */
 export function joinPacks(packs: readonly WholePack[], format: ObjectFormat): Uint8Array {
   const header = Buffer.alloc(headerBytes);

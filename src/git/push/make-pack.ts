@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import { constants, createDeflate, deflate, deflateSync, type ZlibOptions } from "node:zlib";
-import { CodedError, nextSlice, Slices, through } from "../../base/index.ts";
+import { CodedError, nextSlice, pipeThrough, Slices } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 
 /** An object that the server itself makes. */
@@ -14,7 +14,7 @@ export interface NewObject {
 export interface LargeObject {
   readonly type: "blob";
   readonly sizeBytes: number;
-  /** Reads the content from its begin. */
+  /** Reads the content from the start. */
   read(): AsyncIterable<Uint8Array>;
 }
 
@@ -22,7 +22,7 @@ const compress = promisify(deflate);
 const typeNumbers = { commit: 1, tree: 2, blob: 3, tag: 4 } as const;
 const headerBytes = 12;
 const packVersion = 2;
-/** Small entries leave together. */
+/** Small entries are coalesced into chunks of this size. */
 const chunkBytes = 64 * 1024;
 
 /** The id that git gives to an object. */
@@ -61,7 +61,7 @@ async function* parts(
   format: ObjectFormat,
   others: AsyncIterable<Uint8Array> | undefined,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  if (others) yield* continued(others, objects.length, oidLength(format) / 2);
+  if (others) yield* extendPack(others, objects.length, oidLength(format) / 2);
   else yield header(objects.length);
   const slices = new Slices();
   for (const object of objects) {
@@ -69,12 +69,12 @@ async function* parts(
     if ("content" in object) {
       const { type, content } = object;
       const options = deflateOptions(object);
-      // A thread of the pool costs more than a small object, but a large one would stop the node meanwhile.
+      // The thread pool costs more than compressing a small object, but a large one would block the event loop.
       const compressed = content.length < chunkBytes ? deflateSync(content, options) : await compress(content, options);
       yield Buffer.concat([entryHeader(type, content.length), compressed]);
     } else {
       yield entryHeader(object.type, object.sizeBytes);
-      yield* through(object.read(), createDeflate());
+      yield* pipeThrough(object.read(), createDeflate());
     }
   }
 }
@@ -88,7 +88,7 @@ function deflateOptions({ type, content: { length } }: NewObject): ZlibOptions {
 }
 
 /** A pack without its checksum, with a header that announces more objects. */
-async function* continued(pack: AsyncIterable<Uint8Array>, more: number, checksumBytes: number): AsyncGenerator<Uint8Array> {
+async function* extendPack(pack: AsyncIterable<Uint8Array>, more: number, checksumBytes: number): AsyncGenerator<Uint8Array> {
   let held = Buffer.alloc(0);
   let begun = false;
   for await (const chunk of pack) {
@@ -114,7 +114,7 @@ function header(objectCount: number): Buffer {
   return bytes;
 }
 
-/** The type and the size: four bits of it in the first byte, seven in each further one. The highest bit says that another one follows. */
+/** The type and the size: four bits of it in the first byte, seven in each further one. The highest bit marks a continuation. */
 function entryHeader(type: NewObject["type"], sizeBytes: number): Buffer {
   const bytes = [(typeNumbers[type] << 4) | (sizeBytes & 15)];
   for (let left = Math.floor(sizeBytes / 16); left > 0; left = Math.floor(left / 128)) {

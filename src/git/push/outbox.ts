@@ -1,5 +1,5 @@
-/** Messages that wait to be sent. Their writer limits how many there are. */
-export class Outbox {
+/** Side-band messages waiting to be sent. The writer limits their number. */
+export class MessageQueue {
   #chunks: Uint8Array[] = [];
   #wake: (() => void) | undefined;
 

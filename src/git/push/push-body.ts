@@ -2,15 +2,15 @@ import { createHash } from "node:crypto";
 import { abortable, type Clock, CodedError, startDeadline } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
 
-/** A small pack that takes longer to arrive need not be read as a whole. */
-const patienceMs = 500;
+/** A small pack that takes longer to arrive is not buffered whole. */
+const readAheadTimeoutMs = 500;
 
 /** The body of a push after its commands. It can be read once. */
 export class PushBody implements AsyncIterator<Uint8Array> {
   readonly #source: AsyncIterator<Uint8Array>;
   readonly #clock: Clock;
   readonly #staysOpen: boolean;
-  /** A read of the source that nobody has waited for to its end. */
+  /** A read of the source whose result has not been consumed yet. */
   #pending: Promise<IteratorResult<Uint8Array>> | undefined;
   #peeked: Buffer | undefined;
   #onEnd = () => {};
@@ -76,25 +76,25 @@ export class PushBody implements AsyncIterator<Uint8Array> {
     }
   }
 
-  /** The whole rest, which is a pack, if it has at most `maxBytes` and comes soon. Leaves it in the body. */
+  /** Peeks at the rest of the body, which is a pack, if it has at most `maxBytes` and arrives in time. */
   async readAhead(maxBytes: number, objectFormat: ObjectFormat): Promise<Buffer | undefined> {
     const rest = await (this.#staysOpen ? this.#peekPack(maxBytes + 1, objectFormat) : this.#peek(maxBytes + 1));
     return rest.length <= maxBytes ? rest : undefined;
   }
 
   /**
-   * The bytes up to those that are the checksum of all before them, or at least `maxBytes`. They stay in the body. A client that has sent a damaged
-   * pack waits for its answer, so this waits for a moment only.
+   * Peeks up to the pack's trailing checksum, or at least `maxBytes`. A client that has sent a damaged pack waits for the response, so this
+   * has a short timeout.
    */
   async #peekPack(maxBytes: number, objectFormat: ObjectFormat): Promise<Buffer> {
     const hash = createHash(objectFormat);
     const chunks: Uint8Array[] = [];
     // The last bytes, which may be the checksum.
     let tail: Buffer = Buffer.alloc(0);
-    using patience = startDeadline(this.#clock, patienceMs);
+    using deadline = startDeadline(this.#clock, readAheadTimeoutMs);
     for (let length = 0; length < maxBytes; length += chunks.at(-1)?.length ?? 0) {
-      if (!this.#peeked && !this.#isEnded) await abortable(this.#read(), patience.signal).catch(() => {});
-      if (patience.signal.aborted) break;
+      if (!this.#peeked && !this.#isEnded) await abortable(this.#read(), deadline.signal).catch(() => {});
+      if (deadline.signal.aborted) break;
       const result = await this.next();
       if (result.done) break;
       chunks.push(result.value);

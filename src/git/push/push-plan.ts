@@ -2,7 +2,7 @@ import { type ByteString, forEachInSlices, mapInSlices } from "../../base/index.
 import {
   atomicFailure,
   badName,
-  hidingRule,
+  hiddenRefMatcher,
   isRefName,
   isZeroOid,
   otherRejection,
@@ -28,7 +28,7 @@ export async function planPush(
   request: PushRequest,
   { hideRefs = [], isPush = true, isImport = false }: Pick<ReceivePackOptions, "hideRefs" | "isPush" | "isImport">,
 ): Promise<PlannedChange[]> {
-  const isHidden = hidingRule(hideRefs);
+  const isHidden = hiddenRefMatcher(hideRefs);
   const seen = new Map<ByteString, number>();
   await forEachInSlices(request.changes, ({ ref }) => void seen.set(ref, (seen.get(ref) ?? 0) + 1));
   return await mapInSlices(request.changes, (change) => {

@@ -1,15 +1,15 @@
 import type { Clock } from "../../base/index.ts";
 import { keepAlivePkt, sideBand } from "../protocol/side-band.ts";
-import type { Outbox } from "./outbox.ts";
+import type { MessageQueue } from "./outbox.ts";
 
 /** Passes on the progress lines in the stderr of index-pack. Error messages are sent after it has ended, if the pack is refused. */
-export function progressFilter(outbox: Outbox): (chunk: Uint8Array) => void {
+export function progressFilter(messages: MessageQueue): (chunk: Uint8Array) => void {
   let partial = "";
   return (chunk) => {
     const pieces = (partial + Buffer.from(chunk).toString("latin1")).split(/(?<=[\r\n])/);
     partial = /[\r\n]$/.test(pieces.at(-1) ?? "") ? "" : (pieces.pop() ?? "").slice(0, 4096);
     for (const piece of pieces) {
-      if (piece.startsWith("Resolving deltas: ")) outbox.put(Buffer.from(piece, "latin1"));
+      if (piece.startsWith("Resolving deltas: ")) messages.put(Buffer.from(piece, "latin1"));
     }
   };
 }
@@ -19,10 +19,10 @@ export interface PumpOptions {
   readonly clock: Clock;
 }
 
-/** Sends the messages in `outbox` on band 2 until `work` ends, and a keep-alive packet if there are none. Does not throw if `work` fails. */
+/** Sends `messages` on band 2 until `work` ends, and a keep-alive packet if there are none. Does not throw if `work` fails. */
 export async function* pumpProgress(
   work: Promise<unknown>,
-  outbox: Outbox,
+  messages: MessageQueue,
   options: PumpOptions,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   let ended = false;
@@ -35,7 +35,7 @@ export async function* pumpProgress(
   // `work` may have ended already. Its callback must run first.
   await Promise.resolve();
   for (;;) {
-    for (const chunk of outbox.take()) yield* sideBand(2, chunk);
+    for (const chunk of messages.take()) yield* sideBand(2, chunk);
     if (ended) return;
     const isIdle = await new Promise<boolean>((resolve) => {
       const timer = options.clock.timer(options.keepAliveMs, () => resolve(true));
@@ -43,9 +43,9 @@ export async function* pumpProgress(
         timer[Symbol.dispose]();
         resolve(false);
       };
-      outbox.onPut(wake);
+      messages.onPut(wake);
     });
-    outbox.onPut(undefined);
+    messages.onPut(undefined);
     if (isIdle) yield keepAlivePkt;
   }
 }

@@ -13,11 +13,11 @@ export interface PushOutcome {
   readonly results: readonly RefResult[];
 }
 
-/** The reason of a ref that may have moved all the same. */
+/** The reason reported for a ref that may or may not have been updated. */
 export const unknownOutcome = "outcome unknown (fetch and compare)";
 
-/** The error of a push of which it is not known whether its refs moved. */
-export function mayHaveMoved(): CodedError {
+/** The error of a push whose outcome is unknown. */
+export function outcomeUnknownError(): CodedError {
   return new CodedError("outcome_unknown", "some refs may have moved");
 }
 
@@ -26,7 +26,7 @@ export async function reportOf(changes: readonly RefUpdate[], writing: Promise<r
   try {
     const results = await writing;
     const reasons = results.map((result) => (result.status === "ok" ? undefined : result.reason));
-    return { changes, reasons, error: results.some(({ status }) => status === "unknown") ? mayHaveMoved() : undefined };
+    return { changes, reasons, error: results.some(({ status }) => status === "unknown") ? outcomeUnknownError() : undefined };
   } catch (error) {
     return { changes, reasons: [], error };
   }

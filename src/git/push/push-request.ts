@@ -18,17 +18,17 @@ export interface WireRequest extends PushRequest {
   readonly capabilities: ReadonlySet<string>;
 }
 
-/** The most refs that one push may change. */
+/** The maximum number of refs that one push may change. */
 export const maxChanges = 100_000;
 const maxPushOptions = 1000;
-/** All together. Hooks get them in their environment, which the platform limits: a longer one would keep hooks from starting. */
+/** In total. Hooks get them in their environment, which the platform limits: a longer one would keep hooks from starting. */
 const maxPushOptionBytes = 32 * 1024;
 /** Small enough for the result of each ref to fit into one packet. */
 const maxRefBytes = 8192;
 /** What a command takes in memory until the push ends, beside three copies of its text. */
 export const commandOverheadBytes = 600;
 
-/** Reads a push up to its pack. Undefined if the client only asks whether it may push. Errors: `protocol_error`, `limit_exceeded`. */
+/** Reads a push up to its pack. Undefined for an empty probe request. Errors: `protocol_error`, `limit_exceeded`. */
 export async function readPushRequest(
   reader: PktReader,
   objectFormat: ObjectFormat,
@@ -69,9 +69,9 @@ export async function readPushRequest(
   if (changes.length === 0) return undefined;
   const known = capabilities ?? new Set<string>();
   const pushOptions = known.has("push-options") ? await readPushOptions(reader) : [];
-  const said = [...known].find((word) => word.startsWith("object-format="))?.slice("object-format=".length);
+  const declaredFormat = [...known].find((word) => word.startsWith("object-format="))?.slice("object-format=".length);
   const wrongLength = changes.some((change) => change.oldOid.length !== oidLength(objectFormat));
-  const format = said ?? (wrongLength ? "another one" : undefined);
+  const format = declaredFormat ?? (wrongLength ? "another one" : undefined);
   const showsProgress = known.has("side-band-64k") && !known.has("quiet");
   return { changes, capabilities: known, atomic: known.has("atomic"), showsProgress, objectFormat: format, shallowOids, pushOptions };
 }

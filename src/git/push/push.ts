@@ -11,9 +11,9 @@ import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
 import { examineObjects } from "./examine-objects.ts";
 import type { FsckFlags } from "./fsck-flags.ts";
-import { openWholePack } from "./join-packs.ts";
+import { parseWholePack } from "./join-packs.ts";
 import { checkObjectLimits, checkTreeTips } from "./object-limits.ts";
-import type { Outbox } from "./outbox.ts";
+import type { MessageQueue } from "./outbox.ts";
 import type { PushBody } from "./push-body.ts";
 import { type PlannedChange, spreadRefusals } from "./push-plan.ts";
 import { progressFilter } from "./push-progress.ts";
@@ -50,9 +50,9 @@ interface Findings {
   readonly lacksObjects: boolean;
 }
 
-/** A push with more bytes or commands is served alone: what pushes share is small beside it. */
-const maxJoinedBytes = 128 * 1024;
-const maxJoinedCommands = 100;
+/** A push with more bytes or commands is served alone: batching would save little. */
+const maxBatchedBytes = 128 * 1024;
+const maxBatchedCommands = 100;
 
 /** The rest of a refused pack is read up to this size, because most clients read the reason only after they have sent everything. */
 const maxRefusedBytes = 32 * 1024 ** 3;
@@ -64,7 +64,7 @@ export class Push {
   readonly #view: RepositoryView;
   readonly #request: PushRequest;
   readonly #changes: PlannedChange[];
-  readonly #outbox: Outbox;
+  readonly #messages: MessageQueue;
   readonly #options: ReceivePackOptions;
   /** The directories of the last quarantine. */
   #directories: GitDirectories | undefined;
@@ -72,14 +72,14 @@ export class Push {
   constructor(
     limits: PushLimits,
     deps: PushDeps,
-    push: { view: RepositoryView; request: PushRequest; changes: PlannedChange[]; outbox: Outbox; options: ReceivePackOptions },
+    push: { view: RepositoryView; request: PushRequest; changes: PlannedChange[]; outbox: MessageQueue; options: ReceivePackOptions },
   ) {
     const { maxPackBytes = limits.maxPackBytes } = push.options;
     this.#limits = { ...limits, maxPackBytes: Math.min(maxPackBytes, limits.maxPackBytes) };
     this.#deps = push.options.isImport ? { ...deps, fsckFlags: deps.importFsckFlags } : deps;
     this.#view = push.view;
     this.#request = push.request;
-    this.#outbox = push.outbox;
+    this.#messages = push.outbox;
     this.#options = push.options;
     this.#changes = push.changes;
   }
@@ -92,13 +92,13 @@ export class Push {
       return this.#allRefused(otherRejection(`the push has ${objectFormat} ids, but the repository has ${this.#view.objectFormat} ids`));
     }
     this.#warnOfNoops();
-    const joined = await this.#join(body);
-    if (joined) return joined;
+    const batched = await this.#serveBatched(body);
+    if (batched) return batched;
     let pack: LocalPack | undefined;
     let peeled: ReadonlyMap<string, string>;
     try {
-      pack = await this.#takePack(body);
-      peeled = await this.#judge(pack);
+      pack = await this.#indexPack(body);
+      peeled = await this.#checkObjects(pack);
     } catch (error) {
       return await this.#refusePack(error, body);
     }
@@ -119,34 +119,34 @@ export class Push {
     return { unpackError: undefined, results };
   }
 
-  get #live(): PlannedChange[] {
+  get #pending(): PlannedChange[] {
     return this.#changes.filter((change) => change.refusal === undefined && !change.isNoop);
   }
 
-  /** Serves a small push together with others. Undefined if it must be served alone: then the body is as it was. */
-  async #join(body: PushBody): Promise<PushOutcome | undefined> {
+  /** Serves a small push in a batch. Undefined if it must be served alone: then the body is unconsumed. */
+  async #serveBatched(body: PushBody): Promise<PushOutcome | undefined> {
     const { join, signal, isPush = true } = this.#options;
-    const live = this.#live;
-    // Everything else needs a closer look, and is rare.
-    const isPlain = live.length === this.#changes.length && this.#request.shallowOids.length === 0 && !this.#options.isImport;
-    if (!join || !isPlain || live.length > maxJoinedCommands || live.every(({ isDelete }) => isDelete)) return undefined;
-    // Of pushes that are served together, all or none may move HEAD, and the first push to a repository should.
-    if (!isPush && (!this.#view.refs.get(this.#view.head) || live.some(({ isDelete }) => isDelete))) return undefined;
-    const bytes = await body.readAhead(Math.min(maxJoinedBytes, this.#limits.maxPackBytes), this.#view.objectFormat);
-    const pack = bytes && openWholePack(bytes, this.#view.objectFormat);
+    const pending = this.#pending;
+    // Everything else needs further checks, and is rare.
+    const isPlain = pending.length === this.#changes.length && this.#request.shallowOids.length === 0 && !this.#options.isImport;
+    if (!join || !isPlain || pending.length > maxBatchedCommands || pending.every(({ isDelete }) => isDelete)) return undefined;
+    // Either all pushes of a batch may change HEAD or none, and the first push to a repository should.
+    if (!isPush && (!this.#view.refs.get(this.#view.head) || pending.some(({ isDelete }) => isDelete))) return undefined;
+    const bytes = await body.readAhead(Math.min(maxBatchedBytes, this.#limits.maxPackBytes), this.#view.objectFormat);
+    const pack = bytes && parseWholePack(bytes, this.#view.objectFormat);
     if (!pack) return undefined;
-    const commands = live.map(({ ref, oldOid, newOid }): RefUpdate => ({ ref, oldOid, newOid }));
+    const commands = pending.map(({ ref, oldOid, newOid }): RefUpdate => ({ ref, oldOid, newOid }));
     const { atomic, pushOptions } = this.#request;
-    const results = await this.#published(join({ commands, atomic, pack, pushOptions, isPush }, signal), commands);
+    const results = await this.#awaitPublish(join({ commands, atomic, pack, pushOptions, isPush }, signal), commands);
     return results && this.#outcome(results);
   }
 
   #warnOfNoops(): void {
     const text = this.#changes.filter((change) => change.isNoop).map(() => "warning: deleting a non-existent ref\n");
-    if (text.length > 0) this.#outbox.put(Buffer.from(text.slice(0, 100).join(""), "latin1"));
+    if (text.length > 0) this.#messages.put(Buffer.from(text.slice(0, 100).join(""), "latin1"));
   }
 
-  /** Refuses all refs with the reason, because some clients show only the results of refs. */
+  /** Refuses all refs with the reason, because some clients show only per-ref results. */
   #allRefused(rejection: Rejection): PushOutcome {
     for (const change of this.#changes) change.refusal ??= rejection;
     return { ...this.#outcome([]), unpackError: rejection.reason };
@@ -163,15 +163,15 @@ export class Push {
     if ((problem.cause === "lost" || problem.cause === "unknown") && (await this.#repair())) {
       return this.#allRefused(otherRejection("a damaged copy of the repository was removed; push again"));
     }
-    if (problem.complaints !== "") this.#outbox.put(Buffer.from(problem.complaints, "latin1"));
+    if (problem.errorOutput !== "") this.#messages.put(Buffer.from(problem.errorOutput, "latin1"));
     const excess = CodedError.is(error, "limit_exceeded") ? { error } : {};
     return this.#allRefused({ problem: problem.isBadObject ? "bad object" : "other", reason: problem.reason, ...excess });
   }
 
   /** Undefined if the push brings no objects, or if no ref needs them. */
-  async #takePack(body: PushBody): Promise<LocalPack | undefined> {
+  async #indexPack(body: PushBody): Promise<LocalPack | undefined> {
     const { maxPackBytes, maxNewObjectBytes } = this.#limits;
-    if (!this.#live.some((change) => !change.isDelete)) {
+    if (!this.#pending.some((change) => !change.isDelete)) {
       await body.drain(maxPackBytes);
       return undefined;
     }
@@ -185,7 +185,7 @@ export class Push {
     const pack = await quarantine.indexPack(body, {
       maxPackBytes,
       linksExist: this.#options.known !== undefined,
-      onStderr: this.#request.showsProgress ? progressFilter(this.#outbox) : undefined,
+      onStderr: this.#request.showsProgress ? progressFilter(this.#messages) : undefined,
       signal: this.#options.signal,
     });
     await body.drain(maxPackBytes);
@@ -205,8 +205,8 @@ export class Push {
    * Refuses the commands whose objects are missing or of the wrong type. Returns the peeled objects of new annotated
    * tags. Errors: `ENOENT` if the objects are missing because the pack was removed from the quarantine.
    */
-  async #judge(pack: LocalPack | undefined): Promise<ReadonlyMap<string, string>> {
-    const wanted = this.#live.filter((change) => !change.isDelete);
+  async #checkObjects(pack: LocalPack | undefined): Promise<ReadonlyMap<string, string>> {
+    const wanted = this.#pending.filter((change) => !change.isDelete);
     if (wanted.length === 0) return new Map();
     let findings = await this.#examine(wanted, pack);
     if (findings.lacksObjects && (await this.#repair())) findings = await this.#examine(wanted, pack);
@@ -252,41 +252,45 @@ export class Push {
     return known ? missingObjects : { ...missingObjects, reason: "shallow update not allowed" };
   }
 
-  /** Lets others refuse commands. They see the objects of the push in the quarantine. */
+  /** Lets hooks refuse commands. They see the objects of the push in the quarantine. */
   async #inspect(pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<void> {
     const { inspection, signal } = this.#options;
-    const live = this.#live;
-    if (!inspection || live.length === 0) return;
+    const pending = this.#pending;
+    if (!inspection || pending.length === 0) return;
     const open = async () => {
       const quarantine = await this.#quarantine({ withRefs: true });
       await quarantine.prepare();
       return quarantine.directories;
     };
-    const push = { ...(await this.#checked(live, pack, peeled)), open };
+    const push = { ...(await this.#checked(pending, pack, peeled)), open };
     const refusals = await inspection.inspect(push, signal);
-    for (const [index, change] of live.entries()) change.refusal = refusals[index];
+    for (const [index, change] of pending.entries()) change.refusal = refusals[index];
     spreadRefusals(this.#changes, push.atomic);
   }
 
   async #publish(pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<readonly RefResult[]> {
     const { signal, publish } = this.#options;
-    const live = this.#live;
-    if (live.length === 0) return [];
+    const pending = this.#pending;
+    if (pending.length === 0) return [];
     signal.throwIfAborted();
-    const push = await this.#checked(live, pack, peeled);
-    return await this.#published(publish(push, signal), push.commands);
+    const push = await this.#checked(pending, pack, peeled);
+    return await this.#awaitPublish(publish(push, signal), push.commands);
   }
 
-  async #checked(live: readonly PlannedChange[], pack: LocalPack | undefined, peeled: ReadonlyMap<string, string>): Promise<CheckedPush> {
+  async #checked(
+    pending: readonly PlannedChange[],
+    pack: LocalPack | undefined,
+    peeled: ReadonlyMap<string, string>,
+  ): Promise<CheckedPush> {
     const { pushOptions, atomic } = this.#request;
-    const commands = await mapInSlices(live, ({ ref, oldOid, newOid }): RefUpdate => {
+    const commands = await mapInSlices(pending, ({ ref, oldOid, newOid }): RefUpdate => {
       const peeledOid = peeled.get(newOid);
       return { ref, oldOid, newOid, ...(peeledOid === undefined ? {} : { peeledOid }) };
     });
     return {
       commands,
       atomic,
-      pack: live.some(({ isDelete }) => !isDelete) ? pack : undefined,
+      pack: pending.some(({ isDelete }) => !isDelete) ? pack : undefined,
       ...(this.#options.inspection ? { isInspected: true } : {}),
       ...(pushOptions.length > 0 ? { pushOptions } : {}),
       ...(this.#options.isPush === false ? { isPush: false } : {}),
@@ -294,7 +298,7 @@ export class Push {
   }
 
   /** The results of publishing. A failure becomes a result for each ref, because the client still waits for its report. */
-  async #published<T>(publishing: Promise<T>, commands: readonly RefUpdate[]): Promise<T | readonly RefResult[]> {
+  async #awaitPublish<T>(publishing: Promise<T>, commands: readonly RefUpdate[]): Promise<T | readonly RefResult[]> {
     try {
       return await publishing;
     } catch (error) {

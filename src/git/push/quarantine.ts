@@ -10,7 +10,7 @@ import { readOutput } from "../processes/read-output.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import type { RepositorySnapshot } from "../repository-view.ts";
 import type { FsckFlags } from "./fsck-flags.ts";
-import { hasFsckComplaint } from "./unpack-problem.ts";
+import { hasFsckFinding } from "./unpack-problem.ts";
 
 export interface QuarantineDeps {
   readonly gate: ProcessGate;
@@ -19,7 +19,7 @@ export interface QuarantineDeps {
 
 export interface IndexPackOptions {
   readonly maxPackBytes: number;
-  /** Whether all objects that those of the pack name are known to exist. Default: git looks for them. */
+  /** Whether all objects that the pack references are known to exist. Default: git checks that. */
   readonly linksExist?: boolean;
   readonly onStderr: ((chunk: Uint8Array) => void) | undefined;
   readonly signal: AbortSignal;
@@ -50,17 +50,17 @@ export class Quarantine {
     await this.prepare();
     const exit = await this.#indexStream(source, options);
     if (exit.code === 0) return { ...(await this.#received()), linksExist: true };
-    const complete = exit.code === undefined || hasFsckComplaint(exit.stderr) ? undefined : await this.#keptPack();
+    const complete = exit.code === undefined || hasFsckFinding(exit.stderr) ? undefined : await this.#recoverRejectedPack();
     if (complete === undefined) throw gitFailed("index-pack", exit);
     // Some refs may not need the object that the pack lacks. Index it again without that check; each ref is checked later.
     const secondExit = await this.#indexFile(complete, options.signal);
     if (secondExit.code === 0) return await this.#received();
-    throw gitFailed("index-pack", hasFsckComplaint(secondExit.stderr) ? secondExit : exit);
+    throw gitFailed("index-pack", hasFsckFinding(secondExit.stderr) ? secondExit : exit);
   }
 
   /**
-   * Indexes and checks a pack that may have an object twice, which `indexPack` refuses. Errors: `git_failed` if git refuses the pack, perhaps only
-   * because an old git takes no severities here.
+   * Indexes and checks a pack that may have duplicate objects, which `indexPack` refuses. Errors: `git_failed` if git refuses the pack,
+   * perhaps only because an old git supports no severities here.
    */
   async indexJoinedPack(pack: Uint8Array, { followLinks }: { readonly followLinks: boolean }, signal: AbortSignal): Promise<LocalPack> {
     const flags = ["--stdin", "--fix-thin", "--no-rev-index", this.#deps.fsckFlags[followLinks ? "strict" : "objects"]];
@@ -113,12 +113,12 @@ export class Quarantine {
   }
 
   /** The pack that index-pack refused. It left the file behind. */
-  async #keptPack(): Promise<string | undefined> {
+  async #recoverRejectedPack(): Promise<string | undefined> {
     const names = (await readdir(this.#packDir)).filter((name) => name.startsWith("tmp_pack_"));
     if (names.length !== 1) return undefined;
-    const kept = join(this.#packDir, "pack-incomplete.pack");
-    await rename(join(this.#packDir, names[0] as string), kept);
-    return kept;
+    const packFile = join(this.#packDir, "pack-incomplete.pack");
+    await rename(join(this.#packDir, names[0] as string), packFile);
+    return packFile;
   }
 
   async #received(): Promise<LocalPack> {

@@ -8,7 +8,7 @@ import { flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
-import { Outbox } from "./outbox.ts";
+import { MessageQueue } from "./outbox.ts";
 import { Push, type PushDeps, type PushLimits } from "./push.ts";
 import { PushBody } from "./push-body.ts";
 import { planPush } from "./push-plan.ts";
@@ -55,7 +55,9 @@ export class ReceivePack {
     const source = untilAborted(pack ?? noObjects(), signal)[Symbol.asyncIterator]();
     try {
       const body = new PushBody({ [Symbol.asyncIterator]: () => source }, this.#deps.clock);
-      const { results } = await new Push(this.#limits, this.#deps, { view, request, changes, outbox: new Outbox(), options }).run(body);
+      const { results } = await new Push(this.#limits, this.#deps, { view, request, changes, outbox: new MessageQueue(), options }).run(
+        body,
+      );
       if (inspection) await abortable(inspection.followUp(), signal);
       return results;
     } finally {
@@ -122,13 +124,13 @@ export class ReceivePack {
     const reader = new PktReader({ maxBytes: this.#limits.maxCommandBytes }, untilAborted(stream, options.signal));
     try {
       const request = await readPushRequest(reader, view.objectFormat, memory);
-      // Before a long push, a client sends an empty one to find out whether it may push.
+      // Before a large push, a client sends an empty probe request to check that it may push.
       if (!request) return options.staysOpen ? undefined : await reader.drain(this.#limits.maxCommandBytes);
       const changes = await planPush(view, request, options);
-      const outbox = new Outbox();
-      options.inspection?.begin((text) => outbox.put(text));
+      const messages = new MessageQueue();
+      options.inspection?.begin((text) => messages.put(text));
       const body = new PushBody(reader.rest(), this.#deps.clock, options.staysOpen);
-      const work = new Push(this.#limits, this.#deps, { view, request, changes, outbox, options }).run(body);
+      const work = new Push(this.#limits, this.#deps, { view, request, changes, outbox: messages, options }).run(body);
       if (options.onReport)
         void reportOf(
           request.changes,
@@ -139,10 +141,10 @@ export class ReceivePack {
         await Promise.race([body.ended, work]);
         const sideBanded = request.capabilities.has("side-band-64k");
         const pump = { clock: this.#deps.clock, keepAliveMs: this.#limits.keepAliveMs };
-        if (sideBanded) yield* pumpProgress(work, outbox, pump);
+        if (sideBanded) yield* pumpProgress(work, messages, pump);
         yield* pushReport(request, await work);
         const followUp = options.inspection && abortable(options.inspection.followUp(), options.signal);
-        if (followUp && sideBanded) yield* pumpProgress(followUp, outbox, pump);
+        if (followUp && sideBanded) yield* pumpProgress(followUp, messages, pump);
         await followUp;
         if (sideBanded) yield flushPkt;
       } finally {

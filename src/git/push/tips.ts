@@ -48,16 +48,16 @@ export async function inspectTips(
       else elsewhere.push(oid);
     }
   }
-  if (elsewhere.length > 0) await pool.with(view, signal, (catfile) => look(catfile, elsewhere, tips, signal));
+  if (elsewhere.length > 0) await pool.with(view, signal, (catfile) => lookUpTips(catfile, elsewhere, tips, signal));
   if (newTags.length > 0) {
-    // It must not wait for a place: the child that walks through the history may have one already.
+    // Must not wait for a permit: the connectivity check's child may hold one already.
     await using catfile = await Catfile.start(gate, pushed.directories, signal, { longLived: true });
-    await look(catfile, newTags, tips, signal);
+    await lookUpTips(catfile, newTags, tips, signal);
   }
   return tips;
 }
 
-async function look(catfile: Catfile, oids: readonly string[], tips: Map<string, Tip>, signal: AbortSignal): Promise<void> {
+async function lookUpTips(catfile: Catfile, oids: readonly string[], tips: Map<string, Tip>, signal: AbortSignal): Promise<void> {
   for (const oid of oids) {
     const info = await catfile.info(oid, signal);
     if (!info) continue;

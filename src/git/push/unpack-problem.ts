@@ -12,10 +12,10 @@ export class BadPack extends CodedError {
 
 /** Why the objects of a push cannot be accepted. The texts contain no path of this machine. */
 export interface UnpackProblem {
-  /** One line: the first complaint of fsck about an object, or git's last error message. */
+  /** One line: the first fsck finding, or git's last error message. */
   readonly reason: string;
-  /** All error messages of git, one a line. */
-  readonly complaints: string;
+  /** All of git's error messages, one per line. */
+  readonly errorOutput: string;
   /**
    * `pack`: the client's pack is at fault. `node`: this node is busy or lacks disk space. `lost`: files were removed
    * while git needed them. `unknown`: the repository may be damaged.
@@ -25,30 +25,30 @@ export interface UnpackProblem {
   readonly isBadObject?: boolean;
 }
 
-const fsckComplaint = /^error: (object [0-9a-f]+: .*)$/m;
+const fsckFinding = /^error: (object [0-9a-f]+: .*)$/m;
 const noSpace = /No space left on device|Disk quota exceeded/;
 const filesLost = "the server lost files that this push needs; push again";
 
-/** Whether the stderr of index-pack has a complaint of fsck about an object. */
-export function hasFsckComplaint(stderr: string): boolean {
-  return fsckComplaint.test(stderr);
+/** Whether the stderr of index-pack contains an fsck finding. */
+export function hasFsckFinding(stderr: string): boolean {
+  return fsckFinding.test(stderr);
 }
 
-/** Explains `error` to the person who pushes. Undefined if it gives no reason for them. `directories` are those that git used, if it ran. */
+/** Explains `error` to the pushing client. Undefined if there is no reason to show. `directories` are those that git used, if it ran. */
 export function unpackProblem(error: unknown, directories: GitDirectories | undefined): UnpackProblem | undefined {
-  if (error instanceof BadPack) return { reason: error.message, complaints: "", cause: "pack" };
+  if (error instanceof BadPack) return { reason: error.message, errorOutput: "", cause: "pack" };
   const errno = errnoOf(error);
-  if (errno === "ENOSPC" || errno === "EDQUOT") return { reason: "no space left on the server's disk", complaints: "", cause: "node" };
+  if (errno === "ENOSPC" || errno === "EDQUOT") return { reason: "no space left on the server's disk", errorOutput: "", cause: "node" };
   // These are limits of the node, not of the push.
   if (CodedError.is(error, "limit_exceeded") && (error.retryAfterMs !== undefined || error.fields["problem"] === outOfMemory)) {
-    return { reason: error.message, complaints: "", cause: "node" };
+    return { reason: error.message, errorOutput: "", cause: "node" };
   }
   // For example, `git gc --prune=now` deletes the files of running pushes. A child whose working directory was removed cannot start.
   if (errno === "ENOENT" || (CodedError.is(error, "git_failed") && error.fields["problem"] === "ENOENT")) {
-    return { reason: filesLost, complaints: "", cause: "lost" };
+    return { reason: filesLost, errorOutput: "", cause: "lost" };
   }
   if (CodedError.is(error, "git_failed") && error.fields["signal"]) {
-    return { reason: "git was killed on the server, which may be short of memory; push again", complaints: "", cause: "node" };
+    return { reason: "git was killed on the server, which may be short of memory; push again", errorOutput: "", cause: "node" };
   }
   if (
     !directories ||
@@ -59,13 +59,13 @@ export function unpackProblem(error: unknown, directories: GitDirectories | unde
     return undefined;
   const text = withoutLocalPaths(String(error.fields["stderr"]), directories);
   // The quarantine was removed after git had opened its temporary files.
-  if (/^fatal: unable to rename temporary /m.test(text)) return { reason: filesLost, complaints: "", cause: "lost" };
-  const complaints = text.match(/^(?:fatal|error): .*$/gm) ?? [];
-  const fatal = /^(?:fatal|error): (.*)$/.exec(complaints.at(-1) ?? "")?.[1];
+  if (/^fatal: unable to rename temporary /m.test(text)) return { reason: filesLost, errorOutput: "", cause: "lost" };
+  const errorLines = text.match(/^(?:fatal|error): .*$/gm) ?? [];
+  const fatal = /^(?:fatal|error): (.*)$/.exec(errorLines.at(-1) ?? "")?.[1];
   return {
-    reason: fsckComplaint.exec(text)?.[1] ?? fatal ?? "git index-pack failed",
-    complaints: complaints.map((line) => `${line}\n`).join(""),
-    isBadObject: hasFsckComplaint(text),
-    cause: hasFsckComplaint(text) || /pack exceeds maximum allowed size/.test(text) ? "pack" : noSpace.test(text) ? "node" : "unknown",
+    reason: fsckFinding.exec(text)?.[1] ?? fatal ?? "git index-pack failed",
+    errorOutput: errorLines.map((line) => `${line}\n`).join(""),
+    isBadObject: hasFsckFinding(text),
+    cause: hasFsckFinding(text) || /pack exceeds maximum allowed size/.test(text) ? "pack" : noSpace.test(text) ? "node" : "unknown",
   };
 }

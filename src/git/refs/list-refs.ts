@@ -47,7 +47,7 @@ export async function writeSymbolicRef(
   await outputOf(gate, directories, "symbolic-ref", [ref, target], signal);
 }
 
-/** Undefined where git has no answer, which it says with status 1. */
+/** Undefined if git has no result, which it reports with exit code 1. */
 async function outputOf(
   gate: ProcessGate,
   directories: RepositorySnapshot,

@@ -62,12 +62,12 @@ export class RefTransaction implements AsyncDisposable {
 
   async #send(word: "start" | "prepare" | "commit"): Promise<void> {
     this.#child.stdin.write(`${word}\0`);
-    const answer = `${word}: ok\n`;
-    while (!this.#received.startsWith(answer)) {
+    const response = `${word}: ok\n`;
+    while (!this.#received.startsWith(response)) {
       const next = await this.#output.next().catch(() => ({ done: true, value: undefined }) as const);
       if (next.done) throw gitFailed("update-ref", await this.#child.exited);
       this.#received += next.value.toString("latin1");
     }
-    this.#received = this.#received.slice(answer.length);
+    this.#received = this.#received.slice(response.length);
   }
 }

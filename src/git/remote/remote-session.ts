@@ -131,7 +131,7 @@ export class RemoteSession implements AsyncDisposable {
     return this.#scratch.pack(updates, signal);
   }
 
-  /** Gives refs of the remote objects of the base, or deletes those without an `oid`. */
+  /** Sets refs of the remote to objects of the base, or deletes those without an `oid`. */
   async push(refs: readonly { readonly name: ByteString; readonly oid?: string }[], force: boolean, signal: AbortSignal): Promise<void> {
     const refspecs = refs.map(({ name, oid = "" }) => `${oid}:${name}`);
     const { exit } = await this.#contact({ command: "push", flags: [...(force ? ["--force"] : []), "origin", ...refspecs] }, signal);

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { shellWord } from "../../base/index.ts";
+import { shellQuote } from "../../base/index.ts";
 import type { Remote } from "./remote-address.ts";
 
 const fixedOptions = [
@@ -13,10 +13,10 @@ const fixedOptions = [
  * neither the configuration nor the keys of the node's user.
  */
 export async function sshCommand({ sshKey = "", knownHosts = "" }: Remote, options: readonly string[], dir: string): Promise<string> {
-  // Ssh refuses a key without its last line end.
+  // Ssh refuses a key without a trailing newline.
   await writeFile(join(dir, "ssh-key"), `${sshKey.trim()}\n`, { mode: 0o600 });
   await writeFile(join(dir, "known-hosts"), knownHosts, { mode: 0o600 });
   // Git runs in `dir`. Ssh would expand `%` and split at spaces in an absolute path.
   const files = [`IdentityFile=${sshKey === "" ? "none" : "ssh-key"}`, "UserKnownHostsFile=known-hosts"];
-  return ["ssh", "-F/dev/null", ...[...fixedOptions, ...files, ...options].map((option) => shellWord(`-o${option}`))].join(" ");
+  return ["ssh", "-F/dev/null", ...[...fixedOptions, ...files, ...options].map((option) => shellQuote(`-o${option}`))].join(" ");
 }

@@ -19,7 +19,7 @@ export interface KeyUse {
   readonly signal: AbortSignal;
 }
 
-/** A key has two directories, so that a merge never waits for checks of signatures. */
+/** A key has two directories, so that a merge never waits for signature verification. */
 export interface KeyDirectories {
   readonly signing: KeyDirectory;
   readonly checking: KeyDirectory;
@@ -34,7 +34,7 @@ const maxPathBytes = 80;
 export class KeyDirectory {
   readonly #path: string;
   readonly #deps: KeyDirectoryDeps;
-  readonly #turn = new Semaphore(1, maxWaiting);
+  readonly #permits = new Semaphore(1, maxWaiting);
 
   constructor(options: { readonly path: string }, deps: KeyDirectoryDeps) {
     this.#path = options.path;
@@ -45,7 +45,7 @@ export class KeyDirectory {
   async with<T>(files: Readonly<Record<string, ByteString>>, signal: AbortSignal, work: (use: KeyUse) => Promise<T>): Promise<T> {
     const path = this.#path;
     using deadline = startDeadline(this.#deps.clock, deadlineMs, signal);
-    using _turn = await this.#turn.acquire(deadline.signal);
+    using _permit = await this.#permits.acquire(deadline.signal);
     await mkdir(path, { recursive: true, mode: 0o700 });
     try {
       for (const [name, content] of Object.entries(files)) await writeFile(join(path, name), content, { encoding: "latin1", mode: 0o600 });

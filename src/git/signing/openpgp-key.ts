@@ -4,14 +4,14 @@ import { type KeyDirectories, type KeyUse, outputOf, programFailed, verdictOf } 
 import { namesKey, type SigningKey } from "./signing-key.ts";
 
 /** Opens an OpenPGP secret key, binary or armored. Errors: those of `SigningKey.sign`. */
-export async function openPgpKey(key: ByteString, { signing, checking }: KeyDirectories, opening: AbortSignal): Promise<SigningKey> {
+export async function openPgpKey(key: ByteString, { signing, checking }: KeyDirectories, openSignal: AbortSignal): Promise<SigningKey> {
   const withKey = <T>(signal: AbortSignal, work: (use: KeyUse) => Promise<T>) =>
     signing.with({}, signal, async (use) => {
       await using _agent = await startAgent(use);
       await outputOf(use, "gpg", flagsOf(use, "--import"), Buffer.from(key, "latin1"));
       return await work(use);
     });
-  const { publicKey, armored, listing } = await withKey(opening, async (use) => ({
+  const { publicKey, armored, listing } = await withKey(openSignal, async (use) => ({
     publicKey: await outputOf(use, "gpg", flagsOf(use, "--export")),
     armored: await outputOf(use, "gpg", flagsOf(use, "--armor", "--export")),
     listing: await outputOf(use, "gpg", flagsOf(use, "--with-colons", "--list-keys")),

@@ -15,9 +15,9 @@ export type Verify = (text: Uint8Array, signature: ByteString, signal: AbortSign
 const unverified: Verification = { status: "unverified" };
 
 /** Reads armored public keys, and skips those that are malformed. Errors: those of `SigningKey.sign`. */
-export async function openKeyring(keys: readonly ByteString[], directory: KeyDirectory, opening: AbortSignal): Promise<Verify> {
+export async function openKeyring(keys: readonly ByteString[], directory: KeyDirectory, openSignal: AbortSignal): Promise<Verify> {
   const files = Object.fromEntries(keys.map((key, index) => [`${index}.asc`, key]));
-  const keyring = await directory.with(files, opening, async (use) => {
+  const keyring = await directory.with(files, openSignal, async (use) => {
     await verdictOf(use, "gpg", flagsOf(use, "--import", ...Object.keys(files).map((name) => `${use.dir}/${name}`)), new Uint8Array());
     return await outputOf(use, "gpg", flagsOf(use, "--export"));
   });

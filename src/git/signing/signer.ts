@@ -20,7 +20,7 @@ export interface SignerOptions {
 /** Signs commits for the node and recognises the node's signatures. */
 export interface Signer {
   readonly committer: { readonly name: ByteString; readonly email: ByteString } | undefined;
-  /** That of the current key; undefined if the node has none. */
+  /** The public part of the current key; undefined if the node has none. */
   readonly publicKey?: ByteString | undefined;
   /** Returns undefined if the node has no key. Errors: those of `SigningKey.sign`. */
   sign(text: Uint8Array, signal: AbortSignal): Promise<ByteString | undefined>;
@@ -34,17 +34,17 @@ export interface Signer {
 export async function openSigner(
   options: SignerOptions & { readonly dir: string },
   deps: KeyDirectoryDeps,
-  opening: AbortSignal,
+  openSignal: AbortSignal,
 ): Promise<Signer> {
   const { signingKey, rotatedSigningKeys = [], committerName: name, committerEmail: email } = options;
   const keys: SigningKey[] = [];
   const add = async (path: string, setting: "git.signing_key" | "git.rotated_signing_keys") => {
     try {
-      const content = await readFile(path, { encoding: "latin1", signal: opening });
+      const content = await readFile(path, { encoding: "latin1", signal: openSignal });
       const open = /^\s*-----BEGIN (?!PGP)/.test(content) ? openSshKey : openPgpKey;
       const directory = (use: string) => new KeyDirectory({ path: resolve(options.dir, `${use}-${keys.length}`) }, deps);
-      const key = await open(content, { signing: directory("key"), checking: directory("check") }, opening);
-      if (setting === "git.signing_key") await key.sign(Buffer.from("trial"), opening);
+      const key = await open(content, { signing: directory("key"), checking: directory("check") }, openSignal);
+      if (setting === "git.signing_key") await key.sign(Buffer.from("trial"), openSignal);
       keys.push(key);
       return key;
     } catch (error) {

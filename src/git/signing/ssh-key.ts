@@ -3,10 +3,10 @@ import { type KeyDirectories, outputOf, verdictOf } from "./key-directory.ts";
 import { namesKey, type SigningKey } from "./signing-key.ts";
 
 /** Opens an OpenSSH private key. Errors: those of `SigningKey.sign`. */
-export async function openSshKey(content: ByteString, { signing, checking }: KeyDirectories, opening: AbortSignal): Promise<SigningKey> {
-  // ssh-keygen refuses a key without its last line end.
+export async function openSshKey(content: ByteString, { signing, checking }: KeyDirectories, openSignal: AbortSignal): Promise<SigningKey> {
+  // ssh-keygen refuses a key without a trailing newline.
   const key = `${content.trim()}\n`;
-  const publicKey = await signing.with({ key }, opening, (use) => outputOf(use, "ssh-keygen", ["-y", "-P", "", `-f${use.dir}/key`]));
+  const publicKey = await signing.with({ key }, openSignal, (use) => outputOf(use, "ssh-keygen", ["-y", "-P", "", `-f${use.dir}/key`]));
   const [type, encoded = ""] = publicKey.split(/\s/);
   const ids = [Buffer.from(encoded, "base64")];
   const signers = `node ${type} ${encoded}\n`;

@@ -2,22 +2,22 @@ import { type Clock, CodedError } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 export interface ExpirySweepDeps {
-  /** The paths of repositories whose time was up at `nowMs`. May be incomplete. */
+  /** The paths of repositories that had expired at `nowMs`. May be incomplete. */
   readonly expired: (nowMs: number, signal: AbortSignal) => Promise<readonly string[]>;
-  /** Removes a repository if its time is up. */
+  /** Removes a repository if it has expired. */
   readonly remove: (path: string, signal: AbortSignal) => Promise<void>;
-  /** Whether this node is the one that looks. */
+  /** Whether this node is responsible for the sweep. */
   readonly isMine: () => boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
 const intervalMs = 30_000;
-const parallel = 8;
+const concurrency = 8;
 
 /**
- * Removes repositories that were created for a limited time. Garbage collection does the same, only later: this needs the catalog, which finds
- * them without reading all.
+ * Removes expired repositories. Garbage collection does the same, only later: this sweep uses the catalog, which finds them without a full
+ * scan.
  */
 export class ExpirySweep {
   readonly #deps: ExpirySweepDeps;
@@ -26,7 +26,7 @@ export class ExpirySweep {
     this.#deps = deps;
   }
 
-  /** Looks every half minute until `signal` aborts. Never rejects. */
+  /** Sweeps every 30 s until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger, isMine } = this.#deps;
     for (;;) {
@@ -39,7 +39,7 @@ export class ExpirySweep {
     }
   }
 
-  /** Removes the repositories that are expired now, but for those that cannot be removed. Errors: those of `expired`, `store_unavailable`. */
+  /** Removes the expired repositories, skipping those that cannot be removed. Errors: those of `expired`, `store_unavailable`. */
   async sweep(signal: AbortSignal): Promise<void> {
     const { clock, logger, expired, remove } = this.#deps;
     const skip = (path: string) => (error: unknown) => {
@@ -47,8 +47,8 @@ export class ExpirySweep {
       logger.warn("an expired repository could not be removed", { relativePath: path, error });
     };
     const paths = await expired(clock.now(), signal);
-    for (let at = 0; at < paths.length; at += parallel) {
-      await Promise.all(paths.slice(at, at + parallel).map((path) => remove(path, signal).catch(skip(path))));
+    for (let at = 0; at < paths.length; at += concurrency) {
+      await Promise.all(paths.slice(at, at + concurrency).map((path) => remove(path, signal).catch(skip(path))));
     }
   }
 }

@@ -17,7 +17,7 @@ export interface GarbageSweepDeps {
       signal: AbortSignal,
     ): Promise<{ readonly deleted: number; readonly deletedBytes: number; readonly unaccounted: number }>;
   };
-  /** Whether this node is the one that looks after a pool. While nodes disagree, two may do it, or none until the next sweep. */
+  /** Whether this node is responsible for a pool. While nodes disagree, two may collect it, or none until the next sweep. */
   readonly isMine: (poolId: string) => boolean;
   readonly clock: Clock;
   readonly random: Random;
@@ -25,21 +25,21 @@ export interface GarbageSweepDeps {
   readonly metrics: Metrics;
 }
 
-/** A node that has just started has better things to do. */
+/** Keeps the sweep from competing with a node's startup. */
 const firstDelayMs = 10 * 60_000;
 
-/** The pause after a pool for which the store did not answer. */
+/** The pause after a pool failed because the store was unavailable. */
 const outageMs = 60_000;
 
-/** Looks for garbage in all pools of the store, again and again. The nodes of a cluster share the pools. */
+/** Periodically collects garbage in all pools of the store. The nodes of a cluster divide the pools among themselves. */
 export class GarbageSweep {
   readonly #options: GarbageSweepOptions;
   readonly #deps: GarbageSweepDeps;
   readonly #deletedFiles: Counter;
   readonly #deletedBytes: Counter;
   readonly #failures: Counter;
-  /** When the last search of the whole store ended; before the first one, when the node started. */
-  #searchedAtMs: number;
+  /** When the last complete sweep ended; before the first one, when the node started. */
+  #sweptAtMs: number;
   /** What the last complete sweep could not account for. */
   #unaccounted = 0;
 
@@ -47,7 +47,7 @@ export class GarbageSweep {
     this.#options = options;
     this.#deps = deps;
     const { metrics, clock } = deps;
-    this.#searchedAtMs = clock.monotonic();
+    this.#sweptAtMs = clock.monotonic();
     this.#deletedFiles = metrics.counter("gitaly_storage_collected_files_total", "Files that garbage collection deleted from the store.");
     this.#deletedBytes = metrics.counter("gitaly_storage_collected_bytes_total", "Bytes that garbage collection deleted from the store.");
     this.#failures = metrics.counter("gitaly_storage_collection_failures_total", "Pools whose garbage collection failed.");
@@ -61,7 +61,7 @@ export class GarbageSweep {
       "gitaly_storage_collection_age_seconds",
       "Time since this node's last complete garbage collection sweep, or since its start.",
       [],
-      (gauge) => gauge.set((clock.monotonic() - this.#searchedAtMs) / 1000),
+      (gauge) => gauge.set((clock.monotonic() - this.#sweptAtMs) / 1000),
     );
   }
 
@@ -81,7 +81,7 @@ export class GarbageSweep {
     }
   }
 
-  /** Looks at each of this node's pools once. Errors: those of `pools`. */
+  /** Collects each of this node's pools once. Errors: those of `pools`. */
   async sweep(signal: AbortSignal): Promise<void> {
     const { storage, isMine, clock, logger } = this.#deps;
     let allUnaccounted = 0;
@@ -105,7 +105,7 @@ export class GarbageSweep {
         }
       }
     }
-    this.#searchedAtMs = clock.monotonic();
+    this.#sweptAtMs = clock.monotonic();
     this.#unaccounted = allUnaccounted;
   }
 }

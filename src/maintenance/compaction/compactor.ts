@@ -1,51 +1,51 @@
 import { type Clock, CodedError, type Random, sharedAbortController } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
-import type { RepositoryCheck, RepositoryUpkeep, StoredVersion } from "../../repository/index.ts";
+import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
 import { type CompactionMetrics, compactionMetrics } from "./compaction-metrics.ts";
 import { delayMs, retryDelayMs } from "./delay.ts";
 import { type CompactionPlan, planCompaction } from "./plan.ts";
 
 export interface CompactorOptions {
-  /** Repositories that are compacted at once. 0: this node compacts none. */
+  /** Maximum concurrent compactions. 0 disables compaction on this node. */
   readonly maxRunning: number;
-  /** Repositories that may wait. Further ones are noticed again at their next change. Default 10,000. */
+  /** Maximum queued repositories. Further ones are considered again at their next change. Default 10,000. */
   readonly maxWaiting?: number;
 }
 
 const defaultMaxWaiting = 10_000;
 
 export interface CompactorDeps {
-  readonly upkeep: RepositoryUpkeep;
+  readonly housekeeping: RepositoryHousekeeping;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** This node's place among the owners of a repository, from 0; undefined if it does not own it. */
+  /** This node's rank among the owners of a repository, from 0; undefined if it does not own it. */
   readonly rankOf: (relativePath: string) => number | undefined;
-  /** Whether calls keep the processors busy now. */
+  /** Whether calls are keeping the CPUs busy. */
   readonly isBusy: () => boolean;
 }
 
-/** A compaction waits for calls at most this long, and only while the repository has fewer packs than this. */
+/** A compaction yields to calls at most this long, and only while the repository has fewer packs than this. */
 const maxPauseMs = 10_000;
 const maxPausedPacks = 20;
 const pauseMs = 100;
 
-/** How long a postponed repack waits. A push may end the reason for it at any time. */
+/** How long a postponed repack waits. A push may remove the reason for it at any time. */
 const postponedMs = 10 * 60_000;
 
-/** After this many steps other repositories get their turn. */
+/** After this many steps, a compaction yields to other repositories. */
 const maxSteps = 10;
 
 interface Task {
   /** The newest version that a call has used. */
   version: StoredVersion;
   dueMs: number;
-  /** Failures in a row. */
+  /** Consecutive failures. */
   failures: number;
   /** The last failure. */
-  problem: string;
-  /** After a failure, everything is packed anew only from this time on. */
+  lastError: string;
+  /** After a failure, the earliest time for a full repack. */
   repackAtMs: number;
   /** Whether a call has used a version since the compaction began. */
   changed: boolean;
@@ -54,20 +54,20 @@ interface Task {
 interface Run {
   readonly task: Task;
   readonly done: Promise<void>;
-  /** For people. */
+  /** Human-readable status. */
   doing: string;
-  /** The packs that are packed anew now. */
+  /** The packs that are being repacked. */
   repacked: ReadonlySet<string> | undefined;
-  /** A merge of packs that came later. */
+  /** A concurrent merge of packs that were added since. */
   beside: Promise<void> | undefined;
 }
 
-/** With this many failures in a row, an operator should look. */
+/** With more consecutive failures than this, the health check fails. */
 const maxHiddenFailures = 3;
 
 /**
- * Compacts repositories that this node's calls use. The first owner does so at once. Other nodes follow only if it is long overdue, and it
- * does no harm if two nodes compact one repository.
+ * Compacts repositories that this node's calls use. The first owner does so immediately. Other nodes follow only if it is long overdue, and
+ * it is safe if two nodes compact one repository.
  */
 export class Compactor implements AsyncDisposable {
   readonly #options: CompactorOptions;
@@ -75,9 +75,9 @@ export class Compactor implements AsyncDisposable {
   readonly #metrics: CompactionMetrics;
   readonly #waiting = new Map<string, Task>();
   readonly #running = new Map<string, Run>();
-  /** Repositories that this node compacts at once although another one is their first owner, which does not seem to see their calls. */
-  readonly #steppedIn = new Set<string>();
-  /** What was done last, for people. */
+  /** Repositories that this node compacts without delay although it is not their first owner, which does not seem to see their calls. */
+  readonly #takenOver = new Set<string>();
+  /** The last result, human-readable. */
   #last = "";
   readonly #subscription: Disposable;
   readonly #stop = sharedAbortController();
@@ -87,14 +87,15 @@ export class Compactor implements AsyncDisposable {
     this.#options = options;
     this.#deps = { ...deps, logger: deps.logger.child({ part: "compaction" }) };
     this.#metrics = compactionMetrics(deps.metrics, () => ({ running: this.#running.size, waiting: this.#waiting.size }));
-    this.#subscription = options.maxRunning > 0 ? deps.upkeep.onUse((version) => this.#notice(version)) : { [Symbol.dispose]: () => {} };
+    this.#subscription =
+      options.maxRunning > 0 ? deps.housekeeping.onUse((version) => this.#onUse(version)) : { [Symbol.dispose]: () => {} };
   }
 
-  /** What the compactor does now, or what keeps it from it. */
+  /** The compactor's status, or the error that blocks it. */
   get check(): RepositoryCheck {
     const name = "compaction";
     const stuck = [...this.#waiting].find(([, { failures }]) => failures > maxHiddenFailures);
-    if (stuck) return { name, ok: false, message: `${stuck[0]} cannot be compacted: ${stuck[1].problem}` };
+    if (stuck) return { name, ok: false, message: `${stuck[0]} cannot be compacted: ${stuck[1].lastError}` };
     const now = [...this.#running].map(([path, { doing }]) => `${doing} ${path}`);
     const waiting = this.#waiting.size > 0 ? [`${this.#waiting.size} repositories queued`] : [];
     return { name, ok: true, message: [...now, ...waiting, ...(this.#last === "" ? [] : [`last: ${this.#last}`])].join("; ") };
@@ -108,13 +109,13 @@ export class Compactor implements AsyncDisposable {
     await Promise.all([...this.#running.values()].map(({ done }) => done));
   }
 
-  #notice(version: StoredVersion): void {
+  #onUse(version: StoredVersion): void {
     const path = version.relativePath;
     const running = this.#running.get(path);
     if (running) {
       running.task.version = version;
       running.task.changed = true;
-      this.#mergeBeside(running, version);
+      this.#mergeDuringRepack(running, version);
       return;
     }
     const task = this.#waiting.get(path);
@@ -124,11 +125,11 @@ export class Compactor implements AsyncDisposable {
       return;
     }
     const { clock, random, rankOf } = this.#deps;
-    const rank = this.#steppedIn.has(path) ? 0 : rankOf(path);
+    const rank = this.#takenOver.has(path) ? 0 : rankOf(path);
     const dueMs = clock.monotonic() + delayMs(rank, version, planCompaction(version)?.kind === "repack", random);
     if (task) {
       task.version = version;
-      // After a failure, only what can be done without packing everything anew comes earlier.
+      // After a failure, only work that needs no full repack is moved up.
       const soon = task.failures === 0 || (task.repackAtMs > 0 && planCompaction(version, { mayRepack: false }) !== undefined);
       if (soon) task.dueMs = Math.min(task.dueMs, dueMs);
     } else if (this.#waiting.size < (this.#options.maxWaiting ?? defaultMaxWaiting)) {
@@ -137,8 +138,8 @@ export class Compactor implements AsyncDisposable {
     this.#startDue();
   }
 
-  /** Merges what is pushed while everything else is packed anew, which takes long in a large repository. */
-  #mergeBeside(run: Run, version: StoredVersion): void {
+  /** Merges packs that are pushed during a full repack, which takes long in a large repository. */
+  #mergeDuringRepack(run: Run, version: StoredVersion): void {
     const { repacked } = run;
     if (!repacked || run.beside) return;
     const plan = planCompaction({ packs: version.packs.filter(({ id }) => !repacked.has(id)) }, { mayRepack: false });
@@ -183,7 +184,7 @@ export class Compactor implements AsyncDisposable {
     const { clock, logger, random } = this.#deps;
     const { signal } = this.#stop;
     try {
-      await this.#giveWay(task, signal);
+      await this.#yieldToCalls(task, signal);
       task.changed = false;
       const againAtMs = await this.#compact(path, task, signal);
       if (againAtMs !== undefined) this.#waiting.set(path, { ...task, dueMs: againAtMs });
@@ -200,8 +201,8 @@ export class Compactor implements AsyncDisposable {
     }
   }
 
-  /** Waits while calls need the processors, but never for long. */
-  async #giveWay(task: Task, signal: AbortSignal): Promise<void> {
+  /** Yields while calls need the CPUs, but never for long. */
+  async #yieldToCalls(task: Task, signal: AbortSignal): Promise<void> {
     // Lets the caller register the task first.
     await Promise.resolve();
     const { clock, isBusy } = this.#deps;
@@ -209,28 +210,28 @@ export class Compactor implements AsyncDisposable {
     while (isBusy() && clock.monotonic() < untilMs && task.version.packs.length < maxPausedPacks) await clock.sleep(pauseMs, signal);
   }
 
-  /** Compacts until nothing is left to do now. Returns when to go on if something is left for later. */
+  /** Compacts until nothing is left to do now. Returns when to resume if work is deferred. */
   async #compact(path: string, task: Task, signal: AbortSignal): Promise<number | undefined> {
-    const { clock, logger, random, upkeep } = this.#deps;
+    const { clock, logger, random, housekeeping } = this.#deps;
     for (let step = 0; step < maxSteps; step++) {
-      const version = await upkeep.look(path, signal);
+      const version = await housekeeping.look(path, signal);
       if (!version || !needsWork(version)) {
-        // Somebody else has done it, so this node need not hurry the next time.
-        if (step === 0) this.#steppedIn.delete(path);
+        // Another node has done it, so this node need not hurry the next time.
+        if (step === 0) this.#takenOver.delete(path);
         return undefined;
       }
       const plan = planCompaction(version, { mayRepack: clock.monotonic() >= task.repackAtMs });
       if (!plan && !version.manyRefTables) return task.repackAtMs;
       try {
-        const left = await this.#step(version, plan, signal);
-        if (plan?.kind !== "repack" || !left) continue;
-        if (left.isRepackPostponed) task.repackAtMs = clock.monotonic() + postponedMs;
-        else if (left.packs.length > 0 && !left.packs.some(({ hasBitmap }) => hasBitmap))
+        const result = await this.#step(version, plan, signal);
+        if (plan?.kind !== "repack" || !result) continue;
+        if (result.isRepackPostponed) task.repackAtMs = clock.monotonic() + postponedMs;
+        else if (result.packs.length > 0 && !result.packs.some(({ hasBitmap }) => hasBitmap))
           throw new CodedError("git_failed", "git made no pack with a bitmap");
         task.failures = 0;
       } catch (error) {
         if (plan?.kind !== "repack" || signal.aborted || CodedError.is(error, "repository_not_found")) throw error;
-        // Small packs are merged all the same: a damaged object or a small disk must not make a repository unusable.
+        // Small packs are still merged: a damaged object or a small disk must not make a repository unusable.
         const waitMs = noteFailure(task, error, random);
         task.repackAtMs = clock.monotonic() + waitMs;
         logger.warn("a repository was not repacked; will retry", { relativePath: path, error, failures: task.failures, waitMs });
@@ -239,15 +240,15 @@ export class Compactor implements AsyncDisposable {
     return clock.monotonic() + pauseMs;
   }
 
-  #stepIn(path: string): void {
+  #takeOver(path: string): void {
     if (this.#deps.rankOf(path) === 0) return;
-    if (this.#steppedIn.size >= defaultMaxWaiting) this.#steppedIn.clear();
-    this.#steppedIn.add(path);
+    if (this.#takenOver.size >= defaultMaxWaiting) this.#takenOver.clear();
+    this.#takenOver.add(path);
   }
 
-  /** Returns the new version; undefined if another change got in the way, or only refs were merged. */
+  /** Returns the new version; undefined if a concurrent change conflicted, or only refs were merged. */
   async #step(version: StoredVersion, plan: CompactionPlan | undefined, signal: AbortSignal): Promise<StoredVersion | undefined> {
-    const { clock, upkeep, logger } = this.#deps;
+    const { clock, housekeeping, logger } = this.#deps;
     const { relativePath, packs } = version;
     const kind = plan?.kind ?? "refs";
     const startedMs = clock.monotonic();
@@ -259,18 +260,18 @@ export class Compactor implements AsyncDisposable {
     };
     try {
       const done = !plan
-        ? await upkeep.mergeRefTables(relativePath, signal)
+        ? await housekeeping.mergeRefTables(relativePath, signal)
         : plan.kind === "merge"
-          ? await upkeep.mergePacks(relativePath, plan.packIds, signal)
-          : await upkeep.repack(relativePath, { prune: "large", onStart }, signal);
+          ? await housekeeping.mergePacks(relativePath, plan.packIds, signal)
+          : await housekeeping.repack(relativePath, { prune: "large", onStart }, signal);
       outcome = done ? "done" : "overtaken";
-      const left = typeof done === "object" ? done : undefined;
-      if (left && !left.isRepackPostponed) {
-        this.#stepIn(relativePath);
-        this.#last = `${relativePath} from ${packs.length} to ${left.packs.length} packs`;
+      const result = typeof done === "object" ? done : undefined;
+      if (result && !result.isRepackPostponed) {
+        this.#takeOver(relativePath);
+        this.#last = `${relativePath} from ${packs.length} to ${result.packs.length} packs`;
       }
-      logger.debug("compaction step", { relativePath, kind, outcome, packs: packs.length, left: left?.packs.length });
-      return left;
+      logger.debug("compaction step", { relativePath, kind, outcome, packs: packs.length, left: result?.packs.length });
+      return result;
     } finally {
       if (run && kind === "repack") run.repacked = undefined;
       this.#metrics.steps.add(1, { kind, outcome });
@@ -282,13 +283,13 @@ export class Compactor implements AsyncDisposable {
 const idle = { doing: "waits for calls to end before it packs", repacked: undefined, beside: undefined };
 
 function newTask(version: StoredVersion): Task {
-  return { version, dueMs: 0, failures: 0, problem: "", repackAtMs: 0, changed: false };
+  return { version, dueMs: 0, failures: 0, lastError: "", repackAtMs: 0, changed: false };
 }
 
 /** Returns how long to wait before the next attempt. */
 function noteFailure(task: Task, error: unknown, random: Random): number {
   task.failures++;
-  task.problem = error instanceof Error ? error.message : String(error);
+  task.lastError = error instanceof Error ? error.message : String(error);
   return retryDelayMs(task.failures, random);
 }
 

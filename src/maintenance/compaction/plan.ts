@@ -1,38 +1,41 @@
-import type { PackFacts, StoredVersion } from "../../repository/index.ts";
+import type { PackInfo, StoredVersion } from "../../repository/index.ts";
 
 /** What to do with the packs of a repository. */
 export type CompactionPlan =
   | { readonly kind: "merge"; readonly packIds: readonly string[] }
-  /** Pack everything anew, with a bitmap. */
+  /** A full repack, with a bitmap. */
   | { readonly kind: "repack" };
 
-/** Packs outside of the one with the bitmap. Each costs a clone about as much as one more commit there. */
+/** Packs not covered by the bitmap. Each costs a clone about as much as one more commit there. */
 const maxLoosePacks = 9;
 
-/** A pack is merged only with packs that have together at least a third of its objects, so that each object is copied a few times only. */
+/**
+ * The geometric factor: a pack is merged only with packs that together have at least a third of its objects, so that each object is copied
+ * only a few times.
+ */
 const growth = 3;
 
 /**
- * How many objects may be outside of the pack with the bitmap, besides a part of the whole: an object there costs a clone three to four times
+ * How many objects may be outside the bitmapped pack, in addition to a share of the total: such an object costs a clone three to four times
  * as much as one inside.
  */
 const minLooseObjects = 300;
 const minLooseShare = 0.04;
 
-/** A larger repository is packed anew less often, since that writes it again as a whole. */
+/** A larger repository is fully repacked less often, since that rewrites all of it. */
 const smallRepositoryBytes = 256 * 1024 ** 2;
 const maxLooseShare = 0.25;
 
 /**
- * Decides what the packs of a repository need now. Undefined if they are in order. Without `mayRepack` (default true) the best that can be done
- * with merges. Pure.
+ * Plans the next compaction step for a repository's packs. Undefined if none is needed. Without `mayRepack` (default true), plans only
+ * merges. Pure.
  */
 export function planCompaction({ packs }: Pick<StoredVersion, "packs">, { mayRepack } = { mayRepack: true }): CompactionPlan | undefined {
   const loose = packs.slice(packs.findIndex(({ hasBitmap }) => hasBitmap) + 1);
   const looseObjects = sum(loose, "objectCount");
   const share = looseShare(sum(packs, "sizeBytes"));
   if (mayRepack && looseObjects > minLooseObjects + share * sum(packs, "objectCount")) {
-    // Packing anew takes long with thousands of packs, so they are merged first.
+    // A full repack takes long with thousands of packs, so they are merged first.
     return loose.length > maxPacksToRepack ? { kind: "merge", packIds: ids(loose) } : { kind: "repack" };
   }
   return loose.length > maxLoosePacks ? { kind: "merge", packIds: ids(smallestOf(loose)) } : undefined;
@@ -40,13 +43,13 @@ export function planCompaction({ packs }: Pick<StoredVersion, "packs">, { mayRep
 
 const maxPacksToRepack = 256;
 
-/** The part of a repository of this size that may be outside of the pack with the bitmap. */
+/** The share of a repository of this size that may be outside the bitmapped pack. */
 function looseShare(sizeBytes: number): number {
   return Math.min(maxLooseShare, minLooseShare * Math.max(1, Math.sqrt(sizeBytes / smallRepositoryBytes)));
 }
 
 /** The smallest packs, up to where the next one is much larger than all of them together. */
-function smallestOf(packs: readonly PackFacts[]): readonly PackFacts[] {
+function smallestOf(packs: readonly PackInfo[]): readonly PackInfo[] {
   const sorted = [...packs].sort((a, b) => a.objectCount - b.objectCount);
   let count = 0;
   let objects = 0;
@@ -57,10 +60,10 @@ function smallestOf(packs: readonly PackFacts[]): readonly PackFacts[] {
   return sorted.slice(0, count);
 }
 
-function sum(packs: readonly PackFacts[], field: "objectCount" | "sizeBytes"): number {
+function sum(packs: readonly PackInfo[], field: "objectCount" | "sizeBytes"): number {
   return packs.reduce((total, pack) => total + pack[field], 0);
 }
 
-function ids(packs: readonly PackFacts[]): readonly string[] {
+function ids(packs: readonly PackInfo[]): readonly string[] {
   return packs.map(({ id }) => id);
 }

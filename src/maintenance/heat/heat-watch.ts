@@ -1,15 +1,15 @@
 import { type Clock, type Random, startDeadline } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { ReadMeter } from "./read-meter.ts";
-import { type HeatFacts, type HeatOptions, wantedReplicas } from "./wanted-replicas.ts";
+import { type HeatOptions, type HeatStats, wantedReplicas } from "./wanted-replicas.ts";
 
 export interface HeatWatchDeps {
   readonly meter: Pick<ReadMeter, "sample">;
   /** How many nodes own a repository now, and could. Undefined if this node does not own it, so that more owners would not relieve it. */
-  readonly ownersOf: (relativePath: string) => Pick<HeatFacts, "owners" | "usualOwners" | "nodes"> | undefined;
-  /** Has further nodes fetch a repository before they own it. Rejects if `signal` aborts first. */
+  readonly ownersOf: (relativePath: string) => Pick<HeatStats, "owners" | "usualOwners" | "nodes"> | undefined;
+  /** Makes additional nodes prefetch a repository before they own it. Rejects if `signal` aborts first. */
   readonly prepare: (relativePath: string, replicas: number, signal: AbortSignal) => Promise<void>;
-  /** Tells all nodes which repositories are hot, in place of what this node said before. It counts for `validMs`. */
+  /** Publishes this node's hot repositories to all nodes, replacing its previous list. Valid for `validMs`. */
   readonly publish: (
     hot: readonly { readonly path: string; readonly replicas: number }[],
     validMs: number,
@@ -21,27 +21,27 @@ export interface HeatWatchDeps {
   readonly metrics: Metrics;
 }
 
-const everyMs = 2000;
+const intervalMs = 2000;
 const validMs = 60_000;
-const renewEveryMs = 20_000;
-/** Other nodes and clients need this time to follow a change. Until then, the figures say nothing new. */
+const renewIntervalMs = 20_000;
+/** Other nodes and clients need this time to follow a change. Until then, the samples do not reflect it. */
 const settleMs = 30_000;
-const prepareMs = 5 * 60_000;
+const prepareTimeoutMs = 5 * 60_000;
 const maxHot = 16;
 
-interface Hot {
+interface HotState {
   replicas: number;
-  /** What the other nodes are told. It follows once the further owners have had the chance to fetch the repository. */
-  told: number;
+  /** The replica count that is published. It catches up once the new owners have had the chance to prefetch the repository. */
+  published: number;
   changedMs: number;
 }
 
-/** Gives a repository that many calls read at once more owners, and takes them away when that is over. */
+/** Gives a repository with many concurrent reads more owners, and removes them when it cools down. */
 export class HeatWatch {
   readonly #options: HeatOptions;
   readonly #deps: HeatWatchDeps;
-  readonly #hot = new Map<string, Hot>();
-  #isNew = false;
+  readonly #hot = new Map<string, HotState>();
+  #isDirty = false;
   #publishedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: HeatOptions, deps: HeatWatchDeps) {
@@ -52,15 +52,15 @@ export class HeatWatch {
     );
   }
 
-  /** Goes on until `signal` aborts. Never rejects. */
+  /** Runs until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this.#deps;
     if (this.#options.hotReads === 0) return;
     const preparing = new Set<Promise<void>>();
     for (let failures = 0; !signal.aborted; ) {
-      await clock.sleep(everyMs * (0.75 + random.float() / 2), signal).catch(() => {});
+      await clock.sleep(intervalMs * (0.75 + random.float() / 2), signal).catch(() => {});
       if (signal.aborted) break;
-      for (const path of this.#look()) {
+      for (const path of this.#evaluate()) {
         const work = this.#prepare(path, signal).finally(() => preparing.delete(work));
         preparing.add(work);
       }
@@ -74,8 +74,8 @@ export class HeatWatch {
     await Promise.all(preparing);
   }
 
-  /** Compares the heat with what is wanted. Returns the repositories that are to get more owners. */
-  #look(): readonly string[] {
+  /** Updates the desired replica counts from the read load. Returns the repositories that are to get more owners. */
+  #evaluate(): readonly string[] {
     const { meter, ownersOf, clock, logger } = this.#deps;
     const averages = meter.sample();
     const allReads = [...averages.values()].reduce((sum, reads) => sum + reads, 0);
@@ -85,7 +85,7 @@ export class HeatWatch {
       const reads = averages.get(path) ?? 0;
       const known = this.#hot.get(path);
       if (!known && (reads <= this.#options.hotReads || this.#hot.size >= maxHot)) continue;
-      if (known && (known.told !== known.replicas || nowMs - known.changedMs < settleMs)) continue;
+      if (known && (known.published !== known.replicas || nowMs - known.changedMs < settleMs)) continue;
       const owners = ownersOf(path);
       const before = known?.replicas ?? 0;
       const replicas = owners ? wantedReplicas(before, { reads, allReads, ...owners }, this.#options) : 0;
@@ -96,36 +96,36 @@ export class HeatWatch {
         raised.push(path);
       } else logger.info("a hot repository has cooled down and needs fewer owners", fields);
       if (replicas === 0) this.#hot.delete(path);
-      else this.#hot.set(path, { replicas, told: Math.min(replicas, before), changedMs: nowMs });
-      this.#isNew ||= replicas < before;
+      else this.#hot.set(path, { replicas, published: Math.min(replicas, before), changedMs: nowMs });
+      this.#isDirty ||= replicas < before;
     }
     return raised;
   }
 
-  /** A new owner whose cache is cold would make its first clients wait. After a while, it has to do. */
+  /** A new owner with a cold cache would make its first clients wait. Proceeds anyway after the warm-up timeout. */
   async #prepare(path: string, signal: AbortSignal): Promise<void> {
     const { prepare, clock, logger } = this.#deps;
     const hot = this.#hot.get(path);
     if (!hot) return;
-    using deadline = startDeadline(clock, prepareMs, signal);
+    using deadline = startDeadline(clock, prepareTimeoutMs, signal);
     await prepare(path, hot.replicas, deadline.signal).catch((error: unknown) => {
       if (!signal.aborted) logger.info("a hot repository gets owners that do not have all of it yet", { relativePath: path, error });
     });
-    hot.told = hot.replicas;
+    hot.published = hot.replicas;
     hot.changedMs = clock.monotonic();
-    this.#isNew = true;
+    this.#isDirty = true;
   }
 
   async #publish(signal: AbortSignal): Promise<void> {
     const nowMs = this.#deps.clock.monotonic();
-    const hot = [...this.#hot].filter(([, { told }]) => told > 0).map(([path, { told }]) => ({ path, replicas: told }));
-    if (!this.#isNew && (hot.length === 0 || nowMs - this.#publishedMs < renewEveryMs)) return;
-    this.#isNew = false;
+    const hot = [...this.#hot].filter(([, { published }]) => published > 0).map(([path, { published }]) => ({ path, replicas: published }));
+    if (!this.#isDirty && (hot.length === 0 || nowMs - this.#publishedMs < renewIntervalMs)) return;
+    this.#isDirty = false;
     try {
       await this.#deps.publish(hot, validMs, signal);
       this.#publishedMs = nowMs;
     } catch (error) {
-      this.#isNew = true;
+      this.#isDirty = true;
       throw error;
     }
   }

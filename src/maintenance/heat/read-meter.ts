@@ -2,18 +2,18 @@ import type { Clock } from "../../base/index.ts";
 
 interface Meter {
   running: number;
-  /** Time of all reads together since the last sample. */
+  /** Total time of all reads since the last sample. */
   busyMs: number;
   countedMs: number;
 }
 
-/** Reads after this time count about a third of those that run now. */
-const memoryMs = 10_000;
-const forgottenBelow = 0.01;
+/** Time constant of the moving average: reads this old weigh about a third of current ones. */
+const decayMs = 10_000;
+const minAverage = 0.01;
 
 /**
- * Measures how many calls read a repository at once, on average over the last seconds. A call counts for as long as it takes, so a repository
- * weighs more the more its reads wait, whatever they wait for: processor, disk or network.
+ * Measures the concurrent reads of each repository, as a moving average over the last seconds. A call counts for its whole duration, so a
+ * repository weighs more the more its reads wait, whether for CPU, disk or network.
  */
 export class ReadMeter {
   readonly #clock: Clock;
@@ -45,18 +45,18 @@ export class ReadMeter {
   /** The average number of reads of each repository. Call this every few seconds. */
   sample(): ReadonlyMap<string, number> {
     const nowMs = this.#clock.monotonic();
-    const passedMs = nowMs - this.#sampledMs;
-    if (passedMs <= 0) return this.#averages;
+    const elapsedMs = nowMs - this.#sampledMs;
+    if (elapsedMs <= 0) return this.#averages;
     this.#sampledMs = nowMs;
-    const kept = Math.exp(-passedMs / memoryMs);
+    const decay = Math.exp(-elapsedMs / decayMs);
     const averages = new Map<string, number>();
     const note = (path: string, reads: number) => {
-      const average = (this.#averages.get(path) ?? 0) * kept + reads * (1 - kept);
-      if (average >= forgottenBelow) averages.set(path, average);
+      const average = (this.#averages.get(path) ?? 0) * decay + reads * (1 - decay);
+      if (average >= minAverage) averages.set(path, average);
     };
     for (const [path, meter] of this.#meters) {
       this.#count(meter);
-      note(path, meter.busyMs / passedMs);
+      note(path, meter.busyMs / elapsedMs);
       meter.busyMs = 0;
     }
     for (const path of this.#averages.keys()) if (!this.#meters.has(path)) note(path, 0);

@@ -1,13 +1,13 @@
 export interface HeatOptions {
-  /** A repository is hot if more calls than this read it on one node at once, on average. 0: no repository is. Default 8. */
+  /** A repository is hot if its average concurrent reads on one node exceed this. 0 disables it. Default 8. */
   readonly hotReads: number;
-  /** The most owners that heat gives a repository. Default 8. */
+  /** Maximum owners of a hot repository. Default 8. */
   readonly maxReplicas: number;
 }
 
 /** What a node knows of one repository. */
-export interface HeatFacts {
-  /** Calls that read it on this node at once, on average. */
+export interface HeatStats {
+  /** Average concurrent reads on this node. */
   readonly reads: number;
   /** The same for all repositories together. */
   readonly allReads: number;
@@ -18,19 +18,19 @@ export interface HeatFacts {
   readonly nodes: number;
 }
 
-/** Where all repositories are busy alike, more owners for each would help none. */
-const leastShare = 1 / 4;
+/** If all repositories are equally busy, more owners for each would not help. */
+const minShare = 1 / 4;
 
 /**
- * Returns the number of owners that a node wants for a repository because of its heat; 0 if its usual ones will do. `wanted` is what it wanted
- * before. Between raising and lowering lies a factor of two, so that a steady load changes nothing.
+ * Returns the number of owners that a node wants for a repository because of its heat; 0 if the usual ones suffice. `wanted` is its
+ * previous result. A hysteresis factor of two keeps a steady load from changing anything.
  */
-export function wantedReplicas(wanted: number, facts: HeatFacts, { hotReads, maxReplicas }: HeatOptions): number {
-  const { reads, allReads, owners, usualOwners, nodes } = facts;
+export function wantedReplicas(wanted: number, stats: HeatStats, { hotReads, maxReplicas }: HeatOptions): number {
+  const { reads, allReads, owners, usualOwners, nodes } = stats;
   if (hotReads === 0) return 0;
-  // The owners share the reads evenly, so this is what all of them serve. Afterwards, each has half of what is too much.
+  // The owners share the reads evenly, so this is their total. Afterwards, each has half of `hotReads`.
   const enough = Math.min(Math.ceil((reads * owners) / (hotReads / 2)), maxReplicas, nodes);
-  const isTooMuch = reads > hotReads && reads >= allReads * leastShare;
-  const next = (isTooMuch && enough > wanted) || enough * 2 <= wanted ? enough : wanted;
+  const isHot = reads > hotReads && reads >= allReads * minShare;
+  const next = (isHot && enough > wanted) || enough * 2 <= wanted ? enough : wanted;
   return next > usualOwners ? next : 0;
 }

@@ -2,7 +2,7 @@ import type { Clock, Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 export interface UseLogDeps {
-  /** Notes for all nodes that repositories are in use. */
+  /** Records for all nodes that repositories are in use. */
   readonly publish: (relativePaths: readonly string[], signal: AbortSignal) => Promise<void>;
   readonly clock: Clock;
   readonly random: Random;
@@ -10,9 +10,9 @@ export interface UseLogDeps {
 }
 
 const maxRepositories = 10_000;
-const publishEveryMs = 60_000;
+const publishIntervalMs = 60_000;
 /** A repository in constant use is published again after this time. */
-const publishAgainMs = 3_600_000;
+const republishAfterMs = 3_600_000;
 
 interface Use {
   lastMs: number;
@@ -23,7 +23,7 @@ interface Use {
 /** The repositories that the calls of this node use, so that others can fetch them before they take over. */
 export class UseLog {
   readonly #deps: UseLogDeps;
-  /** By path, the last used last. */
+  /** By path, least recently used first. */
   readonly #uses = new Map<string, Use>();
 
   constructor(deps: UseLogDeps) {
@@ -41,7 +41,7 @@ export class UseLog {
     if (oldest !== undefined) this.#uses.delete(oldest);
   }
 
-  /** The last used first; at most 10,000. */
+  /** Most recently used first; at most 10,000. */
   recent(): string[] {
     return [...this.#uses.keys()].reverse();
   }
@@ -50,8 +50,8 @@ export class UseLog {
   async run(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this.#deps;
     while (!signal.aborted) {
-      // Nodes that started together take turns.
-      await clock.sleep(publishEveryMs * (0.5 + random.float()), signal).catch(() => {});
+      // Jitter spreads out nodes that started together.
+      await clock.sleep(publishIntervalMs * (0.5 + random.float()), signal).catch(() => {});
       if (signal.aborted) return;
       await this.publish(signal).catch((error: unknown) => {
         if (!signal.aborted) logger.debug("the repositories in use are published later", { error });
@@ -62,14 +62,14 @@ export class UseLog {
   /** Publishes what was used and is not known to be in use. Errors: those of `publish`. */
   async publish(signal: AbortSignal): Promise<void> {
     const nowMs = this.#deps.clock.monotonic();
-    const news = [...this.#uses].filter(
-      ([, { lastMs, publishedMs }]) => publishedMs === undefined || (lastMs > publishedMs && nowMs - publishedMs >= publishAgainMs),
+    const unpublished = [...this.#uses].filter(
+      ([, { lastMs, publishedMs }]) => publishedMs === undefined || (lastMs > publishedMs && nowMs - publishedMs >= republishAfterMs),
     );
-    if (news.length === 0) return;
+    if (unpublished.length === 0) return;
     await this.#deps.publish(
-      news.map(([path]) => path),
+      unpublished.map(([path]) => path),
       signal,
     );
-    for (const [, use] of news) use.publishedMs = nowMs;
+    for (const [, use] of unpublished) use.publishedMs = nowMs;
   }
 }

@@ -10,7 +10,7 @@ export interface WantedRepository {
 }
 
 export interface WarmUpOptions {
-  /** Size of all repositories together that are fetched or are there already. */
+  /** Limit for the total size of the repositories, whether fetched or already cached. */
   readonly maxBytes: number;
 }
 
@@ -27,7 +27,7 @@ export interface WarmUpDeps {
 
 const stepPercent = 10;
 
-/** Returns the repositories, in their order, that fit into `maxBytes` together. A large one does not keep the ones after it out. */
+/** Returns the repositories, in order, that fit into `maxBytes` together. One that does not fit is skipped. */
 export function chooseWarmUp(wanted: readonly WantedRepository[], maxBytes: number): readonly WantedRepository[] {
   let leftBytes = maxBytes;
   return wanted.filter(({ sizeBytes }) => {
@@ -37,7 +37,7 @@ export function chooseWarmUp(wanted: readonly WantedRepository[], maxBytes: numb
   });
 }
 
-/** Fetches what a node will own before it takes its place in the ring. */
+/** Prefetches what a node will own before it joins the ring. */
 export class WarmUp {
   readonly #options: WarmUpOptions;
   readonly #deps: WarmUpDeps;
@@ -59,7 +59,7 @@ export class WarmUp {
     return { name: "warm_up", ok: true, message: running };
   }
 
-  /** Fetches the repositories. Never rejects: what is missing is fetched when somebody asks for it. */
+  /** Fetches the repositories. Never rejects: what is missing is fetched on demand. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger, find } = this.#deps;
     const startedMs = clock.monotonic();
@@ -87,7 +87,7 @@ export class WarmUp {
   async #fetch(chosen: readonly WantedRepository[], signal: AbortSignal): Promise<{ fetchedBytes: number; failed: number }> {
     let fetchedBytes = 0;
     let failed = 0;
-    let shownPercent = 0;
+    let reportedPercent = 0;
     this.#deps.onProgress(0);
     const paths = chosen.map(({ path }) => path);
     for await (const warmed of this.#deps.warmer.warm(paths, signal)) {
@@ -95,8 +95,8 @@ export class WarmUp {
       fetchedBytes += warmed.fetchedBytes;
       if (warmed.problem !== "") failed++;
       const percent = Math.floor((this.#done / this.#total) * (100 / stepPercent)) * stepPercent;
-      if (percent > shownPercent) this.#deps.onProgress(percent);
-      shownPercent = percent;
+      if (percent > reportedPercent) this.#deps.onProgress(percent);
+      reportedPercent = percent;
     }
     return { fetchedBytes, failed };
   }

@@ -2,11 +2,11 @@ import { type Clock, CodedError, linkSignals, Semaphore, sharedAbortController }
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 
 export interface WarmerOptions {
-  /** Repositories that are fetched at once. */
+  /** Maximum repositories that are fetched concurrently. */
   readonly maxParallel: number;
-  /** Bytes per second on average, over all repositories; 0: as fast as possible. A single repository comes at full speed. */
+  /** Average rate limit across all repositories; 0 means unlimited. A single repository is fetched at full speed. */
   readonly bytesPerSecond: number;
-  /** After this many bytes, one caller gets nothing more: it must not empty the cache of what this node's own calls use. */
+  /** Byte budget of one caller, so that it cannot evict what this node's own calls use. */
   readonly maxBytes: number;
 }
 
@@ -18,33 +18,33 @@ export interface WarmerDeps {
   readonly metrics: Metrics;
 }
 
-/** What became of one repository. */
+/** The result for one repository. */
 export interface WarmedRepository {
   readonly relativePath: string;
   /** 0 if the node had everything. */
   readonly fetchedBytes: number;
-  /** Why the node does not have the repository, for people; else "". */
+  /** Why the node does not have the repository, human-readable; else "". */
   readonly problem: string;
 }
 
-/** Fetches repositories before anybody asks for them. All who want that of a node share its limits. */
+/** Prefetches repositories. All callers on a node share its limits. */
 export class Warmer {
   readonly #options: WarmerOptions;
   readonly #deps: WarmerDeps;
-  readonly #places: Semaphore;
+  readonly #permits: Semaphore;
   readonly #warmed: Counter;
-  /** When the bytes that were fetched so far would have come at the permitted speed. */
-  #paidAtMs = Number.NEGATIVE_INFINITY;
+  /** When the bytes fetched so far would have arrived at the rate limit. */
+  #throttledUntilMs = Number.NEGATIVE_INFINITY;
   readonly #closed = sharedAbortController();
 
   constructor(options: WarmerOptions, deps: WarmerDeps) {
     this.#options = options;
     this.#deps = { ...deps, logger: deps.logger.child({ part: "warm-up" }) };
-    this.#places = new Semaphore(options.maxParallel);
+    this.#permits = new Semaphore(options.maxParallel);
     this.#warmed = deps.metrics.counter("gitaly_cluster_warmed_total", "Repositories prefetched into the cache", ["result"]);
   }
 
-  /** Ends what runs and refuses whatever comes later, because the node is shutting down. */
+  /** Aborts running fetches and refuses new ones, because the node is shutting down. */
   close(): void {
     this.#closed.abort(new CodedError("node_unavailable", "the node is shutting down"));
   }
@@ -75,14 +75,14 @@ export class Warmer {
   async #warm(relativePath: string, budget: { leftBytes: number }, signal: AbortSignal): Promise<WarmedRepository> {
     const { fetch, clock, logger } = this.#deps;
     try {
-      using _place = await this.#places.acquire(signal);
+      using _permit = await this.#permits.acquire(signal);
       if (budget.leftBytes <= 0) return { relativePath, fetchedBytes: 0, problem: "earlier repositories used up this call's cache budget" };
-      if (this.#paidAtMs > clock.monotonic()) await clock.sleep(this.#paidAtMs - clock.monotonic(), signal);
+      if (this.#throttledUntilMs > clock.monotonic()) await clock.sleep(this.#throttledUntilMs - clock.monotonic(), signal);
       const startedMs = clock.monotonic();
       const fetchedBytes = await fetch(relativePath, signal);
       budget.leftBytes -= fetchedBytes;
       const { bytesPerSecond } = this.#options;
-      if (bytesPerSecond > 0) this.#paidAtMs = Math.max(this.#paidAtMs, startedMs) + (fetchedBytes / bytesPerSecond) * 1000;
+      if (bytesPerSecond > 0) this.#throttledUntilMs = Math.max(this.#throttledUntilMs, startedMs) + (fetchedBytes / bytesPerSecond) * 1000;
       this.#warmed.add(1, { result: fetchedBytes > 0 ? "fetched" : "present" });
       return { relativePath, fetchedBytes, problem: "" };
     } catch (error) {

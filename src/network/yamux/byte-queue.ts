@@ -1,9 +1,9 @@
 const slabBytes = 4096;
 
-/** Holds bytes in the order in which they came. Many small pieces take little more memory than one large one. */
+/** A FIFO byte buffer. Small chunks are copied into slabs, so that many of them take little more memory than one large chunk. */
 export class ByteQueue {
-  #pieces: Buffer[] = [];
-  /** The last piece, if there is room behind its bytes. */
+  #chunks: Buffer[] = [];
+  /** The last chunk, if it has free space. */
   #slab: Buffer | undefined;
   #slabUsed = 0;
   #sizeBytes = 0;
@@ -12,38 +12,38 @@ export class ByteQueue {
     return this.#sizeBytes;
   }
 
-  add(piece: Buffer): void {
-    this.#sizeBytes += piece.length;
-    if (piece.length >= slabBytes) {
+  add(chunk: Buffer): void {
+    this.#sizeBytes += chunk.length;
+    if (chunk.length >= slabBytes) {
       this.#closeSlab();
-      this.#pieces.push(piece);
+      this.#chunks.push(chunk);
       return;
     }
-    if (!this.#slab || this.#slabUsed + piece.length > slabBytes) {
+    if (!this.#slab || this.#slabUsed + chunk.length > slabBytes) {
       this.#closeSlab();
       this.#slab = Buffer.allocUnsafeSlow(slabBytes);
     }
-    piece.copy(this.#slab, this.#slabUsed);
-    this.#slabUsed += piece.length;
+    chunk.copy(this.#slab, this.#slabUsed);
+    this.#slabUsed += chunk.length;
   }
 
-  /** Removes the first bytes and returns them. Undefined if there are none. */
+  /** Removes and returns the first chunk. Undefined if the queue is empty. */
   take(): Buffer | undefined {
-    if (this.#pieces.length === 0) this.#closeSlab();
-    const piece = this.#pieces.shift();
-    this.#sizeBytes -= piece?.length ?? 0;
-    return piece;
+    if (this.#chunks.length === 0) this.#closeSlab();
+    const chunk = this.#chunks.shift();
+    this.#sizeBytes -= chunk?.length ?? 0;
+    return chunk;
   }
 
   clear(): void {
-    this.#pieces = [];
+    this.#chunks = [];
     this.#slab = undefined;
     this.#slabUsed = 0;
     this.#sizeBytes = 0;
   }
 
   #closeSlab(): void {
-    if (this.#slab) this.#pieces.push(this.#slab.subarray(0, this.#slabUsed));
+    if (this.#slab) this.#chunks.push(this.#slab.subarray(0, this.#slabUsed));
     this.#slab = undefined;
     this.#slabUsed = 0;
   }

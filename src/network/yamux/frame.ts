@@ -1,20 +1,19 @@
 import { CodedError } from "../../base/index.ts";
 
-/** The kinds of frames. */
 export const frameType = { data: 0, windowUpdate: 1, ping: 2, goAway: 3 } as const;
 
-/** What a frame about a stream may say besides. */
+/** Flags of a stream's frames. */
 export const frameFlag = { syn: 1, ack: 2, fin: 4, rst: 8 } as const;
 
 export const frameHeaderBytes = 12;
 
-/** The start of a frame. The payload of a data frame follows it; other frames have none. */
+/** The header of a frame. Only data frames have a payload after it. */
 export interface FrameHeader {
   readonly type: number;
   readonly flags: number;
   /** 0 stands for the whole session. */
   readonly streamId: number;
-  /** The bytes of the payload, the growth of a window, the value of a ping, or the reason to go away. */
+  /** The payload length, the window delta, the ping value, or the GoAway error code. */
   readonly length: number;
 }
 

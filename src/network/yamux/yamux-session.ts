@@ -4,18 +4,18 @@ import { decodeFrameHeader, encodeFrameHeader, type FrameHeader, frameFlag, fram
 import { initialWindowBytes, type StreamSession, YamuxStream } from "./yamux-stream.ts";
 
 export interface YamuxOptions {
-  /** Who has opened the connection is the client. */
+  /** The side that opened the connection is the client. */
   readonly side: "client" | "server";
-  /** The peer may send so many bytes on each stream that it opens before they are read. Default: 256 KiB, which is also the least. */
+  /** The receive window of each stream that the peer opens. Default: 256 KiB, which is also the minimum. */
   readonly windowBytes: number;
-  /** The peer may have so many streams open. Further ones are refused. Default: 1. */
+  /** Maximum number of open streams initiated by the peer. Further ones are refused. Default: 1. */
   readonly maxPeerStreams: number;
-  /** This side may have so many streams open. Default: 1,000. */
+  /** Maximum number of open streams initiated by this side. Default: 1,000. */
   readonly maxOwnStreams: number;
-  /** After this side of a stream has ended, the peer may take so long to read the rest and to end too. Default: 5 min. */
+  /** After this side half-closes a stream, how long the peer may take to read the rest and close its side. Default: 5 min. */
   readonly closeTimeoutMs: number;
-  /** After a session is closed, its peer may take so long to read the rest. Default: 5 s. */
-  readonly goodbyeMs: number;
+  /** After the session is closed, how long the peer may take to read the rest. Default: 5 s. */
+  readonly lingerMs: number;
 }
 
 const defaultYamuxOptions = {
@@ -23,15 +23,15 @@ const defaultYamuxOptions = {
   maxPeerStreams: 1,
   maxOwnStreams: 1000,
   closeTimeoutMs: 300_000,
-  goodbyeMs: 5000,
+  lingerMs: 5000,
 };
 
-/** Answers that a peer causes and does not read. They are 12 bytes each. */
+/** Bounds the responses that a peer triggers but does not read. They are 12 bytes each. */
 const maxUnreadBytes = 1024 * 1024;
 
 /**
- * Many streams over one connection, with [yamux](https://github.com/hashicorp/yamux/blob/master/spec.md). It answers pings and sends none: what
- * runs over the streams has its own. A peer that breaks the protocol loses the connection.
+ * Multiplexes streams over one connection with [yamux](https://github.com/hashicorp/yamux/blob/master/spec.md). It responds to pings but
+ * sends none: the protocols on the streams have their own keepalive. A protocol violation closes the connection.
  */
 export class YamuxSession implements StreamSession {
   readonly clock: Clock;
@@ -39,15 +39,15 @@ export class YamuxSession implements StreamSession {
   readonly #connection: Duplex;
   readonly #onStream: (stream: YamuxStream) => void;
   readonly #streams = new Map<number, YamuxStream>();
-  /** Streams with something to send. The first is the next. */
-  readonly #turns = new Set<YamuxStream>();
+  /** Streams with data to send, in round-robin order. */
+  readonly #sendQueue = new Set<YamuxStream>();
   readonly #header = Buffer.alloc(frameHeaderBytes);
   #headerLength = 0;
   #payload: { stream: YamuxStream | undefined; left: number; isLast: boolean } = { stream: undefined, left: 0, isLast: false };
   #nextId: number;
   #ownStreams = 0;
   #isClosing = false;
-  #peerLeaves = false;
+  #goAwayReceived = false;
 
   /** `onStream` gets each stream that the peer opens. The session reads the connection from now on. */
   constructor(
@@ -61,15 +61,15 @@ export class YamuxSession implements StreamSession {
     this.#nextId = options.side === "client" ? 1 : 2;
     const { connection } = deps;
     connection.on("error", () => {});
-    connection.on("drain", () => this.#takeTurns());
-    connection.on("close", () => this.#lost());
+    connection.on("drain", () => this.#drainSendQueue());
+    connection.on("close", () => this.#onConnectionLost());
     connection.on("data", (chunk: Buffer) => this.#receive(chunk));
   }
 
   /** Opens a stream. Errors: `limit_exceeded`, `cancelled` if the peer is gone. */
   open(): YamuxStream {
     const { maxOwnStreams, closeTimeoutMs } = this.#options;
-    if (this.#isClosing || this.#peerLeaves) throw new CodedError("cancelled", "the client closes the connection");
+    if (this.#isClosing || this.#goAwayReceived) throw new CodedError("cancelled", "the client closes the connection");
     if (this.#ownStreams >= maxOwnStreams || this.#nextId >= 2 ** 32)
       throw new CodedError("limit_exceeded", "too many streams on one connection", { maxOwnStreams });
     const id = this.#nextId;
@@ -85,7 +85,7 @@ export class YamuxSession implements StreamSession {
     this.#isClosing = true;
     this.#endStreams(undefined);
     this.#connection.end();
-    const timer = this.clock.timer(this.#options.goodbyeMs, () => this.#connection.destroy());
+    const timer = this.clock.timer(this.#options.lingerMs, () => this.#connection.destroy());
     this.#connection.once("close", () => timer[Symbol.dispose]());
   }
 
@@ -98,27 +98,27 @@ export class YamuxSession implements StreamSession {
     }
     connection.cork();
     connection.write(encodeFrameHeader(header));
-    for (const piece of payload) connection.write(piece);
+    for (const chunk of payload) connection.write(chunk);
     connection.uncork();
   }
 
-  askForTurn(stream: YamuxStream): void {
-    this.#turns.add(stream);
-    this.#takeTurns();
+  scheduleSend(stream: YamuxStream): void {
+    this.#sendQueue.add(stream);
+    this.#drainSendQueue();
   }
 
-  forget(stream: YamuxStream): void {
-    this.#turns.delete(stream);
+  removeStream(stream: YamuxStream): void {
+    this.#sendQueue.delete(stream);
     if (this.#streams.get(stream.id) !== stream) return;
     this.#streams.delete(stream.id);
-    if (!this.#isPeers(stream.id)) this.#ownStreams--;
+    if (!this.#isPeerInitiated(stream.id)) this.#ownStreams--;
   }
 
-  #takeTurns(): void {
+  #drainSendQueue(): void {
     while (!this.#connection.writableNeedDrain && !this.#isClosing) {
-      const [next] = this.#turns;
+      const [next] = this.#sendQueue;
       if (!next) return;
-      this.#turns.delete(next);
+      this.#sendQueue.delete(next);
       next.sendNext();
     }
   }
@@ -132,7 +132,7 @@ export class YamuxSession implements StreamSession {
   #receive(chunk: Buffer): void {
     try {
       for (let at = 0; at < chunk.length && !this.#isClosing; ) {
-        at += this.#payload.left > 0 ? this.#takePayload(chunk, at) : this.#takeHeader(chunk, at);
+        at += this.#payload.left > 0 ? this.#readPayload(chunk, at) : this.#readHeader(chunk, at);
       }
     } catch (error) {
       if (!CodedError.is(error, "protocol_error")) throw error;
@@ -140,7 +140,7 @@ export class YamuxSession implements StreamSession {
     }
   }
 
-  #takePayload(chunk: Buffer, at: number): number {
+  #readPayload(chunk: Buffer, at: number): number {
     const { stream, left, isLast } = this.#payload;
     const piece = chunk.subarray(at, at + left);
     this.#payload.left -= piece.length;
@@ -149,25 +149,25 @@ export class YamuxSession implements StreamSession {
     return piece.length;
   }
 
-  #takeHeader(chunk: Buffer, at: number): number {
+  #readHeader(chunk: Buffer, at: number): number {
     const taken = chunk.copy(this.#header, this.#headerLength, at);
     this.#headerLength += taken;
     if (this.#headerLength < frameHeaderBytes) return taken;
     this.#headerLength = 0;
     const header = decodeFrameHeader(this.#header);
-    if (header.type === frameType.ping) this.#answerPing(header);
+    if (header.type === frameType.ping) this.#onPing(header);
     else if (header.type === frameType.goAway) this.#onGoAway(header);
     else this.#onStreamFrame(header);
     return taken;
   }
 
-  #answerPing({ flags, length }: FrameHeader): void {
+  #onPing({ flags, length }: FrameHeader): void {
     if (flags & frameFlag.syn) this.send({ type: frameType.ping, flags: frameFlag.ack, streamId: 0, length });
   }
 
   #onGoAway({ length: reason }: FrameHeader): void {
     if (reason !== 0) throw new CodedError("protocol_error", "the peer reports an error", { reason });
-    this.#peerLeaves = true;
+    this.#goAwayReceived = true;
   }
 
   #onStreamFrame({ type, flags, streamId, length }: FrameHeader): void {
@@ -177,7 +177,7 @@ export class YamuxSession implements StreamSession {
     const isLast = (flags & frameFlag.fin) !== 0;
     if (type === frameType.data && length > 0) {
       const open = stream?.destroyed ? undefined : stream;
-      open?.expect(length);
+      open?.consumeReceiveWindow(length);
       this.#payload = { stream: open, left: length, isLast };
       return;
     }
@@ -186,7 +186,7 @@ export class YamuxSession implements StreamSession {
   }
 
   #accept(id: number): void {
-    if (!this.#isPeers(id) || this.#streams.has(id)) throw new CodedError("protocol_error", "a stream cannot have this id", { id });
+    if (!this.#isPeerInitiated(id) || this.#streams.has(id)) throw new CodedError("protocol_error", "a stream cannot have this id", { id });
     if (this.#streams.size - this.#ownStreams >= this.#options.maxPeerStreams) {
       this.send({ type: frameType.windowUpdate, flags: frameFlag.rst, streamId: id, length: 0 });
       return;
@@ -195,7 +195,7 @@ export class YamuxSession implements StreamSession {
     this.#onStream(this.#add({ id, windowBytes, firstFlag: frameFlag.ack, closeTimeoutMs }));
   }
 
-  #isPeers(id: number): boolean {
+  #isPeerInitiated(id: number): boolean {
     return id > 0 && id % 2 !== this.#nextId % 2;
   }
 
@@ -204,7 +204,7 @@ export class YamuxSession implements StreamSession {
     this.#connection.destroy(new CodedError("protocol_error", message));
   }
 
-  #lost(): void {
+  #onConnectionLost(): void {
     this.#isClosing = true;
     this.#endStreams(new CodedError("cancelled", "the connection was lost"));
   }

@@ -9,21 +9,21 @@ export const initialWindowBytes = 256 * 1024;
 /** What a stream needs of its session. */
 export interface StreamSession {
   readonly clock: Clock;
-  /** The payload must be as long as `header` says. */
+  /** The payload length must match `header.length`. */
   send(header: FrameHeader, payload?: readonly Uint8Array[]): void;
-  /** Calls `sendNext` of the stream when the connection takes more. */
-  askForTurn(stream: YamuxStream): void;
-  /** The stream is over. Frames that still come for it are dropped. */
-  forget(stream: YamuxStream): void;
+  /** Calls the stream's `sendNext` when the connection is writable. */
+  scheduleSend(stream: YamuxStream): void;
+  /** Removes a finished stream. Frames that still arrive for it are dropped. */
+  removeStream(stream: YamuxStream): void;
 }
 
 export interface StreamOptions {
   readonly id: number;
-  /** The peer may send so many bytes before they are read. At least `initialWindowBytes`. */
+  /** The receive window. At least `initialWindowBytes`. */
   readonly windowBytes: number;
   /** `syn` if this side opens the stream, `ack` if the peer has. */
   readonly firstFlag: number;
-  /** After this side has ended, the peer may take so long to end too. */
+  /** After this side half-closes, how long the peer may take to close its side. */
   readonly closeTimeoutMs: number;
 }
 
@@ -32,24 +32,24 @@ const maxFrameBytes = 128 * 1024;
 const maxSendWindowBytes = 2 ** 32;
 
 /**
- * One stream of a session. A reader that stops lets the peer fill the window and no more. `end()` closes this side only. An error is the
- * reason of the event "close"; nobody has to listen for "error".
+ * One stream of a session. If the reader stalls, the peer can send at most one window. `end()` only half-closes. An error is the reason for
+ * the "close" event; no "error" listener is required.
  */
 export class YamuxStream extends Duplex {
   readonly id: number;
   readonly #options: StreamOptions;
   readonly #session: StreamSession;
-  readonly #held = new ByteQueue();
-  #isWanted = false;
+  readonly #receiveBuffer = new ByteQueue();
+  #wantsData = false;
   #receiveWindow: number;
-  /** Bytes that were read, and of which the peer does not know yet. */
+  /** Bytes consumed but not yet returned to the peer in a window update. */
   #credit = 0;
   #sendWindow = initialWindowBytes;
   #unsent: Uint8Array[] = [];
   #onSent: ((error?: Error) => void) | undefined;
   #isAbandoned = false;
-  #endedHere = false;
-  #endedThere = false;
+  #finSent = false;
+  #finReceived = false;
   #closeTimer: Disposable | undefined;
 
   constructor(options: StreamOptions, session: StreamSession) {
@@ -66,39 +66,39 @@ export class YamuxStream extends Duplex {
     return this.#session.clock;
   }
 
-  /** Whether the peer has said that it sends no more. The event "peerEnd" tells of it, even while what it has sent is unread. */
+  /** Whether the peer has sent FIN. The "peerEnd" event reports it, even while received data is unread. */
   get peerHasEnded(): boolean {
-    return this.#endedThere;
+    return this.#finReceived;
   }
 
-  /** Makes room for a data frame. Errors: `protocol_error` if the peer ignores the window. */
-  expect(bytes: number): void {
-    if (this.#endedThere) throw new CodedError("protocol_error", "data after the end of a stream", { streamId: this.id });
+  /** Charges a data frame to the receive window. Errors: `protocol_error` if the peer exceeds the window. */
+  consumeReceiveWindow(bytes: number): void {
+    if (this.#finReceived) throw new CodedError("protocol_error", "data after the end of a stream", { streamId: this.id });
     if (bytes > this.#receiveWindow) throw new CodedError("protocol_error", "more data than the window allows", { streamId: this.id });
     this.#receiveWindow -= bytes;
   }
 
-  receive(piece: Buffer): void {
+  receive(chunk: Buffer): void {
     if (this.destroyed) return;
-    if (this.#isWanted) this.#deliver(piece);
-    else this.#held.add(piece);
+    if (this.#wantsData) this.#deliver(chunk);
+    else this.#receiveBuffer.add(chunk);
   }
 
-  /** The peer sends no more. */
+  /** Handles the peer's FIN. */
   endReceiving(): void {
-    if (this.#endedThere || this.destroyed) return;
-    this.#endedThere = true;
+    if (this.#finReceived || this.destroyed) return;
+    this.#finReceived = true;
     this.emit("peerEnd");
-    if (this.#isWanted) this.push(null);
-    this.#closeIfOver();
+    if (this.#wantsData) this.push(null);
+    this.#closeIfFinished();
   }
 
   widenSendWindow(bytes: number): void {
     this.#sendWindow = Math.min(this.#sendWindow + bytes, maxSendWindowBytes);
-    if (this.#unsent.length > 0) this.#session.askForTurn(this);
+    if (this.#unsent.length > 0) this.#session.scheduleSend(this);
   }
 
-  /** Ends this side without what still waits to be sent, and drops what still comes. What the peer has received remains good. */
+  /** Half-closes, discarding unsent data and any data that still arrives. What the peer has received remains valid. */
   abandon(): void {
     this.#isAbandoned = true;
     this.#unsent = [];
@@ -107,33 +107,33 @@ export class YamuxStream extends Duplex {
     this.end();
   }
 
-  /** Sends one frame of what waits. */
+  /** Sends one frame of the pending data. */
   sendNext(): void {
     const payload: Uint8Array[] = [];
-    let room = Math.min(this.#sendWindow, maxFrameBytes);
-    const allowed = room;
-    while (room > 0) {
-      const piece = this.#unsent.shift();
-      if (!piece) break;
-      payload.push(piece.subarray(0, room));
-      if (piece.length > room) this.#unsent.unshift(piece.subarray(room));
-      room -= Math.min(piece.length, room);
+    let budget = Math.min(this.#sendWindow, maxFrameBytes);
+    const allowed = budget;
+    while (budget > 0) {
+      const chunk = this.#unsent.shift();
+      if (!chunk) break;
+      payload.push(chunk.subarray(0, budget));
+      if (chunk.length > budget) this.#unsent.unshift(chunk.subarray(budget));
+      budget -= Math.min(chunk.length, budget);
     }
-    const length = allowed - room;
+    const length = allowed - budget;
     if (length > 0) this.#session.send({ type: frameType.data, flags: 0, streamId: this.id, length }, payload);
     this.#sendWindow -= length;
     if (this.#unsent.length === 0) this.#sent();
-    else if (this.#sendWindow > 0) this.#session.askForTurn(this);
+    else if (this.#sendWindow > 0) this.#session.scheduleSend(this);
   }
 
   override _read(): void {
-    this.#isWanted = true;
-    while (this.#isWanted) {
-      const piece = this.#held.take();
-      if (!piece) break;
-      this.#deliver(piece);
+    this.#wantsData = true;
+    while (this.#wantsData) {
+      const chunk = this.#receiveBuffer.take();
+      if (!chunk) break;
+      this.#deliver(chunk);
     }
-    if (this.#isWanted && this.#endedThere) this.push(null);
+    if (this.#wantsData && this.#finReceived) this.push(null);
   }
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: (error?: Error) => void): void {
@@ -148,19 +148,19 @@ export class YamuxStream extends Duplex {
   }
 
   override _final(done: () => void): void {
-    this.#endedHere = true;
+    this.#finSent = true;
     this.#sendControl(frameFlag.fin, 0);
     const { closeTimeoutMs } = this.#options;
-    if (!this.#endedThere) this.#closeTimer = this.#session.clock.timer(closeTimeoutMs, () => this.destroy());
+    if (!this.#finReceived) this.#closeTimer = this.#session.clock.timer(closeTimeoutMs, () => this.destroy());
     done();
-    this.#closeIfOver();
+    this.#closeIfFinished();
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     this.#closeTimer?.[Symbol.dispose]();
-    this.#held.clear();
-    if (!this.#endedHere || !this.#endedThere) this.#sendControl(frameFlag.rst, 0);
-    this.#session.forget(this);
+    this.#receiveBuffer.clear();
+    if (!this.#finSent || !this.#finReceived) this.#sendControl(frameFlag.rst, 0);
+    this.#session.removeStream(this);
     this.#unsent = [];
     const onSent = this.#onSent;
     this.#onSent = undefined;
@@ -168,11 +168,11 @@ export class YamuxStream extends Duplex {
     done(error);
   }
 
-  #startSending(pieces: Uint8Array[], done: (error?: Error) => void): void {
-    this.#unsent = this.#isAbandoned ? [] : pieces.filter(({ length }) => length > 0);
+  #startSending(chunks: Uint8Array[], done: (error?: Error) => void): void {
+    this.#unsent = this.#isAbandoned ? [] : chunks.filter(({ length }) => length > 0);
     this.#onSent = done;
     if (this.#unsent.length === 0) this.#sent();
-    else if (this.#sendWindow > 0) this.#session.askForTurn(this);
+    else if (this.#sendWindow > 0) this.#session.scheduleSend(this);
   }
 
   #sent(): void {
@@ -181,10 +181,10 @@ export class YamuxStream extends Duplex {
     onSent?.();
   }
 
-  #deliver(piece: Buffer): void {
-    this.#credit += piece.length;
-    this.#isWanted = this.push(piece);
-    if (this.#credit < this.#options.windowBytes / 2 || this.#endedThere) return;
+  #deliver(chunk: Buffer): void {
+    this.#credit += chunk.length;
+    this.#wantsData = this.push(chunk);
+    if (this.#credit < this.#options.windowBytes / 2 || this.#finReceived) return;
     const credit = this.#credit;
     this.#credit = 0;
     this.#receiveWindow += credit;
@@ -195,10 +195,10 @@ export class YamuxStream extends Duplex {
     this.#session.send({ type: frameType.windowUpdate, flags, streamId: this.id, length });
   }
 
-  /** Once both sides have ended, the peer may use the memory of the stream again. What was received can still be read. */
-  #closeIfOver(): void {
-    if (!this.#endedHere || !this.#endedThere) return;
+  /** Once both sides have sent FIN, the stream no longer counts towards the session's limits. Received data can still be read. */
+  #closeIfFinished(): void {
+    if (!this.#finSent || !this.#finReceived) return;
     this.#closeTimer?.[Symbol.dispose]();
-    this.#session.forget(this);
+    this.#session.removeStream(this);
   }
 }

@@ -1,5 +1,5 @@
 import { type Clock, CodedError } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { Generation } from "../../storage/index.ts";
 
 export interface AcquireToPushDeps {
@@ -10,34 +10,33 @@ export interface AcquireToPushDeps {
 }
 
 /** From this number of packs on, each push waits for the compaction a little, so that packs do not grow faster than they are merged. */
-const manyPacks = 100;
+const throttlePackCount = 100;
 const pauseMs = 2000;
-/** A push to a repository with this many packs is refused if it is not compacted in time: a record has room for 10,000. */
-const tooManyPacks = 9000;
+/** A push to a repository with this many packs is refused if it is not compacted in time: a record holds at most 10,000. */
+const maxPackCount = 9000;
 const maxWaitMs = 30_000;
-const lookEveryMs = 250;
+const pollIntervalMs = 250;
 
 /**
- * Leases the newest generation for a push, or for the advertisement before it, whose errors git shows to its user. Waits if there are too many
- * packs. Errors: those of `acquire`; `limit_exceeded`, with a time to try
- * again, if the repository is not compacted in time.
+ * Pins the newest generation for a push, or for the advertisement before it, whose errors git shows to its user. Waits if there are too
+ * many packs. Errors: those of `acquire`; `limit_exceeded`, with a retry delay, if the repository is not compacted in time.
  */
 export async function acquireToPush(
   path: string,
   step: "advertise" | "receive",
   deps: AcquireToPushDeps,
   signal: AbortSignal,
-): Promise<RepositoryLease> {
+): Promise<RepositoryPin> {
   const { cache, clock, onUsed } = deps;
   const startedMs = clock.monotonic();
   const maxPauseMs = step === "advertise" ? 0 : pauseMs;
   for (;;) {
-    const lease = await cache.acquire(path, signal);
-    onUsed(lease.generation);
-    const packs = lease.generation.packs.length;
+    const pin = await cache.acquire(path, signal);
+    onUsed(pin.generation);
+    const packs = pin.generation.packs.length;
     const waitedMs = clock.monotonic() - startedMs;
-    if (packs < manyPacks || (packs < tooManyPacks && waitedMs >= maxPauseMs)) return lease;
-    await lease[Symbol.asyncDispose]();
+    if (packs < throttlePackCount || (packs < maxPackCount && waitedMs >= maxPauseMs)) return pin;
+    await pin[Symbol.asyncDispose]();
     if (waitedMs >= maxWaitMs) {
       throw new CodedError(
         "limit_exceeded",
@@ -46,6 +45,6 @@ export async function acquireToPush(
         { retryAfterMs: 60_000 },
       );
     }
-    await clock.sleep(lookEveryMs, signal);
+    await clock.sleep(pollIntervalMs, signal);
   }
 }

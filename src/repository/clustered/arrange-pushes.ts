@@ -2,23 +2,23 @@ import { runSteps } from "../../base/index.ts";
 import type { SmallPush } from "../../git/index.ts";
 import { mergeUpdates, RefOverlay, type RefResult, type RefSnapshot, zeroOid } from "../../refs/index.ts";
 
-/** What to do with pushes that wait at the same time. */
-export interface Arranged<T> {
+/** How to serve a set of concurrent pushes. */
+export interface BatchPlan<T> {
   /** They change different refs, and each can succeed beside the others. */
   readonly together: readonly T[];
-  /** They conflict with one that is served now. Its outcome decides about them. */
+  /** They conflict with a push in this batch, so they depend on its outcome. */
   readonly later: readonly T[];
-  /** Their old values are wrong, so their objects need no look. */
+  /** Their old values are stale, so their objects need no check. */
   readonly refused: ReadonlyMap<T, readonly RefResult[]>;
   /** Only some of their refs can move. */
   readonly alone: readonly T[];
 }
 
-/** Decides from the refs alone which pushes can be served together. Pure. */
-export function arrangePushes<T extends { readonly push: SmallPush }>(
+/** Decides from the refs alone which pushes can be batched. Pure. */
+export function planBatch<T extends { readonly push: SmallPush }>(
   { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
   members: readonly T[],
-): Arranged<T> {
+): BatchPlan<T> {
   const zero = zeroOid(objectFormat);
   const overlay = new RefOverlay(refs, zero, symbolicRefs);
   const moved = ({ push }: T) => push.commands.map(({ ref }) => symbolicRefs.get(ref) ?? ref);

@@ -5,7 +5,7 @@ import {
   digestOfBytes,
   type Generation,
   type ObjectStore,
-  type PoolLife,
+  type PoolIncarnation,
   type RepositoryStorage,
 } from "../../storage/index.ts";
 
@@ -24,8 +24,8 @@ const headerBytes = format.length + 66;
 const maxBytes = 128 * 1024 ** 2;
 
 /**
- * JSON documents that belong to one life of a repository but to none of its generations. The last write wins. Each is stored as a line with
- * the format and the SHA-256 of the JSON, then the JSON.
+ * JSON documents that belong to one incarnation of a repository but to none of its generations. The last write wins. Each is stored as a
+ * line with the format and the SHA-256 of the JSON, then the JSON.
  */
 export class Attachments {
   readonly #deps: AttachmentsDeps;
@@ -35,15 +35,19 @@ export class Attachments {
   }
 
   /** The newest generation of a repository. Errors: `repository_not_found`. */
-  async lifeOf({ relativePath }: RepositoryName, signal: AbortSignal): Promise<Generation> {
+  async incarnationOf({ relativePath }: RepositoryName, signal: AbortSignal): Promise<Generation> {
     const newest = await this.#deps.storage.newest(relativePath, signal);
     if (!newest) throw new CodedError("repository_not_found", "repository not found", { relativePath });
     return newest;
   }
 
   /** Undefined if there is none. Errors: `corrupt`. */
-  async get<T>(life: Generation, kind: Kind, signal: AbortSignal): Promise<{ readonly value: T; readonly digest: string } | undefined> {
-    const key = attachmentKey(life, kind);
+  async get<T>(
+    incarnation: Generation,
+    kind: Kind,
+    signal: AbortSignal,
+  ): Promise<{ readonly value: T; readonly digest: string } | undefined> {
+    const key = attachmentKey(incarnation, kind);
     const stored = await this.#deps.store.get(key, maxBytes, signal);
     if (!stored) return undefined;
     const bytes = Buffer.from(stored.buffer, stored.byteOffset, stored.byteLength);
@@ -54,10 +58,10 @@ export class Attachments {
   }
 
   /** One line for each attachment that is damaged. */
-  async problems(life: Generation, signal: AbortSignal): Promise<readonly string[]> {
+  async problems(incarnation: Generation, signal: AbortSignal): Promise<readonly string[]> {
     const problems: string[] = [];
     for (const kind of Object.keys(replacedBy) as Kind[]) {
-      await this.get(life, kind, signal).catch((error: unknown) => {
+      await this.get(incarnation, kind, signal).catch((error: unknown) => {
         if (!CodedError.is(error, "corrupt")) throw error;
         problems.push(error.message);
       });
@@ -66,8 +70,8 @@ export class Attachments {
   }
 
   /** Reads only the digest that an attachment claims to have. Undefined if there is none. Errors: `corrupt`. */
-  async digestOf(life: Generation, kind: Kind, signal: AbortSignal): Promise<string | undefined> {
-    const key = attachmentKey(life, kind);
+  async digestOf(incarnation: Generation, kind: Kind, signal: AbortSignal): Promise<string | undefined> {
+    const key = attachmentKey(incarnation, kind);
     await using stream = await this.#deps.store.open(key, signal, { from: 0, to: headerBytes }).catch((error: unknown) => {
       // The object is empty.
       throw CodedError.is(error, "invalid_argument") ? damaged(kind, key) : error;
@@ -78,13 +82,17 @@ export class Attachments {
     return digest;
   }
 
-  async put(life: PoolLife, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
+  async put(incarnation: PoolIncarnation, kind: Kind, value: object, signal: AbortSignal): Promise<void> {
     const json = Buffer.from(JSON.stringify(value));
-    await this.#deps.store.put(attachmentKey(life, kind), Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]), signal);
+    await this.#deps.store.put(
+      attachmentKey(incarnation, kind),
+      Buffer.concat([Buffer.from(`${format} ${digestOfBytes(json)}\n`), json]),
+      signal,
+    );
   }
 
-  async remove(life: Generation, kind: Kind, signal: AbortSignal): Promise<void> {
-    await this.#deps.store.delete(attachmentKey(life, kind), signal);
+  async remove(incarnation: Generation, kind: Kind, signal: AbortSignal): Promise<void> {
+    await this.#deps.store.delete(attachmentKey(incarnation, kind), signal);
   }
 }
 

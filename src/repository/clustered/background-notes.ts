@@ -1,8 +1,8 @@
 import { abortable } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
-/** Tracks catalog notes that still run after their push was answered, by repository path. */
-export class BackgroundNotes implements AsyncDisposable {
+/** Tracks catalog updates that still run after the response to their push, by repository path. */
+export class PendingCatalogUpdates implements AsyncDisposable {
   readonly #logger: Logger;
   readonly #paths = new Map<Promise<void>, string>();
 
@@ -10,18 +10,18 @@ export class BackgroundNotes implements AsyncDisposable {
     this.#logger = logger;
   }
 
-  /** Adds a note. If `work` fails, logs the error. */
+  /** Adds an update. If `work` fails, logs the error. */
   add(path: string, work: Promise<void>): void {
-    const note = work
+    const update = work
       .catch((error: unknown) => this.#logger.warn("the catalog has no note of a pushed generation", { error }))
-      .finally(() => this.#paths.delete(note));
-    this.#paths.set(note, path);
+      .finally(() => this.#paths.delete(update));
+    this.#paths.set(update, path);
   }
 
-  /** Resolves when all notes added for `path` so far have ended, or when `signal` aborts. */
+  /** Resolves when all updates added for `path` so far have ended, or when `signal` aborts. */
   async ended(path: string, signal: AbortSignal): Promise<void> {
-    const notes = [...this.#paths].filter(([, about]) => about === path).map(([note]) => note);
-    await abortable(Promise.all(notes), signal).catch(() => {});
+    const updates = [...this.#paths].filter(([, about]) => about === path).map(([update]) => update);
+    await abortable(Promise.all(updates), signal).catch(() => {});
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

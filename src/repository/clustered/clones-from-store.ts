@@ -1,19 +1,19 @@
 import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import { type Clock, SingleFlight } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
-import { answerWithPacks, type CloneRequest, type Git, openRequest, type RemotePack } from "../../git/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Generation, PublicObjects } from "../../storage/index.ts";
-import { noOpenPacks, type OpenPacks, openPacks } from "./open-packs.ts";
+import { type ClonePacks, noClonePacks, planClonePacks } from "./open-packs.ts";
 import { canShare, packsToShare } from "./packs-to-share.ts";
 
 export interface ClonesFromStoreOptions {
   /** A smaller repository comes faster from the node. Default: 1 MiB. */
   readonly minBytes: number;
-  /** The node sends small packs itself up to this size together, since each download costs the client a request. Default: 1 MiB. */
+  /** The node sends small packs inline up to this total size, since each download costs the client a request. Default: 1 MiB. */
   readonly maxOwnBytes: number;
-  /** The most packs that a client downloads one after the other. Default: 10. */
+  /** The maximum number of packs that a client downloads sequentially. Default: 10. */
   readonly maxDownloads: number;
 }
 
@@ -32,59 +32,62 @@ export interface ClonesFromStoreDeps {
 }
 
 export interface ServeOptions {
-  readonly storeAnswers: boolean;
+  readonly isStoreAvailable: boolean;
   readonly fromNode: (body: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
 }
 
-/** The feature of `fetch` that tells clients of this. */
+/** The `fetch` capability that advertises this to clients. */
 export const packsByUriFeature = "packfile-uris";
 
 const hourMs = 3_600_000;
-/** Temporary credentials are renewed some minutes before they end. */
-const maxSharedMs = 60_000;
+/** Temporary credentials are renewed some minutes before they expire. */
+const urlReuseMs = 60_000;
 /** Signed URLs of S3 are valid for a week at most. */
 const maxExpiresInMs = 7 * 24 * hourMs;
-/** The slowest download after which the URL of the next pack is still valid. */
+/** The slowest download rate at which the URL of the next pack is still valid. */
 const minBytesPerMs = 256;
-/** So much of the packs must belong to what the client asks for. The rest may belong to refs that a clone leaves out, as those of merge requests. */
+/**
+ * The minimum share of the packs that the client's wants must reach. The rest may belong to refs that a clone omits, such as those of merge
+ * requests.
+ */
 const minWantedShare = 0.8;
-/** What was found is remembered for so many clones, and with so many bytes of packs. */
-const maxKnown = 10_000;
-const maxKnownBytes = 64 * 1024 * 1024;
+/** Limits of the cache: the number of clones, and the bytes of their inline packs. */
+const maxCachedClones = 10_000;
+const maxCachedBytes = 64 * 1024 * 1024;
 
 /**
- * Answers clones with the addresses of the repository's packs in the object store, so that no large pack passes through the node. A client gets them
- * only if they hold exactly what the refs reach, and if the history that it asks for takes nearly all of their bytes.
+ * Serves clones with packfile URIs that point into the object store, so that no large pack passes through the node. A client gets them only
+ * if the packs hold exactly what the refs reach, and if the requested history takes nearly all of their bytes.
  */
 export class ClonesFromStore {
   readonly #options: ClonesFromStoreOptions;
   readonly #deps: ClonesFromStoreDeps;
-  readonly #looks = new SingleFlight<OpenPacks>();
-  readonly #known = new LRUCache<string, OpenPacks>({
-    max: maxKnown,
-    maxSize: maxKnownBytes,
+  readonly #planning = new SingleFlight<ClonePacks>();
+  readonly #cache = new LRUCache<string, ClonePacks>({
+    max: maxCachedClones,
+    maxSize: maxCachedBytes,
     sizeCalculation: ({ own }) => own.length + 1,
   });
-  readonly #signed = new WeakMap<OpenPacks, { readonly remote: readonly RemotePack[]; readonly signedMs: number }>();
+  readonly #signed = new WeakMap<ClonePacks, { readonly remote: readonly RemotePack[]; readonly signedMs: number }>();
 
   constructor(options: Partial<ClonesFromStoreOptions>, deps: ClonesFromStoreDeps) {
     this.#options = { ...defaultClonesFromStoreOptions, ...options };
     this.#deps = deps;
   }
 
-  /** Answers one request to `git-upload-pack`, of protocol version 2. `fromNode` answers those that need the node. */
+  /** Serves one protocol version 2 request to `git-upload-pack`. `fromNode` serves those that need the node. */
   async *serve(
-    lease: RepositoryLease,
+    pin: RepositoryPin,
     body: AsyncIterable<Uint8Array>,
-    { storeAnswers, fromNode }: ServeOptions,
+    { isStoreAvailable, fromNode }: ServeOptions,
     signal: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
-    using request = await openRequest(body, lease.objectFormat, signal, this.#deps.git.memory);
-    const answer = request.clone && storeAnswers ? await this.#answer(lease.generation, request.clone, signal) : undefined;
-    yield* answer ?? fromNode(request.body);
+    using request = await openRequest(body, pin.objectFormat, signal, this.#deps.git.memory);
+    const response = request.clone && isStoreAvailable ? await this.#respond(pin.generation, request.clone, signal) : undefined;
+    yield* response ?? fromNode(request.body);
   }
 
-  async #answer(
+  async #respond(
     generation: Generation,
     { wants, protocols }: CloneRequest,
     signal: AbortSignal,
@@ -92,9 +95,9 @@ export class ClonesFromStore {
     const { objects, logger } = this.#deps;
     if (!protocols.has(objects.protocol)) return undefined;
     try {
-      const packs = await this.#openPacks(generation, wants, signal);
+      const packs = await this.#clonePacks(generation, wants, signal);
       if (packs.remote.length === 0 || packs.remote.length > this.#options.maxDownloads) return undefined;
-      return answerWithPacks(await this.#sign(generation.poolId, packs, signal), packs.own);
+      return packfileUrisResponse(await this.#sign(generation.poolId, packs, signal), packs.own);
     } catch (error) {
       signal.throwIfAborted();
       logger.warn("a clone comes from the node, since its packs could not be offered", { relativePath: generation.path, error });
@@ -102,11 +105,11 @@ export class ClonesFromStore {
     }
   }
 
-  /** Clones that come soon after each other share the URLs, since a signature for S3 costs as much as the rest of the answer. */
-  async #sign(poolId: string, packs: OpenPacks, signal: AbortSignal): Promise<readonly RemotePack[]> {
+  /** Clones in quick succession share the URLs, since an S3 signature costs as much as the rest of the response. */
+  async #sign(poolId: string, packs: ClonePacks, signal: AbortSignal): Promise<readonly RemotePack[]> {
     const nowMs = this.#deps.clock.monotonic();
-    const known = this.#signed.get(packs);
-    if (known && nowMs - known.signedMs < maxSharedMs) return known.remote;
+    const cached = this.#signed.get(packs);
+    if (cached && nowMs - cached.signedMs < urlReuseMs) return cached.remote;
     let bytesBefore = 0;
     const remote = await Promise.all(
       packs.remote.map(async ({ artifact, checksum }) => {
@@ -119,31 +122,31 @@ export class ClonesFromStore {
     return remote;
   }
 
-  async #openPacks(generation: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<OpenPacks> {
+  async #clonePacks(generation: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<ClonePacks> {
     const shared = packsToShare(generation);
-    if (packBytes(shared) < this.#options.minBytes) return noOpenPacks;
+    if (packBytes(shared) < this.#options.minBytes) return noClonePacks;
     const key = createHash("sha256")
       .update([generation.digest, ...wants].join("\n"))
       .digest("hex");
-    const known = this.#known.get(key);
-    if (known) return known;
-    return await this.#looks.run(key, signal, async (limited) => {
-      const found = await this.#look(generation, shared, wants, limited);
-      this.#known.set(key, found);
+    const cached = this.#cache.get(key);
+    if (cached) return cached;
+    return await this.#planning.run(key, signal, async (limited) => {
+      const found = await this.#plan(generation, shared, wants, limited);
+      this.#cache.set(key, found);
       return found;
     });
   }
 
-  async #look(generation: Generation, shared: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<OpenPacks> {
-    await using lease = await this.#deps.cache.acquireGeneration(generation, signal);
-    const tips = new Set([...lease.refs.withPrefix("")].map(({ oid }) => oid));
-    if ([...wants].some((want) => !tips.has(want))) return noOpenPacks;
+  async #plan(generation: Generation, shared: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<ClonePacks> {
+    await using pin = await this.#deps.cache.acquireGeneration(generation, signal);
+    const tips = new Set([...pin.refs.withPrefix("")].map(({ oid }) => oid));
+    if ([...wants].some((want) => !tips.has(want))) return noClonePacks;
     if (wants.size < tips.size) {
-      const wantedBytes = await this.#deps.git.historyBytes(lease, wants, signal);
-      if (wantedBytes < packBytes(shared) * minWantedShare) return noOpenPacks;
+      const wantedBytes = await this.#deps.git.historyBytes(pin, wants, signal);
+      if (wantedBytes < packBytes(shared) * minWantedShare) return noClonePacks;
     }
-    if (!(await canShare(shared, lease, tips, this.#deps, signal))) return noOpenPacks;
-    return await openPacks(lease, shared.packs, this.#options.maxOwnBytes, this.#deps, signal);
+    if (!(await canShare(shared, pin, tips, this.#deps, signal))) return noClonePacks;
+    return await planClonePacks(pin, shared.packs, this.#options.maxOwnBytes, this.#deps, signal);
   }
 }
 

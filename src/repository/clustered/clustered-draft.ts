@@ -1,7 +1,7 @@
-import type { RepositoryLease } from "../../cache/index.ts";
+import type { RepositoryPin } from "../../cache/index.ts";
 import type { CheckedPush } from "../../git/index.ts";
-import { firstHead, type RefResult } from "../../refs/index.ts";
-import type { PoolLife } from "../../storage/index.ts";
+import { initialHead, type RefResult } from "../../refs/index.ts";
+import type { PoolIncarnation } from "../../storage/index.ts";
 import { initialRefs } from "../initial-refs.ts";
 import type { DraftOptions } from "../repositories.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
@@ -19,7 +19,7 @@ export class ClusteredDraft extends ClusteredWrite {
   #repoId: string | undefined;
 
   /** `lease` is that of `RepositoryStorage.draft`. */
-  constructor(lease: RepositoryLease, options: DraftOptions, deps: ClusteredDraftDeps) {
+  constructor(lease: RepositoryPin, options: DraftOptions, deps: ClusteredDraftDeps) {
     super(lease, { ...deps, joint: undefined });
     this.#path = lease.generation.path;
     this.#options = options;
@@ -35,9 +35,9 @@ export class ClusteredDraft extends ClusteredWrite {
     const { hooks = [], ...options } = this.#options;
     const { results, refs } = await initialRefs(commands, options.objectFormat);
     if (!refs) return results;
-    const head = (isPush && !options.headChosen && firstHead(refs)) || options.head;
+    const head = (isPush && !options.headChosen && initialHead(refs)) || options.head;
     const packs = pack ? [pack] : [];
-    const attach = async (life: PoolLife, limited: AbortSignal) => {
+    const attach = async (life: PoolIncarnation, limited: AbortSignal) => {
       if (hooks.length > 0) await customHooks.attach(this.#path, life, hooks, limited);
     };
     const generation = await storage.create(

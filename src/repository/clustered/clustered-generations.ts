@@ -8,7 +8,7 @@ import type {
   HistoryEntry,
   Pack,
   RepositoryStorage,
-  StorageUpkeep,
+  StorageHousekeeping,
   UnreadableEntry,
 } from "../../storage/index.ts";
 import type {
@@ -31,11 +31,11 @@ import { checkLocalCopies } from "./repair/local-copies.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
 export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
-  readonly storage: RepositoryStorage & StorageUpkeep;
+  readonly storage: RepositoryStorage & StorageHousekeeping;
   readonly cache: RepositoryCache;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
-  /** Called after each change, so that the catalog learns of it. */
+  /** Called after each change, to update the catalog. */
   readonly onChanged: (generation: Generation) => void;
 }
 
@@ -93,7 +93,7 @@ export class ClusteredGenerations implements Generations {
       this.#deps.onChanged(restored);
       return restored.n;
     } catch (error) {
-      if (CodedError.is(error, "artifact_missing")) throw tooOld(earlier, error);
+      if (CodedError.is(error, "artifact_missing")) throw notRetained(earlier, error);
       return locateDamage(error);
     } finally {
       // After a lost race there is more than one.
@@ -163,7 +163,7 @@ function changeOf(entry: HistoryEntry | UnreadableEntry): RepositoryChange {
 }
 
 /** Garbage collection has deleted what the generation needs, unless the store lost it. */
-function tooOld({ path, n }: Generation, cause: CodedError): CodedError {
+function notRetained({ path, n }: Generation, cause: CodedError): CodedError {
   return new CodedError(
     "not_found",
     "the generation is no longer retained: it was replaced longer ago than storage.retention, it was purged, or the store has lost one of its files",

@@ -2,14 +2,14 @@ import type { Clock, Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ShownPushes } from "../shown-pushes.ts";
+import type { QuarantineRegistry } from "../shown-pushes.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
-import { StoredNotices, type StoredNoticesDeps } from "./stored-notices.ts";
+import { StoredOutbox, type StoredOutboxDeps } from "./stored-notices.ts";
 
-export interface ClusteredHooksDeps extends StoredNoticesDeps {
+export interface ClusteredHooksDeps extends StoredOutboxDeps {
   readonly hooks: Hooks;
   readonly cache: Pick<RepositoryCache, "acquire">;
-  readonly shown: ShownPushes;
+  readonly shown: QuarantineRegistry;
   readonly stored: Pick<StoredCustomHooks, "directoryToRun" | "warnIfSkipped">;
   readonly clock: Clock;
   readonly random: Random;
@@ -21,7 +21,7 @@ export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
   const { hooks, cache, cluster, shown, stored, logger } = deps;
   const showObjects: HookedRepositories["showObjects"] = (repository, objectDir) => {
     const nodes = cluster.withoutRelay?.() ?? [];
-    if (nodes.length === 0) return shown.show(repository, objectDir, cluster.self);
+    if (nodes.length === 0) return shown.register(repository, objectDir, cluster.self);
     // Those nodes would fail every callback that names a quarantine, including callbacks that need no new objects.
     if (hooks.asksGitlab) logger.warn("GitLab cannot read the objects of a push until all nodes are upgraded", { ...repository, nodes });
     return undefined;
@@ -31,7 +31,7 @@ export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
     repositories: {
       node: cluster.self,
       showObjects,
-      notices: new StoredNotices(deps),
+      outbox: new StoredOutbox(deps),
       hooksDirs: async (repository) => {
         // Stored hooks come from GitLab. Without it, no push pays for the lookup.
         if (hooks.asksGitlab) await stored.warnIfSkipped(repository);

@@ -5,16 +5,16 @@ import {
   CodedError,
   type Random,
   type RepositoryName,
-  Running,
   sharedAbortController,
   startDeadline,
+  TaskTracker,
 } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../catalog/index.ts";
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
-import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageUpkeep } from "../../storage/index.ts";
+import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import type { Generations } from "../generations.ts";
 import type { ObjectPools } from "../object-pools.ts";
@@ -30,10 +30,10 @@ import type {
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
-import { ShownPushes, withPush } from "../shown-pushes.ts";
+import { QuarantineRegistry, withPush } from "../shown-pushes.ts";
 import { acquireToPush } from "./acquire-to-push.ts";
 import { Attachments } from "./attachments.ts";
-import { BackgroundNotes } from "./background-notes.ts";
+import { PendingCatalogUpdates } from "./background-notes.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { ClonesFromStore } from "./clones-from-store.ts";
 import { ClusteredDraft } from "./clustered-draft.ts";
@@ -43,14 +43,14 @@ import { ClusteredVersion } from "./clustered-version.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
-import { JointPushes } from "./joint-pushes.ts";
+import { PushBatcher } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import type { PurgeDeps } from "./purge/purge-repository.ts";
 import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
-import { type ReadLease, StaleReads } from "./stale-reads.ts";
+import { type ReadPin, StaleReads } from "./stale-reads.ts";
 import { StoredCustomHooks } from "./stored-custom-hooks.ts";
-import type { NoticeCluster } from "./stored-notices.ts";
+import type { OutboxCluster } from "./stored-notices.ts";
 import { storedObjectPools } from "./stored-object-pools.ts";
 
 export interface ClusteredRepositoriesOptions {
@@ -58,12 +58,12 @@ export interface ClusteredRepositoriesOptions {
   readonly storageName: string;
   readonly clusterId: string;
   readonly cacheDir: string;
-  /** What reads do while the object store does not answer: fail, or serve the last version that this node knows. Default "fail". */
+  /** What reads do while the object store is unavailable: fail, or serve the last version that this node knows. Default "fail". */
   readonly onOutage?: "fail" | "stale";
 }
 
 export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCaches">, SharedCatalogDeps {
-  readonly storage: RepositoryStorage & StorageUpkeep;
+  readonly storage: RepositoryStorage & StorageHousekeeping;
   readonly cache: RepositoryCache;
   readonly git: Git;
   readonly catalog: Catalog;
@@ -76,18 +76,18 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly random: Random;
   /** The store in which `storage` keeps the repositories. */
   readonly store: ObjectStore;
-  /** The other nodes, for whose pushes this one may have to tell hooks. */
-  readonly cluster: NoticeCluster;
+  /** The other nodes, whose hook outbox entries this one may have to deliver. */
+  readonly cluster: OutboxCluster;
   /** The other live nodes, whose copies a check uses. Default: none. */
   readonly peers?: () => readonly CopyHolder[];
-  /** Undefined if each client gets an answer of its own. */
+  /** Undefined if fetch responses are not shared between clients. */
   readonly fetches?: SharedFetches | undefined;
   readonly linkedPacks: LinkedPacks;
   /** Undefined if clients get all objects from the node. */
   readonly publicObjects?: PublicObjects | undefined;
   /** Called with each generation that a call reads or writes. */
   readonly onUsed: (generation: Generation) => void;
-  /** Called when a call begins to read a repository. The result is disposed at its end. Default: nobody wants to know. */
+  /** Called when a call begins to read a repository. The result is disposed at its end. Default: disabled. */
   readonly onRead?: (relativePath: string) => Disposable;
   /** Drops the objects of a repository that no ref reaches: by default all, with "old" all but recent ones. */
   readonly prune: (relativePath: string, signal: AbortSignal, which?: "always" | "old") => Promise<void>;
@@ -98,17 +98,15 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
 /** The longest time to read a pushed generation's refs for the catalog. */
 const recordTimeoutMs = 30_000;
 
-/**
- * Repositories in an object store. Reads and writes go through the node's cache, and changes are noted in the catalog.
- */
+/** Repositories in an object store. Reads and writes go through the node's cache, and changes are recorded in the catalog. */
 export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #options: ClusteredRepositoriesOptions;
   readonly #deps: ClusteredRepositoriesDeps;
-  readonly #notes: BackgroundNotes;
+  readonly #catalogUpdates: PendingCatalogUpdates;
   readonly #staleReads: StaleReads | undefined;
-  readonly #shown = new ShownPushes();
-  readonly #joint: JointPushes;
-  readonly #releasing = new Running();
+  readonly #quarantines = new QuarantineRegistry();
+  readonly #batcher: PushBatcher;
+  readonly #releasing = new TaskTracker();
   readonly #pushHooks: PushHooks;
   readonly #clonesFromStore: ClonesFromStore | undefined;
   readonly #stop = sharedAbortController();
@@ -119,19 +117,19 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   constructor(options: ClusteredRepositoriesOptions, deps: ClusteredRepositoriesDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#notes = new BackgroundNotes(deps);
-    this.#joint = new JointPushes({}, { ...deps, onCommitted: this.#onCommitted });
+    this.#catalogUpdates = new PendingCatalogUpdates(deps);
+    this.#batcher = new PushBatcher({}, { ...deps, onCommitted: this.#onCommitted });
     const attachments = new Attachments(deps);
     this.customHooks = new StoredCustomHooks({ ...deps, attachments });
     this.objectPools = storedObjectPools(attachments, deps.storage);
-    this.#pushHooks = clusteredHooks({ ...deps, shown: this.#shown, stored: this.customHooks });
+    this.#pushHooks = clusteredHooks({ ...deps, shown: this.#quarantines, stored: this.customHooks });
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
     this.generations = new ClusteredGenerations({
       ...deps,
       attachments,
-      onChanged: (generation) => this.#note(generation, Promise.resolve()),
+      onChanged: (generation) => this.#updateCatalog(generation, Promise.resolve()),
     });
   }
 
@@ -152,11 +150,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   get checks(): readonly RepositoryCheck[] {
     const { storage, catalog } = this.#deps;
-    const { state, message, trouble } = storage.health;
-    const storeOk = state === "proven" && !trouble;
+    const { state, message, lastError } = storage.health;
+    const storeOk = state === "proven" && !lastError;
     const databaseProblem = catalog.health.ok ? (this.#deps.catalogConflict?.() ?? "") : nameKey(catalog.health.message);
     return [
-      { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || trouble || `the object store is ${state}` },
+      { name: "object_storage", ok: storeOk, message: storeOk ? "" : message || lastError || `the object store is ${state}` },
       { name: "database", ok: databaseProblem === "", message: databaseProblem },
     ];
   }
@@ -172,25 +170,25 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
       return new ClusteredVersion(await acquireToPush(relativePath, "advertise", this.#deps, signal), this.#deps);
     }
     const { storageName } = this.#options;
-    const push = options.quarantine && this.#shown.find({ storageName, relativePath }, options.quarantine);
-    const { lease, staleMs }: ReadLease = this.#staleReads
+    const push = options.quarantine && this.#quarantines.find({ storageName, relativePath }, options.quarantine);
+    const { pin, staleMs }: ReadPin = this.#staleReads
       ? await this.#staleReads.acquire(relativePath, signal, options.maxStaleMs)
-      : { lease: await this.#deps.cache.acquire(relativePath, signal), staleMs: undefined };
-    this.#deps.onUsed(lease.generation);
+      : { pin: await this.#deps.cache.acquire(relativePath, signal), staleMs: undefined };
+    this.#deps.onUsed(pin.generation);
     const deps = { ...this.#deps, reading: this.#deps.onRead?.(relativePath) };
     if (push) {
-      const { generation, refs } = lease;
-      const release = () => lease[Symbol.asyncDispose]();
-      return new ClusteredVersion({ ...withPush(lease, push), generation, refs, [Symbol.asyncDispose]: release }, deps, staleMs);
+      const { generation, refs } = pin;
+      const release = () => pin[Symbol.asyncDispose]();
+      return new ClusteredVersion({ ...withPush(pin, push), generation, refs, [Symbol.asyncDispose]: release }, deps, staleMs);
     }
-    return new ClusteredVersion(lease, { ...deps, clonesFromStore: this.#clonesFromStore }, staleMs);
+    return new ClusteredVersion(pin, { ...deps, clonesFromStore: this.#clonesFromStore }, staleMs);
   }
 
   async write({ relativePath }: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
     this.#checkWritable();
     const open = () => acquireToPush(relativePath, "receive", this.#deps, signal);
-    const lease = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
-    return new ClusteredWrite(lease, this.#writeDeps(caller));
+    const pin = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
+    return new ClusteredWrite(pin, this.#writeDeps(caller));
   }
 
   async draft({ relativePath }: RepositoryName, options: DraftOptions, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
@@ -204,7 +202,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return {
       ...this.#deps,
       storageName: this.#options.storageName,
-      joint: this.#joint,
+      joint: this.#batcher,
       releasing: this.#releasing,
       pushHooks: this.#pushHooks,
       onCommitted: this.#onCommitted,
@@ -222,12 +220,12 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   async fork(source: RepositoryName, target: RepositoryName, options: ForkOptions, signal: AbortSignal): Promise<void> {
     this.#checkWritable();
-    this.#note(await forkClustered(source.relativePath, target.relativePath, options, this.#deps, signal), Promise.resolve());
+    this.#updateCatalog(await forkClustered(source.relativePath, target.relativePath, options, this.#deps, signal), Promise.resolve());
   }
 
   async setHead({ relativePath }: RepositoryName, head: ByteString, signal: AbortSignal): Promise<void> {
     const generation = await this.#deps.storage.setHead(relativePath, head, signal);
-    this.#note(generation, Promise.resolve());
+    this.#updateCatalog(generation, Promise.resolve());
   }
 
   async setSymbolicRef(
@@ -236,7 +234,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     target: ByteString | undefined,
     signal: AbortSignal,
   ): Promise<void> {
-    this.#note(await this.#deps.storage.setSymbolicRef(relativePath, ref, target, signal), Promise.resolve());
+    this.#updateCatalog(await this.#deps.storage.setSymbolicRef(relativePath, ref, target, signal), Promise.resolve());
   }
 
   async optimize({ relativePath }: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
@@ -255,8 +253,8 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   }
 
   /**
-   * Removes a repository if its time is up. Returns its id, or undefined if it was not removed. Errors: `store_refuses_writes`, `outcome_unknown`,
-   * `store_unavailable`.
+   * Removes a repository if it has expired. Returns its id, or undefined if it was not removed. Errors: `store_refuses_writes`,
+   * `outcome_unknown`, `store_unavailable`.
    */
   async removeExpired(path: string, signal: AbortSignal): Promise<string | undefined> {
     const { storage, catalog } = this.#deps;
@@ -264,7 +262,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const removed = live && (await storage.removeExpired(path, signal));
     const newest = removed ?? live ?? (await storage.history(path, { limit: 1 }, signal))[0]?.generation;
     // Where there was nothing to remove, the catalog was behind.
-    if (newest?.state === "live") this.#note(newest, Promise.resolve());
+    if (newest?.state === "live") this.#updateCatalog(newest, Promise.resolve());
     else if (newest) catalog.recordRemoved(path, newest.repoId, newest.n);
     return removed?.repoId;
   }
@@ -279,22 +277,22 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   }
 
   async settle({ relativePath }: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
-    await this.#notes.ended(relativePath, signal);
+    await this.#catalogUpdates.ended(relativePath, signal);
     await this.#deps.catalog.settle(relativePath, token, signal);
   }
 
-  /** Tells hooks of pushes that they have not heard of, until `signal` aborts. Never rejects. */
-  async tellHooks(signal: AbortSignal): Promise<void> {
+  /** Delivers pending outbox entries to the hooks until `signal` aborts. Never rejects. */
+  async runHookOutbox(signal: AbortSignal): Promise<void> {
     if (this.#deps.hooks.areConfigured || this.#deps.storedHooksDir !== undefined) await this.#pushHooks.run(signal);
   }
 
-  /** Cancels the notes that still run. The reconciler later brings the catalog in line with the store. */
+  /** Cancels pending catalog updates. The reconciler later brings the catalog in line with the store. */
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#joint[Symbol.asyncDispose]();
+    await this.#batcher[Symbol.asyncDispose]();
     await this.#pushHooks[Symbol.asyncDispose]();
     await this.#releasing.settled();
     this.#stop.abort(new CodedError("cancelled", "the node is stopping"));
-    await this.#notes[Symbol.asyncDispose]();
+    await this.#catalogUpdates[Symbol.asyncDispose]();
   }
 
   /** Refuses a push early, before the client sends its pack, if the store takes no writes. */
@@ -304,23 +302,21 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     throw new CodedError("store_refuses_writes", "the object store does not accept writes", { storeAnswer: message });
   }
 
-  readonly #onCommitted = (generation: Generation, kept: Promise<unknown>): void => {
-    // Whoever compacts the repository then finds its packs in the cache.
-    void kept.then(() => this.#deps.onUsed(generation));
-    this.#note(generation, kept);
+  readonly #onCommitted = (generation: Generation, cached: Promise<unknown>): void => {
+    // A compaction then finds the repository's packs in the cache.
+    void cached.then(() => this.#deps.onUsed(generation));
+    this.#updateCatalog(generation, cached);
   };
 
-  /**
-   * Notes a committed generation in the catalog once the cache has its pack. Reading the refs then downloads nothing.
-   */
-  #note(generation: Generation, kept: Promise<unknown>): void {
+  /** Records a committed generation in the catalog once the cache has its pack. Reading the refs then downloads nothing. */
+  #updateCatalog(generation: Generation, cached: Promise<unknown>): void {
     const record = async () => {
-      await kept;
+      await cached;
       using deadline = startDeadline(this.#deps.clock, recordTimeoutMs, this.#stop.signal);
-      await using lease = await this.#deps.cache.acquireGeneration(generation, deadline.signal);
-      this.#deps.catalog.record(catalogEntry(generation, lease.refs.size));
+      await using pin = await this.#deps.cache.acquireGeneration(generation, deadline.signal);
+      this.#deps.catalog.record(catalogEntry(generation, pin.refs.size));
     };
-    this.#notes.add(generation.path, record());
+    this.#catalogUpdates.add(generation.path, record());
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ByteString, Clock } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type {
   AdvertiseOptions,
   Git,
@@ -7,9 +7,9 @@ import type {
   GitService,
   ObjectDraft,
   ObjectInfo,
-  ObjectWish,
   ProgramOutput,
-  ReadingCommand,
+  ReadCommand,
+  ReadObjectOptions,
   RepositoryView,
   UploadPackOptions,
 } from "../../git/index.ts";
@@ -19,7 +19,7 @@ import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
 import { bareConfig, type RepositoryLayout } from "../repository-layout.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { type ClonesFromStore, packsByUriFeature } from "./clones-from-store.ts";
-import { DamageControl } from "./damage-control.ts";
+import { CacheRepair } from "./damage-control.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { generationLayout } from "./generation-layout.ts";
 import { repairingUploadPack } from "./repairing-upload-pack.ts";
@@ -29,7 +29,7 @@ export interface ClusteredVersionDeps {
   readonly git: Git;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Undefined if each client gets an answer of its own. */
+  /** Undefined if fetch responses are not shared between clients. */
   readonly fetches?: SharedFetches | undefined;
   /** Undefined if clients cannot reach the store. */
   readonly clonesFromStore?: ClonesFromStore | undefined;
@@ -42,51 +42,51 @@ const maybeId = /^[0-9a-f]{4}/i;
 
 export class ClusteredVersion implements RepositoryVersion {
   readonly staleMs: number | undefined;
-  readonly #lease: RepositoryLease;
+  readonly #pin: RepositoryPin;
   readonly #deps: ClusteredVersionDeps;
-  readonly #damage: DamageControl;
+  readonly #damage: CacheRepair;
 
-  constructor(lease: RepositoryLease, deps: ClusteredVersionDeps, staleMs?: number) {
+  constructor(pin: RepositoryPin, deps: ClusteredVersionDeps, staleMs?: number) {
     this.staleMs = staleMs;
-    this.#lease = lease;
+    this.#pin = pin;
     this.#deps = deps;
-    this.#damage = new DamageControl(lease, deps);
+    this.#damage = new CacheRepair(pin, deps);
   }
 
   get objectFormat(): ObjectFormat {
-    return this.#lease.objectFormat;
+    return this.#pin.objectFormat;
   }
 
   get head(): ByteString {
-    return this.#lease.head;
+    return this.#pin.head;
   }
 
   get refs(): RefView {
-    return this.#lease.refs;
+    return this.#pin.refs;
   }
 
   get symbolicRefs(): SymbolicRefs {
-    return this.#lease.symbolicRefs;
+    return this.#pin.symbolicRefs;
   }
 
   get repoId(): string {
-    return this.#lease.generation.repoId;
+    return this.#pin.generation.repoId;
   }
 
   async info(): Promise<RepositoryInfo> {
-    return catalogEntry(this.#lease.generation, this.#lease.refs.size);
+    return catalogEntry(this.#pin.generation, this.#pin.refs.size);
   }
 
   async layout(): Promise<RepositoryLayout> {
-    return generationLayout(this.#lease.generation);
+    return generationLayout(this.#pin.generation);
   }
 
   async config(): Promise<ByteString> {
     return bareConfig(this.objectFormat);
   }
 
-  async readObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {
-    return await this.#find(revision, (view) => this.#deps.git.readObject(view, revision, wish, signal), signal);
+  async readObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined> {
+    return await this.#find(revision, (view) => this.#deps.git.readObject(view, revision, options, signal), signal);
   }
 
   async readMany(
@@ -97,31 +97,31 @@ export class ClusteredVersion implements RepositoryVersion {
     return await this.read((view) => this.#deps.git.readMany(view, revisions, as, signal), signal);
   }
 
-  async describeObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    return await this.#find(revision, (view) => this.#deps.git.describeObject(view, revision, wish, signal), signal);
+  async describeObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<ObjectInfo | undefined> {
+    return await this.#find(revision, (view) => this.#deps.git.describeObject(view, revision, options, signal), signal);
   }
 
-  async *output(command: ReadingCommand, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  async *output(command: ReadCommand, signal: AbortSignal): AsyncGenerator<Uint8Array> {
     const { git } = this.#deps;
     let begun = false;
     try {
-      for await (const chunk of git.output(this.#lease, command, signal)) {
+      for await (const chunk of git.output(this.#pin, command, signal)) {
         begun = true;
         yield chunk;
       }
       return;
     } catch (error) {
-      if (!(await this.#damage.caused(error, signal)) || begun) throw error;
+      if (!(await this.#damage.afterError(error, signal)) || begun) throw error;
     }
-    yield* git.output(this.#lease, command, signal);
+    yield* git.output(this.#pin, command, signal);
   }
 
   createDraft(): Promise<ObjectDraft> {
-    return this.#deps.git.createDraft(this.#lease.objectFormat);
+    return this.#deps.git.createDraft(this.#pin.objectFormat);
   }
 
-  complaints(signal: AbortSignal): Promise<ByteString> {
-    return this.read((view) => this.#deps.git.findComplaints(view, signal), signal);
+  fsck(signal: AbortSignal): Promise<ByteString> {
+    return this.read((view) => this.#deps.git.fsck(view, signal), signal);
   }
 
   async #find<T>(
@@ -129,55 +129,55 @@ export class ClusteredVersion implements RepositoryVersion {
     work: (view: RepositoryView) => Promise<T | undefined>,
     signal: AbortSignal,
   ): Promise<T | undefined> {
-    const look = () => this.read(work, signal);
-    const found = await look();
+    const lookUp = () => this.read(work, signal);
+    const found = await lookUp();
     if (found || !maybeId.test(revision)) return found;
     // Only the caller names this object, so git cannot know whether the repository should have it.
-    return (await this.#damage.mayHide(signal)) ? await look() : undefined;
+    return (await this.#damage.afterNotFound(signal)) ? await lookUp() : undefined;
   }
 
   async read<T>(work: (view: RepositoryView) => Promise<T>, signal: AbortSignal): Promise<T> {
     try {
-      return await work(this.#lease);
+      return await work(this.#pin);
     } catch (error) {
-      if (!(await this.#damage.caused(error, signal))) throw error;
-      return await work(this.#lease);
+      if (!(await this.#damage.afterError(error, signal))) throw error;
+      return await work(this.#pin);
     }
   }
 
   advertise(service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array> {
     const fetchFeatures = this.#deps.clonesFromStore ? [packsByUriFeature] : [];
-    return this.#deps.git.advertise(this.#lease, service, gitProtocol, { ...options, fetchFeatures });
+    return this.#deps.git.advertise(this.#pin, service, gitProtocol, { ...options, fetchFeatures });
   }
 
   uploadPack(body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<Uint8Array> {
     const { fetches, clonesFromStore } = this.#deps;
     const fromNode = (request: AsyncIterable<Uint8Array>) =>
-      fetches ? fetches.serve(this.#lease, request, options) : repairingUploadPack(this.#deps, this.#lease, request, options);
+      fetches ? fetches.serve(this.#pin, request, options) : repairingUploadPack(this.#deps, this.#pin, request, options);
     if (!clonesFromStore || options.gitProtocol !== "version=2") return fromNode(body);
-    return clonesFromStore.serve(this.#lease, body, { storeAnswers: this.staleMs === undefined, fromNode }, options.signal);
+    return clonesFromStore.serve(this.#pin, body, { isStoreAvailable: this.staleMs === undefined, fromNode }, options.signal);
   }
 
   negotiatedFetch(stdin: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncIterable<ProgramOutput> {
-    return this.#repairing(this.#deps.git.negotiatedFetch(this.#lease, stdin, options), options.signal);
+    return this.#repairOnFailure(this.#deps.git.negotiatedFetch(this.#pin, stdin, options), options.signal);
   }
 
   uploadArchive(request: Uint8Array, signal: AbortSignal): AsyncIterable<ProgramOutput> {
-    return this.#repairing(this.#deps.git.uploadArchive(this.#lease, request, signal), signal);
+    return this.#repairOnFailure(this.#deps.git.uploadArchive(this.#pin, request, signal), signal);
   }
 
-  /** The conversation has begun, so it fails if files are damaged. The next one finds repaired files. */
-  async *#repairing(answer: AsyncIterable<ProgramOutput>, signal: AbortSignal): AsyncGenerator<ProgramOutput> {
+  /** The session has begun, so it fails if files are damaged. The next one finds repaired files. */
+  async *#repairOnFailure(response: AsyncIterable<ProgramOutput>, signal: AbortSignal): AsyncGenerator<ProgramOutput> {
     try {
-      yield* answer;
+      yield* response;
     } catch (error) {
-      await this.#damage.caused(error, signal);
+      await this.#damage.afterError(error, signal);
       throw error;
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#deps.reading?.[Symbol.dispose]();
-    await this.#lease[Symbol.asyncDispose]();
+    await this.#pin[Symbol.asyncDispose]();
   }
 }

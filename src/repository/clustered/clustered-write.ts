@@ -1,52 +1,49 @@
-import { type ByteString, type Caller, CodedError, type Running, unknownCaller } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
+import { type ByteString, type Caller, CodedError, type TaskTracker, unknownCaller } from "../../base/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { CheckedPush, ReceivePackOptions, ServerPush, SmallPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
 import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
-import { DamageControl } from "./damage-control.ts";
-import type { JointPushes } from "./joint-pushes.ts";
+import { CacheRepair } from "./damage-control.ts";
+import type { PushBatcher } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
   /** Undefined if each push is served alone. */
-  readonly joint: JointPushes | undefined;
+  readonly joint: PushBatcher | undefined;
   readonly linkedPacks: LinkedPacks;
-  /** What writes do after their end. */
-  readonly releasing: Running;
+  /** Tracks the cleanup that continues after a write has ended. */
+  readonly releasing: TaskTracker;
   readonly pushHooks: PushHooks;
   readonly storageName: string;
   readonly caller?: Caller | undefined;
-  /**
-   * Called after a commit, before the caller gets its result. `kept` resolves when the cache has taken over the write's
-   * packs.
-   */
-  readonly onCommitted: (generation: Generation, kept: Promise<unknown>) => void;
+  /** Called after a commit, before the caller gets its result. `cached` resolves when the cache has adopted the write's packs. */
+  readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
 }
 
-/** A write to a leased generation. It uploads its packs, then commits with one create-only PUT. */
+/** A write to a pinned generation. It uploads its packs, then commits with one create-only PUT. */
 export class ClusteredWrite implements RepositoryWrite {
   readonly base: RepositoryVersion;
-  readonly #lease: RepositoryLease;
+  readonly #pin: RepositoryPin;
   readonly #deps: ClusteredWriteDeps;
-  readonly #damage: DamageControl;
+  readonly #damage: CacheRepair;
   /** Resolves when the cache has the packs of the last commit. */
-  #kept: Promise<unknown> | undefined;
+  #cached: Promise<unknown> | undefined;
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
-  constructor(lease: RepositoryLease, deps: ClusteredWriteDeps) {
-    this.base = new ClusteredVersion(lease, deps);
-    this.#lease = lease;
+  constructor(pin: RepositoryPin, deps: ClusteredWriteDeps) {
+    this.base = new ClusteredVersion(pin, deps);
+    this.#pin = pin;
     this.#deps = deps;
-    this.#damage = new DamageControl(lease, deps);
+    this.#damage = new CacheRepair(pin, deps);
   }
 
   get repoId(): string | undefined {
-    return this.#lease.generation.repoId;
+    return this.#pin.generation.repoId;
   }
 
   async quarantineDir(): Promise<string> {
@@ -61,17 +58,17 @@ export class ClusteredWrite implements RepositoryWrite {
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const steps = await this.#steps(options, signal);
     try {
-      yield* this.#deps.git.receivePack(this.#lease, body, steps);
+      yield* this.#deps.git.receivePack(this.#pin, body, steps);
     } catch (error) {
       // The response has begun, so this push fails. The next push finds repaired files.
-      await this.#damage.caused(error, signal);
+      await this.#damage.afterError(error, signal);
       throw error;
     }
   }
 
   async push(push: ServerPush, signal: AbortSignal, options: PushOptions = {}): Promise<readonly RefResult[]> {
-    return await this.#deps.git.push(this.#lease, push, await this.#steps(options, signal)).catch(async (error: unknown) => {
-      await this.#damage.caused(error, signal);
+    return await this.#deps.git.push(this.#pin, push, await this.#steps(options, signal)).catch(async (error: unknown) => {
+      await this.#damage.afterError(error, signal);
       throw error;
     });
   }
@@ -79,7 +76,7 @@ export class ClusteredWrite implements RepositoryWrite {
   /** What a push does besides the checks of its objects. A push that a hook inspects is served alone. */
   async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const { joint, pushHooks, storageName, caller = unknownCaller } = this.#deps;
-    const { generation } = this.#lease;
+    const { generation } = this.#pin;
     const { path: relativePath, n: base, symbolicRefs } = generation;
     const inspection = runsHooks
       ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs })
@@ -92,7 +89,7 @@ export class ClusteredWrite implements RepositoryWrite {
       ...options,
       signal,
       isComplete: () => this.#isComplete(),
-      repair: (limited) => this.#damage.hidObjects(limited),
+      repair: (limited) => this.#damage.afterMissingObjects(limited),
       inspection,
       publish: inspection?.through(publish) ?? publish,
       ...(join && inspection?.mayJoin !== false && { join: inspection?.through(join) ?? join }),
@@ -100,10 +97,10 @@ export class ClusteredWrite implements RepositoryWrite {
   }
 
   async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
-    const pack = await this.#deps.git.takePack(this.#lease, await this.quarantineDir(), objects, signal, options);
+    const pack = await this.#deps.git.takePack(this.#pin, await this.quarantineDir(), objects, signal, options);
     if (pack.objectCount === 0) return;
     await this.commit({ commands: [], atomic: true, pack, isPush: false }, signal);
-    const { path, pruneEpoch, objectFormat } = this.#lease.generation;
+    const { path, pruneEpoch, objectFormat } = this.#pin.generation;
     const newest = this.#deps.storage.lastKnown(path)?.generation;
     if (!newest || newest.pruneEpoch === pruneEpoch) return;
     // The new objects may reuse unreachable ones that a prune has dropped meanwhile. With no ref to update, the commit did not check that.
@@ -119,7 +116,7 @@ export class ClusteredWrite implements RepositoryWrite {
   async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { storage, cache, linkedPacks, caller = unknownCaller } = this.#deps;
     const packs: readonly LocalPack[] = push.pack ? [push.pack] : [];
-    const base = this.#lease.generation;
+    const base = this.#pin.generation;
     const staysComplete = push.pack?.linksExist === true && this.#isComplete();
     const published = await storage.publish(
       {
@@ -138,38 +135,38 @@ export class ClusteredWrite implements RepositoryWrite {
     const { generation, results } = published;
     if (staysComplete) linkedPacks.addPushed(base, published);
     if (push.commands.length === 0 || results.some(({ status }) => status === "ok")) {
-      this.#kept = cache.adopt(generation, packs);
-      this.#deps.onCommitted(generation, this.#kept);
+      this.#cached = cache.adopt(generation, packs);
+      this.#deps.onCommitted(generation, this.#cached);
     }
     return results;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    if (!this.#kept) return await this.#release();
-    // Nobody waits for the cache.
-    void this.#deps.releasing.track(this.#kept.then(() => this.#release()));
+    if (!this.#cached) return await this.#release();
+    // The caller does not wait for the cache.
+    void this.#deps.releasing.track(this.#cached.then(() => this.#release()));
   }
 
   async #release(): Promise<void> {
     await (await this.#quarantine?.catch(() => undefined))?.[Symbol.asyncDispose]();
-    await this.#lease[Symbol.asyncDispose]();
+    await this.#pin[Symbol.asyncDispose]();
   }
 
-  /** The object directory may have got packs of newer generations while git looked at the push. */
+  /** The object directory may have received packs of newer generations while git checked the push. */
   #isComplete(): boolean {
     const { linkedPacks, storage } = this.#deps;
-    const { generation } = this.#lease;
-    const { generation: newest } = storage.lastKnown(generation.path) ?? this.#lease;
+    const { generation } = this.#pin;
+    const { generation: newest } = storage.lastKnown(generation.path) ?? this.#pin;
     return [generation, newest].every((one) => linkedPacks.hasAll(one, one.packs));
   }
 
   /** After a lost race, returns the refs whose new value is not connected on the winner's generation `base`. */
   async #disconnected(base: Generation, updates: readonly RefUpdate[], signal: AbortSignal): Promise<readonly ByteString[]> {
     const { cache, git } = this.#deps;
-    await using lease = await cache.acquireGeneration(base, signal);
+    await using pin = await cache.acquireGeneration(base, signal);
     const quarantineDir = await this.quarantineDir();
-    const look = () => git.disconnected(lease, quarantineDir, updates, signal);
-    const refs = await look();
-    return refs.length > 0 && (await new DamageControl(lease, this.#deps).hidObjects(signal)) ? await look() : refs;
+    const check = () => git.disconnected(pin, quarantineDir, updates, signal);
+    const refs = await check();
+    return refs.length > 0 && (await new CacheRepair(pin, this.#deps).afterMissingObjects(signal)) ? await check() : refs;
   }
 }

@@ -23,10 +23,10 @@ export async function forkClustered(
   signal: AbortSignal,
 ): Promise<Generation> {
   for (let attempt = 1; ; attempt++) {
-    await using lease = await deps.cache.acquire(sourcePath, signal);
-    const version = new ClusteredVersion(lease, deps);
-    const { entries, symbolicRefs, oids, isAll } = forkedRefs(lease, branch);
-    const source = packsToShare(lease.generation);
+    await using pin = await deps.cache.acquire(sourcePath, signal);
+    const version = new ClusteredVersion(pin, deps);
+    const { entries, symbolicRefs, oids, isAll } = forkedRefs(pin, branch);
+    const source = packsToShare(pin.generation);
     const request = { path, source, expiresAtMs, symbolicRefs, ...(branch === undefined ? {} : { head: branch }) };
     try {
       if (await version.read((view) => canShare(source, view, oids, deps, signal), signal)) {
@@ -34,7 +34,7 @@ export async function forkClustered(
       }
       if (await deps.storage.newest(path, signal))
         throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
-      await using quarantine = await deps.cache.quarantine(generationSizeBytes(lease.generation));
+      await using quarantine = await deps.cache.quarantine(generationSizeBytes(pin.generation));
       const pack = await version.read((view) => deps.git.packHistory(view, oids, quarantine.dir, signal), signal);
       return await deps.storage.fork({ ...request, refs: table(entries, source), packs: pack ? [pack] : [] }, signal);
     } catch (error) {

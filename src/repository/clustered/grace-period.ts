@@ -3,21 +3,21 @@ import { CodedError } from "../../base/index.ts";
 import { packBaseIn } from "../../cache/index.ts";
 import type { Git, PacksToReplace, Repacked } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import type { Generation, Pack, StorageUpkeep } from "../../storage/index.ts";
+import type { Generation, Pack, StorageHousekeeping } from "../../storage/index.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 
 /** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
 const graceMs = 24 * 3_600_000;
 
-/** A prune that a client asks for keeps what was written within this time, as in Gitaly. */
+/** An explicitly requested prune keeps what was written within this time, as in Gitaly. */
 const requestedGraceMs = 30 * 60_000;
 
-/** Unreachable objects stay until they take this many bytes, and this part of the repository: clients may still ask for them by id. */
+/** Unreachable objects stay until they reach this size and this share of the repository: clients may still request them by id. */
 const minPrunedBytes = 10 * 1024 ** 2;
 const minPrunedShare = 0.2;
 
 export interface GraceDeps {
-  readonly storage: Pick<StorageUpkeep, "recentArtifacts">;
+  readonly storage: Pick<StorageHousekeeping, "recentArtifacts">;
   readonly git: Git;
 }
 
@@ -58,7 +58,7 @@ export async function keptObjects(
   try {
     pack = await deps.git.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal);
   } catch (error) {
-    // An unreachable object may name one that the repository never had. It joins the oldest pack, from which nothing is walked.
+    // An unreachable object may reference one that the repository never had. It joins the oldest pack, from which nothing is walked.
     if (CodedError.is(error, "git_failed")) return all;
     throw error;
   }

@@ -1,29 +1,29 @@
 import { open, readFile } from "node:fs/promises";
-import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryLease } from "../../cache/index.ts";
+import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
 import { emptyPack, type Git } from "../../git/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import type { Artifact, Pack } from "../../storage/index.ts";
 
 /** The packs of a repository, as a clone gets them. */
-export interface OpenPacks {
+export interface ClonePacks {
   /** What the client downloads from the store, the smallest first, so that the others need not wait long. */
   readonly remote: readonly { readonly artifact: Artifact; readonly checksum: string }[];
   /** A pack with all other objects, which the node sends. */
   readonly own: Uint8Array;
 }
 
-export const noOpenPacks: OpenPacks = { remote: [], own: new Uint8Array() };
+export const noClonePacks: ClonePacks = { remote: [], own: new Uint8Array() };
 
 /** Decides which of `packs` the client downloads. The node sends the smallest ones as one pack, up to `maxOwnBytes`. Errors: `git_failed`. */
-export async function openPacks(
-  lease: RepositoryLease,
+export async function planClonePacks(
+  pin: RepositoryPin,
   packs: readonly Pack[],
   maxOwnBytes: number,
   deps: { readonly cache: RepositoryCache; readonly git: Git },
   signal: AbortSignal,
-): Promise<OpenPacks> {
-  const { generation, objectFormat } = lease;
-  const { objectDir } = await lease.snapshot(signal);
+): Promise<ClonePacks> {
+  const { generation, objectFormat } = pin;
+  const { objectDir } = await pin.snapshot(signal);
   // A restore may bring back a pack that is there under another name, and git fails if it downloads one twice.
   const distinct = new Map(packs.map((pack) => [packBaseIn(objectDir, generation, pack), pack]));
   const sorted = [...distinct.values()].sort((a, b) => a.pack.sizeBytes - b.pack.sizeBytes);
@@ -37,21 +37,21 @@ export async function openPacks(
   const checksums = remote.map((pack) => readChecksum(`${packBaseIn(objectDir, generation, pack)}.pack`, objectFormat));
   return {
     remote: (await Promise.all(checksums)).map((checksum, i) => ({ checksum, artifact: (remote[i] as Pack).pack })),
-    own: own.length === 0 ? emptyPack(objectFormat) : await mergedPack(lease, own, deps, signal),
+    own: own.length === 0 ? emptyPack(objectFormat) : await mergedPack(pin, own, deps, signal),
   };
 }
 
 async function mergedPack(
-  lease: RepositoryLease,
+  pin: RepositoryPin,
   packs: readonly Pack[],
   { cache, git }: { readonly cache: RepositoryCache; readonly git: Git },
   signal: AbortSignal,
 ): Promise<Uint8Array> {
-  const { gitDir, objectDir } = await lease.snapshot(signal);
+  const { gitDir, objectDir } = await pin.snapshot(signal);
   await using source = await cache.quarantine();
   await using target = await cache.quarantine();
-  await linkPacks(objectDir, lease.generation, packs, source.dir);
-  const snapshot = { gitDir, objectDir: source.dir, objectFormat: lease.objectFormat };
+  await linkPacks(objectDir, pin.generation, packs, source.dir);
+  const snapshot = { gitDir, objectDir: source.dir, objectFormat: pin.objectFormat };
   return await readFile((await git.mergePacks(snapshot, target.dir, signal, "normal")).packFile);
 }
 

@@ -3,8 +3,8 @@ import { type Artifact, type Generation, parseArtifactName } from "../../storage
 import { holdExactly } from "./hold-exactly.ts";
 
 /**
- * The generation without the packs of objects that no ref reached at the last full repack. Later writes may have reused such objects, so
- * nobody may take over the result without `canShare`.
+ * The generation without the packs of objects that were unreachable at the last full repack. Later writes may have reused such objects, so
+ * check the result with `canShare` before using it.
  */
 export function packsToShare(generation: Generation): Generation {
   const main = generation.packs.findIndex(({ bitmap }) => bitmap !== undefined);

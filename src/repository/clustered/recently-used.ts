@@ -5,7 +5,7 @@ import type { Generation, RepositoryScan, ScannedRepository } from "../../storag
 import { generationSizeBytes } from "./generation-size.ts";
 
 export interface RecentlyUsedOptions {
-  /** The longest time to read the object store if the catalog does not answer. What was found by then is returned. */
+  /** The time limit for scanning the object store if the catalog is unavailable. What was found by then is returned. */
   readonly maxScanMs: number;
 }
 
@@ -18,10 +18,10 @@ export interface RecentlyUsedDeps {
   readonly logger: Logger;
 }
 
-/** Tells which repositories matter. */
+/** Selects the repositories to return. */
 export type IsWanted = (path: string, placement: Placement) => boolean;
 
-/** A repository that nobody has used for longer than this is fetched when somebody asks for it. */
+/** A repository that has been unused for longer is fetched only on demand. */
 const recentMs = 30 * 24 * 3_600_000;
 const maxFound = 10_000;
 /** Rows of the catalog, of which many belong to other nodes. */
@@ -30,8 +30,8 @@ const catalogTimeoutMs = 5000;
 const parallel = 16;
 
 /**
- * Finds repositories that were used lately, the last used first. The catalog knows them. Without it, the object store tells which ones were
- * changed. Errors: `store_unavailable`.
+ * Finds recently used repositories, most recent first, from the catalog. Without it, scans the object store for recently changed ones.
+ * Errors: `store_unavailable`.
  */
 export async function findRecentlyUsed(
   isWanted: IsWanted,
@@ -44,13 +44,13 @@ export async function findRecentlyUsed(
     break;
   }
   const sinceMs = deps.clock.now() - recentMs;
-  const known = await askCatalog(sinceMs, deps, signal);
+  const known = await queryCatalog(sinceMs, deps, signal);
   // Right after its creation, a catalog is empty.
   if (known.length > 0) return known.filter(({ path, placement }) => isWanted(path, placement)).slice(0, maxFound);
   return await scanStore(isWanted, sinceMs, options, deps, signal);
 }
 
-async function askCatalog(sinceMs: number, deps: RecentlyUsedDeps, signal: AbortSignal): Promise<readonly RecentRepository[]> {
+async function queryCatalog(sinceMs: number, deps: RecentlyUsedDeps, signal: AbortSignal): Promise<readonly RecentRepository[]> {
   using deadline = startDeadline(deps.clock, catalogTimeoutMs, signal);
   try {
     await deps.catalogReady(deadline.signal);

@@ -1,8 +1,8 @@
 import { type Clock, CodedError } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
-import { type Git, isAnswered, type UploadPackOptions } from "../../git/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import { type Git, isReportedToClient, type UploadPackOptions } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { DamageControl } from "./damage-control.ts";
+import { CacheRepair } from "./damage-control.ts";
 import { ReplayableBody } from "./replayable-body.ts";
 
 /** The first output is held back up to this size or time. If files are damaged, git reports that in its first bytes. */
@@ -15,40 +15,40 @@ const heldBackMs = 1000;
  */
 export async function* repairingUploadPack(
   deps: { readonly git: Git; readonly cache: RepositoryCache; readonly clock: Clock; readonly logger: Logger },
-  lease: RepositoryLease,
+  pin: RepositoryPin,
   body: AsyncIterable<Uint8Array>,
   options: UploadPackOptions,
 ): AsyncGenerator<Uint8Array> {
-  const damage = new DamageControl(lease, deps);
+  const damage = new CacheRepair(pin, deps);
   const replayable = new ReplayableBody(body);
   try {
     for (let attempt = 1; ; attempt++) {
       const heldBack: Uint8Array[] = [];
       const startedMs = deps.clock.monotonic();
       let bytes = 0;
-      let heard = false;
+      let hasSent = false;
       let failure: unknown;
       try {
-        for await (const chunk of deps.git.uploadPack(lease, replayable.read(), options)) {
+        for await (const chunk of deps.git.uploadPack(pin, replayable.read(), options)) {
           bytes += chunk.length;
           heldBack.push(chunk);
-          heard ||= bytes >= heldBackBytes || deps.clock.monotonic() - startedMs >= heldBackMs;
-          if (heard) yield* heldBack.splice(0);
+          hasSent ||= bytes >= heldBackBytes || deps.clock.monotonic() - startedMs >= heldBackMs;
+          if (hasSent) yield* heldBack.splice(0);
         }
       } catch (error) {
         failure = error;
       }
-      const suspicion = failure ?? missingTarget(lease, heldBack);
-      if (attempt === 1 && suspicion !== undefined && (await damage.caused(suspicion, options.signal))) {
-        if (!heard && replayable.replayable) continue;
+      const suspicion = failure ?? missingTarget(pin, heldBack);
+      if (attempt === 1 && suspicion !== undefined && (await damage.afterError(suspicion, options.signal))) {
+        if (!hasSent && replayable.replayable) continue;
         throw new CodedError(
           "node_unavailable",
           "a damaged copy of the repository was removed; try again",
-          { relativePath: lease.generation.path },
+          { relativePath: pin.generation.path },
           { cause: suspicion, retryAfterMs: 100 },
         );
       }
-      if (failure !== undefined && !isAnswered(failure)) throw failure;
+      if (failure !== undefined && !isReportedToClient(failure)) throw failure;
       yield* heldBack;
       return;
     }
@@ -57,14 +57,11 @@ export async function* repairingUploadPack(
   }
 }
 
-/**
- * Detects git's regular answer that it has no such object although a ref names that object. Then git cannot read its
- * own files.
- */
-function missingTarget(lease: RepositoryLease, answer: readonly Uint8Array[]): CodedError | undefined {
-  const oid = /^[0-9a-f]{4}ERR [^\n]*not our ref ([0-9a-f]{40,64})/.exec(Buffer.concat(answer).toString("latin1"))?.[1];
+/** Detects git's "not our ref" response for an object that a ref points at. That means git cannot read its own files. */
+function missingTarget(pin: RepositoryPin, response: readonly Uint8Array[]): CodedError | undefined {
+  const oid = /^[0-9a-f]{4}ERR [^\n]*not our ref ([0-9a-f]{40,64})/.exec(Buffer.concat(response).toString("latin1"))?.[1];
   if (oid === undefined) return undefined;
-  for (const ref of lease.refs.withPrefix("refs/")) {
+  for (const ref of pin.refs.withPrefix("refs/")) {
     if (ref.oid === oid || ref.peeled === oid) return new CodedError("corrupt", "git does not find an object that a ref names", { oid });
   }
   return undefined;

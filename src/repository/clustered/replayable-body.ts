@@ -1,11 +1,11 @@
-/** A request body up to this size is kept until the response begins. */
-const maxKeptBytes = 1024 * 1024;
+/** A request body up to this size is buffered until the response begins. */
+const maxBufferedBytes = 1024 * 1024;
 
 /** A request body that can be read twice if it is small. */
 export class ReplayableBody {
   readonly #source: AsyncIterator<Uint8Array>;
-  readonly #kept: Uint8Array[] = [];
-  #keptBytes = 0;
+  readonly #buffered: Uint8Array[] = [];
+  #bufferedBytes = 0;
   #overflowed = false;
   #ended = false;
 
@@ -20,14 +20,14 @@ export class ReplayableBody {
 
   /** Yields the bytes read before, then the rest of the source. Only one reader at a time. */
   async *read(): AsyncGenerator<Uint8Array> {
-    yield* this.#kept;
+    yield* this.#buffered;
     while (!this.#ended) {
       const item = await this.#source.next();
       if (item.done) {
         this.#ended = true;
         return;
       }
-      this.#keep(item.value);
+      this.#buffer(item.value);
       yield item.value;
     }
   }
@@ -38,12 +38,12 @@ export class ReplayableBody {
     await this.#source.return?.();
   }
 
-  #keep(chunk: Uint8Array): void {
+  #buffer(chunk: Uint8Array): void {
     if (this.#overflowed) return;
-    this.#keptBytes += chunk.length;
-    if (this.#keptBytes > maxKeptBytes) {
+    this.#bufferedBytes += chunk.length;
+    if (this.#bufferedBytes > maxBufferedBytes) {
       this.#overflowed = true;
-      this.#kept.length = 0;
-    } else this.#kept.push(chunk);
+      this.#buffered.length = 0;
+    } else this.#buffered.push(chunk);
   }
 }

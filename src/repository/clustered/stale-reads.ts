@@ -1,5 +1,5 @@
 import { type Clock, CodedError, startDeadline } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryLease } from "../../cache/index.ts";
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { RepositoryStorage } from "../../storage/index.ts";
 
 export interface StaleReadsOptions {
@@ -14,12 +14,12 @@ export interface StaleReadsDeps {
 }
 
 /** A version to read. `staleMs` is how long ago it was last seen to be the newest; undefined if it is the newest. */
-export interface ReadLease {
-  readonly lease: RepositoryLease;
+export interface ReadPin {
+  readonly pin: RepositoryPin;
   readonly staleMs: number | undefined;
 }
 
-/** Lets reads go on while the object store does not answer: they get the last version that this node knows. */
+/** Lets reads continue while the object store is unavailable: they get the last version that this node knows. */
 export class StaleReads {
   readonly #waitMs: number;
   readonly #deps: StaleReadsDeps;
@@ -33,32 +33,32 @@ export class StaleReads {
    * Opens a version that is at most `maxStaleMs` old. Throws the errors of `RepositoryCache.acquire`, and waits as long as that, for a
    * repository that this node does not know.
    */
-  async acquire(path: string, signal: AbortSignal, maxStaleMs = Number.POSITIVE_INFINITY): Promise<ReadLease> {
+  async acquire(path: string, signal: AbortSignal, maxStaleMs = Number.POSITIVE_INFINITY): Promise<ReadPin> {
     const { storage, cache, clock } = this.#deps;
     const known = storage.lastKnown(path);
-    if (!known) return { lease: await cache.acquire(path, signal), staleMs: undefined };
-    using patience = startDeadline(clock, this.#waitMs, signal);
+    if (!known) return { pin: await cache.acquire(path, signal), staleMs: undefined };
+    using deadline = startDeadline(clock, this.#waitMs, signal);
     try {
-      const newest = await storage.newest(path, patience.signal);
-      if (newest) return { lease: await cache.acquireGeneration(newest, signal), staleMs: undefined };
+      const newest = await storage.newest(path, deadline.signal);
+      if (newest) return { pin: await cache.acquireGeneration(newest, signal), staleMs: undefined };
     } catch (error) {
       signal.throwIfAborted();
-      if (patience.signal.aborted || CodedError.is(error, "store_unavailable"))
+      if (deadline.signal.aborted || CodedError.is(error, "store_unavailable"))
         return await this.#lastKnown(path, maxStaleMs, error, signal);
       if (!CodedError.is(error, "artifact_missing")) throw error;
     }
     // The repository was removed, or its generation was superseded while it was read.
-    return { lease: await cache.acquire(path, signal), staleMs: undefined };
+    return { pin: await cache.acquire(path, signal), staleMs: undefined };
   }
 
-  async #lastKnown(path: string, maxStaleMs: number, outage: unknown, signal: AbortSignal): Promise<ReadLease> {
+  async #lastKnown(path: string, maxStaleMs: number, outage: unknown, signal: AbortSignal): Promise<ReadPin> {
     const { storage, cache, clock } = this.#deps;
     // Another call may have learned of a newer generation, or of a removal.
     const known = storage.lastKnown(path);
-    using patience = startDeadline(clock, this.#waitMs, signal);
+    using deadline = startDeadline(clock, this.#waitMs, signal);
     try {
       if (known && known.ageMs <= maxStaleMs)
-        return { lease: await cache.acquireGeneration(known.generation, patience.signal), staleMs: known.ageMs };
+        return { pin: await cache.acquireGeneration(known.generation, deadline.signal), staleMs: known.ageMs };
     } catch {
       // Its refs are no longer in memory, and the store does not send them.
       signal.throwIfAborted();

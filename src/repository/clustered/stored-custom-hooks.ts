@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, errnoOf, type Random, type RepositoryName, randomHex, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { PoolLife } from "../../storage/index.ts";
+import type { PoolIncarnation } from "../../storage/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { Attachments } from "./attachments.ts";
@@ -40,13 +40,13 @@ export class StoredCustomHooks implements CustomHooks {
   async set(name: RepositoryName, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
     const { attachments } = this.#deps;
     checkHookFiles(files);
-    const life = await attachments.lifeOf(name, signal);
-    if (files.length === 0) return await attachments.remove(life, "custom-hooks", signal);
-    await this.attach(name.relativePath, life, files, signal);
+    const incarnation = await attachments.incarnationOf(name, signal);
+    if (files.length === 0) return await attachments.remove(incarnation, "custom-hooks", signal);
+    await this.attach(name.relativePath, incarnation, files, signal);
   }
 
   /** Stores checked files for a life, which need not have begun. */
-  async attach(relativePath: string, life: PoolLife, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
+  async attach(relativePath: string, life: PoolIncarnation, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
     const { attachments, storedHooksDir } = this.#deps;
     const stored = files.map((file): StoredFile => ({ ...file, content: file.content.toString("base64") }));
     await attachments.put(life, "custom-hooks", stored, signal);
@@ -91,13 +91,13 @@ export class StoredCustomHooks implements CustomHooks {
 
   async #read(name: RepositoryName, signal: AbortSignal): Promise<{ readonly value: StoredFile[]; readonly digest: string } | undefined> {
     const { attachments } = this.#deps;
-    return await attachments.get<StoredFile[]>(await attachments.lifeOf(name, signal), "custom-hooks", signal);
+    return await attachments.get<StoredFile[]>(await attachments.incarnationOf(name, signal), "custom-hooks", signal);
   }
 
   async #digestOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
     const { attachments } = this.#deps;
     // The push that creates a repository finds none.
-    const life = await attachments.lifeOf(name, signal).catch((error: unknown) => {
+    const life = await attachments.incarnationOf(name, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
     });
     return life ? await attachments.digestOf(life, "custom-hooks", signal) : undefined;

@@ -19,16 +19,16 @@ export function storedObjectPools(attachments: Attachments, storage: Pick<Reposi
   return {
     holdObjects: false,
     poolOf: async (member, signal): Promise<RepositoryName | undefined> => {
-      const pool = await linkedPool(await attachments.lifeOf(member, signal), signal);
+      const pool = await linkedPool(await attachments.incarnationOf(member, signal), signal);
       return pool && { storageName: member.storageName, relativePath: pool.path };
     },
     link: async (member, pool, signal) => {
-      const life = await attachments.lifeOf(member, signal);
-      const { path, repoId } = await attachments.lifeOf(pool, signal);
-      const linked = await linkedPool(life, signal);
-      if (!linked) await attachments.put(life, "object-pool", { path, repoId } satisfies StoredLink, signal);
+      const incarnation = await attachments.incarnationOf(member, signal);
+      const { path, repoId } = await attachments.incarnationOf(pool, signal);
+      const linked = await linkedPool(incarnation, signal);
+      if (!linked) await attachments.put(incarnation, "object-pool", { path, repoId } satisfies StoredLink, signal);
       else if (linked.repoId !== repoId) throw new CodedError("failed_precondition", "the repository is linked to another pool already");
     },
-    unlink: async (member, signal) => await attachments.remove(await attachments.lifeOf(member, signal), "object-pool", signal),
+    unlink: async (member, signal) => await attachments.remove(await attachments.incarnationOf(member, signal), "object-pool", signal),
   };
 }

@@ -20,7 +20,7 @@ export interface CustomHooks {
   set(name: RepositoryName, files: readonly HookFile[], signal: AbortSignal, caller?: Caller): Promise<void>;
 }
 
-/** The most that the hooks of one repository may hold. */
+/** Limits on the hooks of one repository. */
 export const maxHookBytes = 64 * 1024 ** 2;
 export const maxHookFiles = 10_000;
 const maxDepth = 16;

@@ -1,8 +1,8 @@
 import { lstat, open, readdir, readFile, readlink, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CodedError, compareUtf8, makeDir } from "../../base/index.ts";
-import { undefinedIfGone } from "../standalone/file-stamp.ts";
-import { sync } from "../standalone/migrate-pack.ts";
+import { undefinedIfNotFound } from "../standalone/file-stamp.ts";
+import { fsyncPath } from "../standalone/migrate-pack.ts";
 import { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks.ts";
 
 /** Reads a directory of hooks, which may be missing. Symbolic links in it are not followed. Errors: `limit_exceeded`. */
@@ -10,7 +10,7 @@ export async function readHookDirectory(dir: string, signal: AbortSignal): Promi
   const files: HookFile[] = [];
   let totalBytes = 0;
   const visit = async (prefix: string): Promise<void> => {
-    for (const name of ((await readdir(join(dir, prefix)).catch(undefinedIfGone)) ?? []).sort(compareUtf8)) {
+    for (const name of ((await readdir(join(dir, prefix)).catch(undefinedIfNotFound)) ?? []).sort(compareUtf8)) {
       signal.throwIfAborted();
       const path = prefix + name;
       const file = join(dir, path);
@@ -44,5 +44,5 @@ export async function writeHookDirectory(dir: string, files: readonly HookFile[]
   }
   // Links come last, so that nothing is written through one, even on a case-insensitive disk.
   for (const { path, content } of files.filter(({ type }) => type === "link")) await symlink(content, join(dir, path));
-  for (const directory of directories) await sync(directory);
+  for (const directory of directories) await fsyncPath(directory);
 }

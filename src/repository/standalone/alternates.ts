@@ -2,9 +2,9 @@ import { link, open, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CodedError, errnoOf, makeDir } from "../../base/index.ts";
 import { allAlternates, alternatesFile } from "../../git/index.ts";
-import { sync } from "./migrate-pack.ts";
+import { fsyncPath } from "./migrate-pack.ts";
 
-/** A repack of the lender may replace files while they are linked. */
+/** A repack of the alternate may replace files while they are linked. */
 const maxAttempts = 5;
 
 /** Lets `objectDir` borrow from one other directory, which `path` names relative to it. */
@@ -17,21 +17,21 @@ export async function writeAlternate(objectDir: string, path: string): Promise<v
     await draft.sync();
   }
   await rename(`${file}.new`, file);
-  await sync(dirname(file));
+  await fsyncPath(dirname(file));
 }
 
 /**
  * Hard-links all borrowed objects into `objectDir`, then removes its `alternates` file. The repository is complete at every step. Errors:
- * `failed_precondition` if a lender is missing or on another file system.
+ * `failed_precondition` if an alternate is missing or on another file system.
  */
 export async function dissociate(objectDir: string, signal: AbortSignal): Promise<void> {
-  const lenders = await allAlternates(objectDir);
-  if (lenders.length === 0) return;
-  for (const lender of lenders) await linkObjects(lender, objectDir, signal);
+  const alternates = await allAlternates(objectDir);
+  if (alternates.length === 0) return;
+  for (const alternate of alternates) await linkObjects(alternate, objectDir, signal);
   await rm(alternatesFile(objectDir));
-  await sync(dirname(alternatesFile(objectDir)));
-  // A push may have used an object that a lender received in the meantime.
-  for (const lender of lenders) await linkObjects(lender, objectDir, signal);
+  await fsyncPath(dirname(alternatesFile(objectDir)));
+  // A push may have used an object that an alternate received in the meantime.
+  for (const alternate of alternates) await linkObjects(alternate, objectDir, signal);
 }
 
 async function linkObjects(from: string, to: string, signal: AbortSignal): Promise<void> {
@@ -42,7 +42,7 @@ async function linkObjects(from: string, to: string, signal: AbortSignal): Promi
       for (const dir of looseDirs) await linkFiles(join(from, dir), join(to, dir), [/^[0-9a-f]{38,62}$/], signal);
       // Git sees a pack once it has an index.
       await linkFiles(join(from, "pack"), join(to, "pack"), [/^pack-.+\.(?:pack|rev|mtimes)$/, /^pack-.+\.idx$/], signal);
-      return await sync(to);
+      return await fsyncPath(to);
     } catch (cause) {
       const errno = errnoOf(cause);
       if (errno !== "ENOENT" && errno !== "EXDEV") throw cause;
@@ -62,5 +62,5 @@ async function linkFiles(from: string, to: string, patterns: readonly RegExp[], 
       if (errnoOf(error) !== "EEXIST") throw error;
     });
   }
-  await sync(to);
+  await fsyncPath(to);
 }

@@ -11,27 +11,27 @@ export interface RepositoryConfig {
 }
 
 /** Most repositories of a storage have one of a few texts. */
-const maxTexts = 1000;
+const maxCachedConfigs = 1000;
 
 /** Reads the `config` files of repositories. Git parses each different text once. */
 export class ConfigReader {
   readonly #git: Git;
-  readonly #known = new LRUCache<string, RepositoryConfig>({ max: maxTexts });
+  readonly #cache = new LRUCache<string, RepositoryConfig>({ max: maxCachedConfigs });
 
   constructor(git: Git) {
     this.#git = git;
   }
 
   /** Parses `text`, which comes from the file `path`. Errors: `failed_precondition` for a repository that git or this node cannot read. */
-  async understand(path: ByteString, text: ByteString, signal: AbortSignal): Promise<RepositoryConfig> {
-    const known = this.#known.get(text);
-    if (known) return known;
-    const config = understand(path, await this.#parse(path, text, signal));
-    this.#known.set(text, config);
+  async parse(path: ByteString, text: ByteString, signal: AbortSignal): Promise<RepositoryConfig> {
+    const cached = this.#cache.get(text);
+    if (cached) return cached;
+    const config = toRepositoryConfig(path, await this.#parseEntries(path, text, signal));
+    this.#cache.set(text, config);
     return config;
   }
 
-  async #parse(path: ByteString, text: string, signal: AbortSignal): Promise<readonly ConfigEntry[]> {
+  async #parseEntries(path: ByteString, text: string, signal: AbortSignal): Promise<readonly ConfigEntry[]> {
     if (text === "") return [];
     try {
       return await this.#git.parseConfig(Buffer.from(text, "latin1"), signal);
@@ -42,7 +42,7 @@ export class ConfigReader {
   }
 }
 
-function understand(path: ByteString, entries: readonly ConfigEntry[]): RepositoryConfig {
+function toRepositoryConfig(path: ByteString, entries: readonly ConfigEntry[]): RepositoryConfig {
   const last = (name: string) => entries.findLast((entry) => entry.name === name)?.value;
   const objectFormat = last("extensions.objectformat") ?? "sha1";
   const refStorage = last("extensions.refstorage") ?? "files";

@@ -4,20 +4,20 @@ import { type Random, randomHex } from "../../base/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
 import { readHookDirectory, writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import type { DiskAccess, FoundRepository } from "./disk-access.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
-import { sync } from "./migrate-pack.ts";
+import { undefinedIfNotFound } from "./file-stamp.ts";
+import { fsyncPath } from "./migrate-pack.ts";
 import { draftPrefix } from "./repository-life.ts";
 
 /** The `custom_hooks` directories of bare repositories. */
 export function diskCustomHooks(disk: DiskAccess, random: Random): CustomHooks {
   const replace = async ({ storage, repository: { gitDir } }: FoundRepository, files: readonly HookFile[]) => {
-    const draft = join(storage.tempDir, `${draftPrefix}${randomHex(random, 8)}`);
+    const tempDir = join(storage.tempDir, `${draftPrefix}${randomHex(random, 8)}`);
     try {
-      await writeHookDirectory(draft, files);
-      await moveOver(draft, join(gitDir, "custom_hooks"));
-      await sync(gitDir);
+      await writeHookDirectory(tempDir, files);
+      await moveOver(tempDir, join(gitDir, "custom_hooks"));
+      await fsyncPath(gitDir);
     } finally {
-      await rm(draft, { recursive: true, force: true });
+      await rm(tempDir, { recursive: true, force: true });
     }
   };
   return {
@@ -34,14 +34,14 @@ export function diskCustomHooks(disk: DiskAccess, random: Random): CustomHooks {
  * and obsolete files go last. A push during the swap, or after a crash in it, finds every hook in its old or its new version.
  */
 async function moveOver(from: string, to: string): Promise<void> {
-  const [next, current] = await Promise.all([lstat(from), lstat(to).catch(undefinedIfGone)]);
+  const [next, current] = await Promise.all([lstat(from), lstat(to).catch(undefinedIfNotFound)]);
   if (!next.isDirectory() || !current?.isDirectory()) {
     if (current && next.isDirectory() !== current.isDirectory()) await rm(to, { recursive: true });
     return await rename(from, to);
   }
   const names = new Set(await readdir(from));
   for (const name of names) await moveOver(join(from, name), join(to, name));
-  await sync(to);
+  await fsyncPath(to);
   for (const name of await readdir(to)) if (!names.has(name)) await rm(join(to, name), { recursive: true });
-  await sync(to);
+  await fsyncPath(to);
 }

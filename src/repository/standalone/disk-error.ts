@@ -1,6 +1,6 @@
 import { CodedError, errnoOf, type Fields } from "../../base/index.ts";
 
-/** Errors for people, by the platform's code. */
+/** User-facing errors, by errno. */
 const explanations: Readonly<Record<string, { readonly code: "limit_exceeded" | "store_refuses_writes"; readonly message: string }>> = {
   ENOSPC: { code: "limit_exceeded", message: "no space left on the disk of the storage" },
   EDQUOT: { code: "limit_exceeded", message: "the disk quota of the storage is used up" },
@@ -15,7 +15,7 @@ const explanations: Readonly<Record<string, { readonly code: "limit_exceeded" | 
   },
 };
 
-/** Somebody may free space at any time, so clients may try again after this time. */
+/** Space may be freed at any time, so clients may retry after this delay. */
 const fullRetryMs = 10_000;
 
 /** Translates a platform error of a write. Returns any other error unchanged. */

@@ -1,73 +1,73 @@
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { identify, isRunning, type ProcessIdentity } from "../../base/index.ts";
-import { type Notice, type NoticeShelf, parseNotice, type ReadNotice } from "../../hooks/index.ts";
+import { identifyProcess, isRunning, type ProcessIdentity } from "../../base/index.ts";
+import { type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "../../hooks/index.ts";
 import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
 import { earlyWriteFailure } from "./disk-error.ts";
-import { sync } from "./migrate-pack.ts";
+import { fsyncPath } from "./migrate-pack.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
-export interface DiskNoticesDeps {
+export interface DiskOutboxDeps {
   readonly storages: readonly StorageDirectory[];
   /** The refs of a repository now; undefined if it does not exist any more. */
-  readonly look: (repository: Notice["repository"], signal: AbortSignal) => Promise<RefSnapshot | undefined>;
+  readonly readRefs: (repository: OutboxEntry["repository"], signal: AbortSignal) => Promise<RefSnapshot | undefined>;
 }
 
 const suffix = ".json";
 
-/** Notices in the storage's own directory. A later process tells the hooks if this one dies. */
-export class DiskNotices implements NoticeShelf {
-  readonly #deps: DiskNoticesDeps;
+/** The hooks' outbox in the storage's own directory. A later process notifies the hooks if this one dies. */
+export class DiskOutbox implements Outbox {
+  readonly #deps: DiskOutboxDeps;
 
-  constructor(deps: DiskNoticesDeps) {
+  constructor(deps: DiskOutboxDeps) {
     this.#deps = deps;
   }
 
   /** Errors: those that say that no ref has moved. */
-  async put(notice: Notice): Promise<void> {
-    const file = this.#file(notice);
-    const draft = `${file}.new`;
+  async put(entry: OutboxEntry): Promise<void> {
+    const file = this.#file(entry);
+    const tempFile = `${file}.new`;
     try {
-      await using written = await open(draft, "w", 0o600);
-      await written.writeFile(`${JSON.stringify({ ...notice, process: identify(process.pid) })}\n`);
+      await using written = await open(tempFile, "w", 0o600);
+      await written.writeFile(`${JSON.stringify({ ...entry, process: identifyProcess(process.pid) })}\n`);
       await written.datasync();
-      await rename(draft, file);
-      await sync(this.#dir(notice));
+      await rename(tempFile, file);
+      await fsyncPath(this.#dir(entry));
     } catch (error) {
-      await rm(draft, { force: true }).catch(() => {});
-      throw earlyWriteFailure(error, { ...notice.repository });
+      await rm(tempFile, { force: true }).catch(() => {});
+      throw earlyWriteFailure(error, { ...entry.repository });
     }
   }
 
-  async remove(notice: Notice): Promise<void> {
-    await rm(this.#file(notice), { force: true });
+  async remove(entry: OutboxEntry): Promise<void> {
+    await rm(this.#file(entry), { force: true });
   }
 
-  async *left(isAttended: (id: string) => boolean): AsyncGenerator<ReadNotice> {
-    for (const { noticeDir } of this.#deps.storages) {
+  async *pending(isInProgress: (id: string) => boolean): AsyncGenerator<ReadOutboxEntry> {
+    for (const { outboxDir } of this.#deps.storages) {
       // A storage that takes no writes may lack the directory.
-      for (const name of await readdir(noticeDir).catch(() => [])) {
-        if (!name.endsWith(suffix) || isAttended(name.slice(0, -suffix.length))) continue;
+      for (const name of await readdir(outboxDir).catch(() => [])) {
+        if (!name.endsWith(suffix) || isInProgress(name.slice(0, -suffix.length))) continue;
         yield async () => {
-          const text = await readFile(join(noticeDir, name), "utf8").catch(() => "");
-          const notice = parseNotice(text) as (Notice & { readonly process: ProcessIdentity }) | undefined;
-          return notice && (notice.process.pid === process.pid || !isRunning(notice.process)) ? notice : undefined;
+          const text = await readFile(join(outboxDir, name), "utf8").catch(() => "");
+          const entry = parseOutboxEntry(text) as (OutboxEntry & { readonly process: ProcessIdentity }) | undefined;
+          return entry && (entry.process.pid === process.pid || !isRunning(entry.process)) ? entry : undefined;
         };
       }
     }
   }
 
-  async moved({ repository, commands }: Notice, signal: AbortSignal): Promise<Notice["commands"]> {
-    const now = await this.#deps.look(repository, signal);
+  async appliedCommands({ repository, commands }: OutboxEntry, signal: AbortSignal): Promise<OutboxEntry["commands"]> {
+    const now = await this.#deps.readRefs(repository, signal);
     // Another push may have moved a ref once more, so that its value is neither the old nor the new one.
     return now ? commands.filter(({ ref, oldOid }) => (now.refs.get(ref)?.oid ?? zeroOid(now.objectFormat)) !== oldOid) : [];
   }
 
-  #dir({ repository }: Notice): string {
-    return this.#deps.storages.find(({ name }) => name === repository.storageName)?.noticeDir ?? "";
+  #dir({ repository }: OutboxEntry): string {
+    return this.#deps.storages.find(({ name }) => name === repository.storageName)?.outboxDir ?? "";
   }
 
-  #file(notice: Notice): string {
-    return join(this.#dir(notice), `${notice.id}${suffix}`);
+  #file(entry: OutboxEntry): string {
+    return join(this.#dir(entry), `${entry.id}${suffix}`);
   }
 }

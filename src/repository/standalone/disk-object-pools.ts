@@ -5,7 +5,7 @@ import { allAlternates, readAlternates } from "../../git/index.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { dissociate, writeAlternate } from "./alternates.ts";
 import type { DiskAccess } from "./disk-access.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
+import { undefinedIfNotFound } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 import { listRepositories } from "./list-repositories.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
@@ -49,7 +49,7 @@ export async function unlinkMembers(
   pool: RepositoryName,
   signal: AbortSignal,
 ): Promise<void> {
-  const resolved = (path: string) => realpath(path).catch(undefinedIfGone);
+  const resolved = (path: string) => realpath(path).catch(undefinedIfNotFound);
   // A broken pool lends its objects too.
   const poolObjects = await resolved(join(await storage.locate(pool.relativePath), "objects"));
   if (poolObjects === undefined) return;

@@ -4,10 +4,10 @@ import { type ByteString, type Clock, CodedError, toByteString } from "../../bas
 import { type Git, isAtLeast, type RepositorySnapshot, type RepositoryView } from "../../git/index.ts";
 import { noSymbolicRefs } from "../../refs/index.ts";
 import type { ConfigReader, RepositoryConfig } from "./config-reader.ts";
-import { Look, StampedFile, toPath, undefinedIfGone } from "./file-stamp.ts";
+import { FileScan, StampedFile, toPath, undefinedIfNotFound } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 import { RefFiles } from "./ref-files.ts";
-import { type LookedRefs, noRefs, type RefStore } from "./ref-store.ts";
+import { noRefs, type RefStore, type StoredRefs } from "./ref-store.ts";
 import { ReftableRefs } from "./reftable-refs.ts";
 
 export interface DiskRepositoryDeps {
@@ -16,13 +16,13 @@ export interface DiskRepositoryDeps {
   readonly configs: ConfigReader;
 }
 
-/** For this long after a look, the kernel is expected to have the file attributes in memory. */
+/** For this long after a read, the kernel is expected to have the file attributes cached. */
 const warmMs = 30_000;
 /** The oldest git that reads reftables. */
 const reftableGit = [2, 45] as const;
 
 /** A repository's refs at one moment, and the directories for git children. */
-export interface DiskView extends RepositoryView, Pick<LookedRefs, "namedByHead"> {
+export interface DiskView extends RepositoryView, Pick<StoredRefs, "namedByHead"> {
   readonly config: RepositoryConfig;
 }
 
@@ -32,7 +32,7 @@ export class DiskRepository {
   readonly #relativePath: string;
   readonly #deps: DiskRepositoryDeps;
   readonly #config: { readonly path: ByteString; readonly file: StampedFile<string> };
-  #lookedMs = Number.NEGATIVE_INFINITY;
+  #lastReadMs = Number.NEGATIVE_INFINITY;
   #refs: { readonly key: string; readonly store: RefStore } | undefined;
 
   constructor(gitDir: string, relativePath: string, deps: DiskRepositoryDeps) {
@@ -44,11 +44,11 @@ export class DiskRepository {
   }
 
   /** Reads the current state of the repository. Errors: `repository_not_found`, `failed_precondition`, `corrupt`. */
-  async look(signal: AbortSignal): Promise<DiskView> {
+  async read(signal: AbortSignal): Promise<DiskView> {
     const nowMs = this.#deps.clock.now();
-    const look = new Look(nowMs, Math.abs(nowMs - this.#lookedMs) < warmMs);
-    const snapshot = await this.#snapshot(look);
-    const config = await this.#deps.configs.understand(this.#config.path, (await this.#config.file.value(look)) ?? "", signal);
+    const scan = new FileScan(nowMs, Math.abs(nowMs - this.#lastReadMs) < warmMs);
+    const snapshot = await this.#snapshot(scan);
+    const config = await this.#deps.configs.parse(this.#config.path, (await this.#config.file.value(scan)) ?? "", signal);
     const objects = {
       objectFormat: config.objectFormat,
       head: "",
@@ -56,9 +56,9 @@ export class DiskRepository {
       symbolicRefs: noSymbolicRefs,
       snapshot: async () => snapshot,
     };
-    const looked = await this.#store(config).read(objects, look, signal);
-    this.#lookedMs = nowMs;
-    return { ...objects, config, ...looked };
+    const stored = await this.#store(config).read(objects, scan, signal);
+    this.#lastReadMs = nowMs;
+    return { ...objects, config, ...stored };
   }
 
   #store({ objectFormat, refStorage }: RepositoryConfig): RefStore {
@@ -74,14 +74,14 @@ export class DiskRepository {
     return store;
   }
 
-  async #snapshot(look: Look): Promise<RepositorySnapshot> {
+  async #snapshot(scan: FileScan): Promise<RepositorySnapshot> {
     const gitDir = toByteString(this.gitDir);
     const [objects, refs, alternates, shallow] = await Promise.all(
-      ["objects", "refs", "objects/info/alternates", "shallow"].map((name) => look.stamp(`${gitDir}/${name}`)),
+      ["objects", "refs", "objects/info/alternates", "shallow"].map((name) => scan.stamp(`${gitDir}/${name}`)),
     );
     if (!objects || !refs) return await this.#explainMissing();
     // If the repository was replaced, a `cat-file` process that reads the old directory must not be used.
-    const young = [alternates, shallow].some((stamp) => stamp?.settled === false) ? ` ${look.nowMs}` : "";
+    const young = [alternates, shallow].some((stamp) => stamp?.settled === false) ? ` ${scan.nowMs}` : "";
     return {
       gitDir: this.gitDir,
       objectDir: join(this.gitDir, "objects"),
@@ -103,7 +103,7 @@ async function readShallow(path: ByteString): Promise<ReadonlySet<string>> {
   try {
     return new Set((await readFile(toPath(path), "latin1")).split("\n").filter(Boolean));
   } catch (error) {
-    undefinedIfGone(error);
+    undefinedIfNotFound(error);
     return new Set();
   }
 }

@@ -1,7 +1,7 @@
 import { readdir, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { type Clock, errnoOf, Semaphore } from "../../base/index.ts";
-import type { Git, TidyOptions } from "../../git/index.ts";
+import type { GcOptions, Git } from "../../git/index.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
 
@@ -14,10 +14,10 @@ const staysEmpty: ReadonlySet<string> = new Set(["refs/heads", "refs/tags"]);
 /** Gitaly once left passwords in such values. */
 const credentials = /^http\..+\.extraheader$/s;
 
-/** Packs repositories on a plain disk when somebody asks for it. */
-export class DiskUpkeep {
+/** Packs standalone repositories on request. */
+export class DiskHousekeeping {
   readonly #deps: { readonly git: Git; readonly clock: Clock };
-  readonly #places = new Semaphore(maxRunning, maxWaiting);
+  readonly #permits = new Semaphore(maxRunning, maxWaiting);
   readonly #running = new KeyedMutex();
 
   constructor(deps: { readonly git: Git; readonly clock: Clock }) {
@@ -30,14 +30,14 @@ export class DiskUpkeep {
   }
 
   /** Call this within `exclusively`. Errors: those of `Repositories.optimize`. */
-  async optimize(repository: DiskRepository, options: TidyOptions, signal: AbortSignal): Promise<void> {
+  async optimize(repository: DiskRepository, options: GcOptions, signal: AbortSignal): Promise<void> {
     const { git } = this.#deps;
-    using _place = await this.#places.acquire(signal);
-    const view = await repository.look(signal);
+    using _permit = await this.#permits.acquire(signal);
+    const view = await repository.read(signal);
     const snapshot = await view.snapshot(signal);
     const names = new Set(view.config.entries.map(({ name }) => name).filter((name) => credentials.test(name)));
     for (const name of names) await git.unsetConfig(snapshot, name, signal);
-    await git.tidy(snapshot, options, signal);
+    await git.gc(snapshot, options, signal);
     for (const name of await readdir(join(snapshot.gitDir, "refs"))) await this.#removeEmpty(snapshot.gitDir, `refs/${name}`);
   }
 

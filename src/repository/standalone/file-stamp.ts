@@ -3,7 +3,7 @@ import { lstat } from "node:fs/promises";
 import { type ByteString, errnoOf } from "../../base/index.ts";
 
 /** File systems store times in steps of up to two seconds. Two changes within one step can look like one. */
-const coarsestStepMs = 2500;
+const timestampGranularityMs = 2500;
 
 /** The result of `stat` at one moment. */
 export class FileStamp {
@@ -13,7 +13,7 @@ export class FileStamp {
 
   constructor(stats: BigIntStats, nowMs: number) {
     this.#stats = stats;
-    this.settled = nowMs - Math.max(Number(stats.mtimeNs / 1_000_000n), Number(stats.ctimeNs / 1_000_000n)) > coarsestStepMs;
+    this.settled = nowMs - Math.max(Number(stats.mtimeNs / 1_000_000n), Number(stats.ctimeNs / 1_000_000n)) > timestampGranularityMs;
   }
 
   get kind(): "file" | "directory" | "link" | "other" {
@@ -41,8 +41,8 @@ export class FileStamp {
   }
 }
 
-/** One look at the files of a repository. */
-export class Look {
+/** One scan of the files of a repository. */
+export class FileScan {
   readonly nowMs: number;
   /** Whether the kernel has the file attributes in memory. Synchronous calls are much faster then. */
   readonly #warm: boolean;
@@ -54,7 +54,7 @@ export class Look {
 
   /** Does not follow links. Undefined if the path does not exist. */
   async stamp(path: ByteString): Promise<FileStamp | undefined> {
-    return this.#warm ? this.stampNow(path) : this.#toStamp(await lstat(toPath(path), { bigint: true }).catch(undefinedIfGone));
+    return this.#warm ? this.stampNow(path) : this.#toStamp(await lstat(toPath(path), { bigint: true }).catch(undefinedIfNotFound));
   }
 
   /** The synchronous form of `stamp`. Undefined also if the attributes may not be in memory. */
@@ -63,7 +63,7 @@ export class Look {
     try {
       return this.#toStamp(lstatSync(toPath(path), { bigint: true, throwIfNoEntry: false }));
     } catch (error) {
-      return undefinedIfGone(error);
+      return undefinedIfNotFound(error);
     }
   }
 
@@ -76,7 +76,7 @@ export class Look {
 export class StampedFile<T> {
   readonly #path: ByteString;
   readonly #read: (stamp: FileStamp) => Promise<T | undefined>;
-  #known: { readonly stamp: FileStamp; readonly value: T | undefined } | undefined;
+  #cached: { readonly stamp: FileStamp; readonly value: T | undefined } | undefined;
 
   constructor(path: ByteString, read: (stamp: FileStamp) => Promise<T | undefined>) {
     this.#path = path;
@@ -84,16 +84,16 @@ export class StampedFile<T> {
   }
 
   /** Undefined if there is no file. Errors: those of `read`. */
-  async value(look: Look): Promise<T | undefined> {
-    const stamp = await look.stamp(this.#path);
+  async value(scan: FileScan): Promise<T | undefined> {
+    const stamp = await scan.stamp(this.#path);
     if (!stamp) {
-      this.#known = undefined;
+      this.#cached = undefined;
       return undefined;
     }
-    if (this.#known && stamp.isUnchangedSince(this.#known.stamp)) return this.#known.value;
-    // If the file changes between `stat` and read, the next look sees a new stamp and reads again.
-    const value = await this.#read(stamp).catch(undefinedIfGone);
-    this.#known = { stamp, value };
+    if (this.#cached && stamp.isUnchangedSince(this.#cached.stamp)) return this.#cached.value;
+    // If the file changes between `stat` and read, the next scan sees a new stamp and reads again.
+    const value = await this.#read(stamp).catch(undefinedIfNotFound);
+    this.#cached = { stamp, value };
     return value;
   }
 }
@@ -105,12 +105,12 @@ export function toPath(path: ByteString): string | Buffer {
 }
 
 /** Whether an error means that a path does not exist. */
-export function isGone(error: unknown): boolean {
+export function isNotFound(error: unknown): boolean {
   const errno = errnoOf(error);
   return errno === "ENOENT" || errno === "ENOTDIR";
 }
 
 /** A `catch` handler that turns the error for a missing path into undefined. */
-export function undefinedIfGone(error: unknown): undefined {
-  if (!isGone(error)) throw error;
+export function undefinedIfNotFound(error: unknown): undefined {
+  if (!isNotFound(error)) throw error;
 }

@@ -1,12 +1,12 @@
 import { lstat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, toByteString } from "../../base/index.ts";
-import { isGone, toPath } from "./file-stamp.ts";
+import { isNotFound, toPath } from "./file-stamp.ts";
 import type { RefMoveTarget } from "./ref-move.ts";
 import { type SymbolicRefFileDeps, writeSymbolicRef } from "./symbolic-ref-file.ts";
 
-/** A file in the repository. It means that somebody chose HEAD. */
-const chosenMark = "gitaly-head-chosen";
+/** A marker file in the repository: HEAD was set explicitly. */
+const chosenMarker = "gitaly-head-chosen";
 
 /** Points HEAD to `head`. Errors: those of `writeSymbolicRef`. */
 export async function writeHead(target: RefMoveTarget, head: ByteString, deps: SymbolicRefFileDeps, signal: AbortSignal): Promise<void> {
@@ -15,16 +15,16 @@ export async function writeHead(target: RefMoveTarget, head: ByteString, deps: S
 
 /** Makes the first push keep HEAD. */
 export async function markHeadChosen(gitDir: string): Promise<void> {
-  await writeFile(join(gitDir, chosenMark), "");
+  await writeFile(join(gitDir, chosenMarker), "");
 }
 
-/** Whether somebody chose HEAD through this server. */
+/** Whether HEAD was set explicitly through this server. */
 export async function isHeadChosen(gitDir: string): Promise<boolean> {
   try {
-    await lstat(toPath(toByteString(join(gitDir, chosenMark))));
+    await lstat(toPath(toByteString(join(gitDir, chosenMarker))));
     return true;
   } catch (error) {
-    if (isGone(error)) return false;
+    if (isNotFound(error)) return false;
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import type { ByteString } from "../../base/index.ts";
-import { isGone, toPath } from "./file-stamp.ts";
+import { isNotFound, toPath } from "./file-stamp.ts";
 
 /** What every repository has. */
 const parts = ["HEAD", "objects", "refs"];
@@ -12,7 +12,7 @@ export async function missingParts(dir: ByteString): Promise<readonly string[]> 
     try {
       await stat(toPath(`${dir}/${part}`));
     } catch (error) {
-      if (!isGone(error)) throw error;
+      if (!isNotFound(error)) throw error;
       missing.push(part);
     }
   }

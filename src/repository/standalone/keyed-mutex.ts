@@ -4,7 +4,7 @@ import { Mutex } from "../../base/index.ts";
 export class KeyedMutex {
   readonly #held = new Map<string, { readonly mutex: Mutex; users: number }>();
 
-  /** Runs `work` alone among those of its key. Rejects with the signal's reason if that aborts before the turn comes. */
+  /** Runs `work` exclusively for its key. Rejects with the signal's reason if that aborts before the lock is acquired. */
   async run<T>(key: string, work: () => Promise<T>, signal: AbortSignal): Promise<T> {
     const entry = this.#held.get(key) ?? { mutex: new Mutex(), users: 0 };
     this.#held.set(key, entry);

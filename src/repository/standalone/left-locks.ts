@@ -3,15 +3,15 @@ import { type ByteString, type Clock, displayText, neverAborted, toByteString } 
 import type { Logger } from "../../observability/index.ts";
 import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
-import { isGone, toPath } from "./file-stamp.ts";
-import { birthOf, type HeldLocks, identityOf, type LeftJournal, type RefJournalEntry } from "./ref-journal.ts";
+import { isNotFound, toPath } from "./file-stamp.ts";
+import { birthOf, type HeldLocks, identityOf, type RefJournalEntry, type StoredJournal } from "./ref-journal.ts";
 
-export interface LeftLocksDeps {
+export interface StaleLocksDeps {
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** If a child died before its locks were noted, the node waits this long. A live process releases its locks sooner. */
+/** If a child died before its locks were journaled, the node waits this long. A live process releases its locks sooner. */
 const graceMs = 1000;
 /** The child's locks are made within this time after the journal entry. */
 const maxPrepareNs = 120_000_000_000n;
@@ -32,7 +32,7 @@ export async function identifyLocks(gitDir: string, locks: RefJournalEntry["lock
   const held = new Map<ByteString, string>();
   await Promise.all(
     locks.map(async ([name]) => {
-      const found = await look(`${root}/${name}`);
+      const found = await statLock(`${root}/${name}`);
       if (found) held.set(name, found.identity);
     }),
   );
@@ -40,19 +40,21 @@ export async function identifyLocks(gitDir: string, locks: RefJournalEntry["lock
 }
 
 /**
- * Removes the locks of a dead `git update-ref` and leaves all others. If its locks were noted, only these files are removed. If the child
- * died before that, a lock is removed if it was made after the journal entry, contains what the child would have written, and still exists
- * after `graceMs`.
+ * Removes the locks of a dead `git update-ref` and leaves all others. If its locks were journaled, only these files are removed. If the
+ * child died before that, a lock is removed if it was made after the journal entry, contains what the child would have written, and still
+ * exists after `graceMs`.
  */
-export async function removeLeftLocks(gitDir: string, { entry, held, bornNs }: LeftJournal, deps: LeftLocksDeps): Promise<void> {
+export async function removeStaleLocks(gitDir: string, { entry, held, bornNs }: StoredJournal, deps: StaleLocksDeps): Promise<void> {
   const root = toByteString(gitDir);
-  const present = await Promise.all(entry.locks.map(async ([name, content]) => ({ name, content, found: await look(`${root}/${name}`) })));
+  const present = await Promise.all(
+    entry.locks.map(async ([name, content]) => ({ name, content, found: await statLock(`${root}/${name}`) })),
+  );
   const candidates = present.filter(({ found }) => found !== undefined);
   if (candidates.length === 0) return;
   if (!held || candidates.some(({ content }) => content === null)) await deps.clock.sleep(graceMs, neverAborted);
   for (const { name, content, found } of candidates) {
     const path = `${root}/${name}`;
-    const now = await look(path);
+    const now = await statLock(path);
     if (!found || now?.identity !== found.identity) continue;
     const isOurs =
       held?.get(name) === now.identity ||
@@ -73,7 +75,7 @@ export async function removeLeftLocks(gitDir: string, { entry, held, bornNs }: L
 }
 
 /** Kills the processes with `mark` in their environment and waits for their end. Does nothing if the platform has no `/proc`. */
-export async function endMarked(mark: string, { clock }: Pick<LeftLocksDeps, "clock">): Promise<void> {
+export async function killMarked(mark: string, { clock }: Pick<StaleLocksDeps, "clock">): Promise<void> {
   for (let waitedMs = 0; waitedMs < killTimeoutMs; waitedMs += pollMs) {
     const pids = await findMarked(mark);
     if (pids.length === 0) return;
@@ -101,12 +103,12 @@ async function findMarked(mark: string): Promise<readonly number[]> {
   return pids.filter((_pid, index) => marked[index]);
 }
 
-async function look(path: ByteString): Promise<{ readonly identity: string; readonly bornNs: bigint } | undefined> {
+async function statLock(path: ByteString): Promise<{ readonly identity: string; readonly bornNs: bigint } | undefined> {
   try {
     const stats = await lstat(toPath(path), { bigint: true });
     return { identity: identityOf(stats), bornNs: birthOf(stats) };
   } catch (error) {
-    if (isGone(error)) return undefined;
+    if (isNotFound(error)) return undefined;
     throw error;
   }
 }

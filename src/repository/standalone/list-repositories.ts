@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { type ByteString, displayText, toByteString } from "../../base/index.ts";
 import type { CatalogQuery } from "../../catalog/index.ts";
-import { isGone, toPath } from "./file-stamp.ts";
+import { isNotFound, toPath } from "./file-stamp.ts";
 import { missingParts } from "./is-repository.ts";
 
 /**
@@ -14,7 +14,7 @@ export async function* listRepositories(
   signal: AbortSignal,
 ): AsyncGenerator<string> {
   const range = { root: toByteString(root), prefix: toByteString(prefix), after: toByteString(after) };
-  for await (const path of below("", range, signal)) {
+  for await (const path of walk("", range, signal)) {
     const text = displayText(path);
     // Clients cannot name a path that is not valid UTF-8.
     if (toByteString(text) === path) yield text;
@@ -28,16 +28,16 @@ interface Range {
 }
 
 /** `dir` is empty or ends with a slash. */
-async function* below(dir: ByteString, range: Range, signal: AbortSignal): AsyncGenerator<ByteString> {
+async function* walk(dir: ByteString, range: Range, signal: AbortSignal): AsyncGenerator<ByteString> {
   signal.throwIfAborted();
   const names = await directoriesIn(`${range.root}/${dir}`);
   // In byte order, the content of directory `a` comes after `a-b` and `a.git`, because a slash is greater than `-` and `.`.
   const directories: ByteString[] = [];
   for (const name of names) {
     const path = dir + name;
-    while (directories[0] !== undefined && directories[0] < path) yield* below(directories.shift() as ByteString, range, signal);
+    while (directories[0] !== undefined && directories[0] < path) yield* walk(directories.shift() as ByteString, range, signal);
     const mayMatch = path > range.after && path.startsWith(range.prefix);
-    const mayHold = isAmong(`${path}/`, range);
+    const mayHold = overlapsRange(`${path}/`, range);
     if (!mayMatch && !mayHold) continue;
     const missing = await missingParts(`${range.root}/${path}`);
     if (missing.length === 0) {
@@ -47,11 +47,11 @@ async function* below(dir: ByteString, range: Range, signal: AbortSignal): Async
       directories.sort();
     }
   }
-  for (const directory of directories) yield* below(directory, range, signal);
+  for (const directory of directories) yield* walk(directory, range, signal);
 }
 
 /** Whether a directory can contain paths in the range. */
-function isAmong(dir: ByteString, { prefix, after }: Range): boolean {
+function overlapsRange(dir: ByteString, { prefix, after }: Range): boolean {
   return (dir > after || after.startsWith(dir)) && (dir.startsWith(prefix) || prefix.startsWith(dir));
 }
 
@@ -61,7 +61,7 @@ async function directoriesIn(path: ByteString): Promise<readonly ByteString[]> {
     const names = entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name as ByteString);
     return names.filter((name) => !name.startsWith("+gitaly")).sort();
   } catch (error) {
-    if (isGone(error)) return [];
+    if (isNotFound(error)) return [];
     throw error;
   }
 }

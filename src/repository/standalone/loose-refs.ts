@@ -1,7 +1,7 @@
 import { readdir, readFile, readlink } from "node:fs/promises";
-import { type ByteString, endOfTurn } from "../../base/index.ts";
+import { afterPollPhase, type ByteString } from "../../base/index.ts";
 import { isRefName, type ObjectFormat, oidLength } from "../../refs/index.ts";
-import { type FileStamp, isGone, type Look, toPath, undefinedIfGone } from "./file-stamp.ts";
+import { type FileScan, type FileStamp, isNotFound, toPath, undefinedIfNotFound } from "./file-stamp.ts";
 
 /** The parsed content of a ref's file. */
 export type RefContent =
@@ -25,8 +25,8 @@ interface KnownFiles {
 }
 
 const broken: RefContent = { kind: "broken" };
-/** Number of files to check before other calls may run. */
-const filesPerTurn = 1000;
+/** Number of files to check before yielding to the event loop. */
+const filesPerTick = 1000;
 
 /** The refs that a repository stores as single files. Each read needs one `stat` per ref. Only changed files are read. */
 export class LooseRefs {
@@ -45,9 +45,9 @@ export class LooseRefs {
   }
 
   /** Returns the same object until a ref changes. */
-  async read(look: Look, signal: AbortSignal): Promise<ReadonlyMap<ByteString, RefContent>> {
+  async read(scan: FileScan, signal: AbortSignal): Promise<ReadonlyMap<ByteString, RefContent>> {
     const before = this.#known;
-    const walk = new Walk(this.#gitDir, this.#format, look, before);
+    const walk = new Walk(this.#gitDir, this.#format, scan, before);
     await walk.into("refs", signal);
     let changed = before.files.size !== walk.files.size;
     for (const [name, { value }] of walk.files) changed ||= before.files.get(name)?.value !== value;
@@ -63,18 +63,18 @@ class Walk implements KnownFiles {
   readonly files = new Map<ByteString, KnownRef>();
   readonly #gitDir: ByteString;
   readonly #format: ObjectFormat;
-  readonly #look: Look;
+  readonly #scan: FileScan;
   readonly #before: KnownFiles;
 
-  constructor(gitDir: ByteString, format: ObjectFormat, look: Look, before: KnownFiles) {
+  constructor(gitDir: ByteString, format: ObjectFormat, scan: FileScan, before: KnownFiles) {
     this.#gitDir = gitDir;
     this.#format = format;
-    this.#look = look;
+    this.#scan = scan;
     this.#before = before;
   }
 
   async into(name: ByteString, signal: AbortSignal): Promise<void> {
-    const stamp = await this.#look.stamp(`${this.#gitDir}/${name}`);
+    const stamp = await this.#scan.stamp(`${this.#gitDir}/${name}`);
     if (stamp?.kind === "directory") await this.#directory(name, stamp, signal);
     else if (stamp && isRefName(name, true)) await this.#file(name, stamp);
   }
@@ -83,10 +83,10 @@ class Walk implements KnownFiles {
     const known = this.#before.directories.get(name);
     const names = known && stamp.isUnchangedSince(known.stamp) ? known.names : await namesIn(`${this.#gitDir}/${name}`);
     this.directories.set(name, { stamp, names });
-    for (let at = 0; at < names.length; at += filesPerTurn) {
+    for (let at = 0; at < names.length; at += filesPerTick) {
       signal.throwIfAborted();
-      if (at > 0) await endOfTurn();
-      const children = names.slice(at, at + filesPerTurn).map((child) => `${name}/${child}`);
+      if (at > 0) await afterPollPhase();
+      const children = names.slice(at, at + filesPerTick).map((child) => `${name}/${child}`);
       await Promise.all(children.filter((child) => !this.#isUnchanged(child)).map((child) => this.into(child, signal)));
     }
   }
@@ -94,7 +94,7 @@ class Walk implements KnownFiles {
   /** Keeps a known ref that has not changed. */
   #isUnchanged(name: ByteString): boolean {
     const known = this.#before.files.get(name);
-    if (!known || !this.#look.stampNow(`${this.#gitDir}/${name}`)?.isUnchangedSince(known.stamp)) return false;
+    if (!known || !this.#scan.stampNow(`${this.#gitDir}/${name}`)?.isUnchangedSince(known.stamp)) return false;
     this.files.set(name, known);
     return true;
   }
@@ -106,7 +106,7 @@ class Walk implements KnownFiles {
   }
 
   #read(name: ByteString, stamp: FileStamp): Promise<RefContent | undefined> {
-    return readRefFile(`${this.#gitDir}/${name}`, stamp, this.#format).catch(undefinedIfGone);
+    return readRefFile(`${this.#gitDir}/${name}`, stamp, this.#format).catch(undefinedIfNotFound);
   }
 }
 
@@ -132,7 +132,7 @@ async function namesIn(path: ByteString): Promise<readonly ByteString[]> {
     const names = (await readdir(toPath(path), { encoding: "latin1" })) as ByteString[];
     return names.filter((name) => !name.startsWith(".") && !name.endsWith(".lock"));
   } catch (error) {
-    if (isGone(error)) return [];
+    if (isNotFound(error)) return [];
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { open, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { errnoOf } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import { isGone } from "./file-stamp.ts";
+import { isNotFound } from "./file-stamp.ts";
 
 /** The `.keep` file of a pack. It stops a concurrent `git repack` from deleting the pack before its refs have moved. */
 export function keepFileOf(objectDir: string, pack: LocalPack): string {
@@ -14,14 +14,14 @@ export async function migratePack(objectDir: string, pack: LocalPack, keepText: 
   const packDir = join(objectDir, "pack");
   // Git finds a pack by its index, so the index is moved last.
   const files = [pack.packFile, ...(pack.reverseIndexFile ? [pack.reverseIndexFile] : []), pack.indexFile];
-  await Promise.all(files.map(sync));
+  await Promise.all(files.map(fsyncPath));
   await writeFile(keepFileOf(objectDir, pack), keepText, { flag: "wx" }).catch((error: unknown) => {
     if (errnoOf(error) !== "EEXIST") throw error;
   });
   // The name is derived from the content, so a pack with this name has the same objects.
   if (await exists(join(packDir, basename(pack.indexFile)))) return;
   for (const file of files) await rename(file, join(packDir, basename(file)));
-  await sync(packDir);
+  await fsyncPath(packDir);
 }
 
 /** Removes a keep file, unless another program wrote it. */
@@ -31,7 +31,7 @@ export async function releasePack(keepFile: string, keepText: string): Promise<v
 }
 
 /** Syncs a file or directory to the disk. */
-export async function sync(path: string | Buffer): Promise<void> {
+export async function fsyncPath(path: string | Buffer): Promise<void> {
   await using file = await open(path, "r");
   await file.sync();
 }
@@ -41,7 +41,7 @@ async function exists(path: string): Promise<boolean> {
     await stat(path);
     return true;
   } catch (error) {
-    if (isGone(error)) return false;
+    if (isNotFound(error)) return false;
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { applyUpdates, emptyRefTable, type ObjectFormat, type PackedRefTable, parseRefTable } from "../../refs/index.ts";
-import { type Look, StampedFile, toPath } from "./file-stamp.ts";
+import { type FileScan, StampedFile, toPath } from "./file-stamp.ts";
 
 /** The header that current versions of git write. */
 const currentHeader = "# pack-refs with: peeled fully-peeled sorted \n";
@@ -31,8 +31,8 @@ export class PackedRefsFile {
   }
 
   /** Returns the same object until the file changes. Errors: `corrupt`. */
-  async read(look: Look): Promise<PackedRefs> {
-    return (await this.#file.value(look)) ?? this.#none;
+  async read(scan: FileScan): Promise<PackedRefs> {
+    return (await this.#file.value(scan)) ?? this.#none;
   }
 }
 

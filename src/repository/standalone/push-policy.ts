@@ -1,7 +1,7 @@
 import type { CheckedPush, Git } from "../../git/index.ts";
-import { hidingRule, isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import { hiddenRefMatcher, isZeroOid, type RefUpdate } from "../../refs/index.ts";
 import type { DiskView } from "./disk-repository.ts";
-import { hidingValues } from "./hidden-refs.ts";
+import { hideRefsValues } from "./hidden-refs.ts";
 
 /** Finds the updates that the repository's configuration forbids. The reasons are those of `git receive-pack`. */
 export async function forbiddenUpdates(
@@ -16,7 +16,7 @@ export async function forbiddenUpdates(
     const entry = find(name);
     return entry !== undefined && (entry.value === undefined || /^(?:true|yes|on|[1-9]\d*)$/i.test(entry.value));
   };
-  const isHidden = hidingRule(hidingValues(view.config.entries, "receive"));
+  const isHidden = hiddenRefMatcher(hideRefsValues(view.config.entries, "receive"));
   const denyDeletes = isOn("receive.denydeletes");
   const denyRewinds = isOn("receive.denynonfastforwards");
   // A push does not change the files of a work tree, whose owner would then commit the opposite of the push.

@@ -3,7 +3,7 @@ import type { CheckedPush } from "../../git/index.ts";
 import {
   atomicFailure,
   defaultHead,
-  firstHead,
+  initialHead,
   isZeroOid,
   mergeUpdates,
   RefOverlay,
@@ -26,7 +26,7 @@ export interface PushSettlementTarget extends RefMoveTarget {
 /** Attempts at one transaction while other programs change refs or git dies. */
 const maxAttempts = 4;
 const branches = "refs/heads/";
-/** A new repository's HEAD, here and in stock git. Any other HEAD was chosen by somebody. */
+/** A new repository's HEAD, here and in stock git. Any other HEAD was set explicitly. */
 const unchosenHeads: readonly ByteString[] = [defaultHead, "refs/heads/master"];
 
 /** Moves the refs of one push and finds the result of each update. An atomic push moves all refs or none. */
@@ -71,7 +71,7 @@ export class PushSettlement {
         for (const update of live) this.#accept(update);
         return;
       }
-      newest = await this.#target.repository.look(neverAborted);
+      newest = await this.#target.repository.read(neverAborted);
       if (failure.partly) this.#acceptMoved(newest, live);
     }
   }
@@ -87,23 +87,23 @@ export class PushSettlement {
       return;
     }
     const isDelete = ({ newOid }: RefUpdate) => isZeroOid(newOid);
-    // The last group is next. Deletions come first, because they make room for other refs.
+    // The last group is next. Deletions come first, because they free names for other refs.
     const groups = [...halves(live.filter((update) => !isDelete(update))), ...halves(live.filter(isDelete))];
     for (let group = groups.pop(); group; group = groups.pop()) {
       const failure = await this.#move.move(group);
       if (!failure) for (const update of group) this.#accept(update);
-      else if (failure.partly) this.#acceptMoved(await this.#target.repository.look(neverAborted), group);
+      else if (failure.partly) this.#acceptMoved(await this.#target.repository.read(neverAborted), group);
       else if (group.length > 1) groups.push(...halves(group));
       else if (failure.reason !== undefined) for (const update of group) this.#reject(update, gitRejection(failure.reason));
     }
   }
 
-  /** Sets HEAD for the first branches of a repository, unless somebody chose HEAD. */
+  /** Sets HEAD for the first branches of a repository, unless it was set explicitly. */
   async #chooseHead(view: RefSnapshot, live: readonly RefUpdate[]): Promise<void> {
     if (this.#push.isPush === false) return;
     for (const _branch of view.refs.withPrefix(branches)) return;
     const made = viewOf(live);
-    const head = firstHead(made);
+    const head = initialHead(made);
     if (head === undefined || (await isHeadChosen(this.#target.snapshot.gitDir))) return;
     if (made.get(view.head) && !unchosenHeads.includes(view.head)) return;
     this.#choosesHead = true;
@@ -113,8 +113,8 @@ export class PushSettlement {
   /** Sets HEAD again if its branch was refused after all. Never rejects, because refs have moved. */
   async #correctHead(): Promise<void> {
     try {
-      const view = await this.#target.repository.look(neverAborted);
-      const head = view.refs.get(view.head) ? undefined : firstHead(view.refs);
+      const view = await this.#target.repository.read(neverAborted);
+      const head = view.refs.get(view.head) ? undefined : initialHead(view.refs);
       if (head !== undefined) await writeHead(this.#target, head, this.#deps, neverAborted);
     } catch (error) {
       const { relativePath } = this.#target;

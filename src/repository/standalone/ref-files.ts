@@ -1,11 +1,11 @@
 import { type ByteString, CodedError, toByteString } from "../../base/index.ts";
 import type { Git, RepositoryView } from "../../git/index.ts";
 import type { ObjectFormat, RefEntry, RefView, SymbolicRefs } from "../../refs/index.ts";
-import { type Look, StampedFile } from "./file-stamp.ts";
+import { type FileScan, StampedFile } from "./file-stamp.ts";
 import { LayeredRefs } from "./layered-refs.ts";
 import { LooseRefs, type RefContent, readRefFile } from "./loose-refs.ts";
 import { type PackedRefs, PackedRefsFile } from "./packed-refs-file.ts";
-import type { LookedRefs, RefStore } from "./ref-store.ts";
+import type { RefStore, StoredRefs } from "./ref-store.ts";
 
 /** Git follows at most this many symbolic refs in a row. */
 const maxSymbolicSteps = 4;
@@ -37,19 +37,19 @@ export class RefFiles implements RefStore {
   }
 
   /** Errors: `failed_precondition` if HEAD is broken, `corrupt`. */
-  async read(objects: RepositoryView, look: Look, signal: AbortSignal): Promise<LookedRefs> {
-    const head = await this.#readHead(look);
+  async read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
+    const head = await this.#readHead(scan);
     // Read loose refs first: git packs a ref before it deletes the loose file.
-    const loose = await this.#loose.read(look, signal);
-    const packed = await this.#packed.read(look);
+    const loose = await this.#loose.read(scan, signal);
+    const packed = await this.#packed.read(scan);
     const detachedHead = head.kind === "oid" ? head.oid : undefined;
     const { refs, symbolicRefs } = await this.#compose({ loose, packed, detachedHead }, objects, signal);
     const namedByHead = head.kind === "symbolic" ? head.target : "HEAD";
     return { head: symbolicRefs.get(namedByHead) ?? namedByHead, namedByHead, refs, symbolicRefs };
   }
 
-  async #readHead(look: Look): Promise<RefContent> {
-    const head = await this.#head.value(look);
+  async #readHead(scan: FileScan): Promise<RefContent> {
+    const head = await this.#head.value(scan);
     if (!head || head.kind === "broken") {
       throw new CodedError("failed_precondition", "the repository is broken: HEAD names neither a ref nor an object", {
         brokenFile: "HEAD",

@@ -1,7 +1,7 @@
 import type { BigIntStats } from "node:fs";
 import { appendFile, open, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, identify, type ProcessIdentity, parseJson } from "../../base/index.ts";
+import { type ByteString, identifyProcess, type ProcessIdentity, parseJson } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
 
 /** A node writes this before a git child locks refs. After a crash it tells which locks belong to that child. */
@@ -25,7 +25,7 @@ export interface RefJournalEntry {
 export type HeldLocks = ReadonlyMap<ByteString, string>;
 
 /** A journal entry that was read from the disk. */
-export interface LeftJournal {
+export interface StoredJournal {
   readonly file: string;
   readonly entry: RefJournalEntry;
   /** Undefined if the entry does not say that the child had locked all refs. */
@@ -49,7 +49,7 @@ export class RefJournal implements AsyncDisposable {
   }
 
   static async begin(dir: string, note: Omit<RefJournalEntry, "node">): Promise<RefJournal> {
-    const entry = { ...note, node: identify(process.pid) };
+    const entry = { ...note, node: identifyProcess(process.pid) };
     const journal = new RefJournal(join(dir, `${entry.mark}${suffix}`), entry);
     await using file = await open(journal.#file, "wx");
     await file.writeFile(`${JSON.stringify(entry)}\n`);
@@ -59,12 +59,12 @@ export class RefJournal implements AsyncDisposable {
   }
 
   /** The entry as a later process would read it. */
-  get left(): LeftJournal {
+  get stored(): StoredJournal {
     return { file: this.#file, entry: this.entry, held: this.#held, bornNs: this.#bornNs };
   }
 
   /** Adds the identities of the child's lock files once it has locked all refs. Undefined: it holds no locks any more. */
-  async note(held: HeldLocks | undefined): Promise<void> {
+  async recordLocks(held: HeldLocks | undefined): Promise<void> {
     this.#held = held;
     await appendFile(this.#file, `${JSON.stringify(held ? [...held] : null)}\n`);
   }
@@ -75,8 +75,8 @@ export class RefJournal implements AsyncDisposable {
 }
 
 /** Reads the entries in `dir`. Removes incomplete ones: their child had not locked anything yet. */
-export async function readJournals(dir: string): Promise<readonly LeftJournal[]> {
-  const found: LeftJournal[] = [];
+export async function readJournals(dir: string): Promise<readonly StoredJournal[]> {
+  const found: StoredJournal[] = [];
   for (const name of (await readdir(dir)).filter((candidate) => candidate.endsWith(suffix))) {
     const file = join(dir, name);
     const [text, stats] = await Promise.all([readFile(file, "utf8"), stat(file, { bigint: true })]);

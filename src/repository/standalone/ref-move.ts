@@ -3,11 +3,11 @@ import type { Git, RefTransaction, RepositorySnapshot } from "../../git/index.ts
 import type { LocalPack, RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
 import { earlyWriteFailure, writeFailure } from "./disk-error.ts";
-import { identifyLocks, type LeftLocksDeps, locksOf, removeLeftLocks } from "./left-locks.ts";
+import { identifyLocks, locksOf, removeStaleLocks, type StaleLocksDeps } from "./left-locks.ts";
 import { keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { RefJournal } from "./ref-journal.ts";
 
-export interface RefMoveDeps extends LeftLocksDeps {
+export interface RefMoveDeps extends StaleLocksDeps {
   readonly git: Git;
   readonly random: Random;
 }
@@ -76,12 +76,12 @@ export class RefMove implements AsyncDisposable {
   /** Runs one transaction. Returns undefined if all refs have moved. Errors: those of the file system. */
   async move(updates: readonly RefUpdate[]): Promise<RefMoveFailure | undefined> {
     let partly = false;
-    if (this.#journal.left.held) await this.#journal.note(undefined);
+    if (this.#journal.stored.held) await this.#journal.recordLocks(undefined);
     try {
       const transaction = await this.#start();
       await transaction.prepare(updates);
       const { snapshot, refStorage } = this.#target;
-      await this.#journal.note(await identifyLocks(snapshot.gitDir, locksOf(updates, refStorage)));
+      await this.#journal.recordLocks(await identifyLocks(snapshot.gitDir, locksOf(updates, refStorage)));
       partly = true;
       await transaction.commit();
       return undefined;
@@ -91,9 +91,9 @@ export class RefMove implements AsyncDisposable {
       if (CodedError.is(disk) && disk !== error) return { reason: disk.message, partly };
       if (!CodedError.is(error, "git_failed")) throw error;
       const { exitCode, stderr } = error.fields;
-      if (exitCode !== undefined) return { reason: readable(String(stderr), this.#target.snapshot.gitDir), partly };
+      if (exitCode !== undefined) return { reason: formatGitError(String(stderr), this.#target.snapshot.gitDir), partly };
       this.#deps.logger.warn("git died while it moved refs", { relativePath: this.#target.relativePath, error });
-      await removeLeftLocks(this.#target.snapshot.gitDir, this.#journal.left, this.#deps);
+      await removeStaleLocks(this.#target.snapshot.gitDir, this.#journal.stored, this.#deps);
       return { reason: undefined, partly };
     }
   }
@@ -125,9 +125,9 @@ export class RefMove implements AsyncDisposable {
 }
 
 /** Git's reason in one line, without the path of the repository. */
-function readable(stderr: string, gitDir: string): string {
-  const said = /^fatal: (?:(?:prepare|commit): )?(.*)$/m.exec(stderr)?.[1] ?? "git update-ref failed";
-  const text = said.replaceAll(`${Buffer.from(gitDir).toString("latin1")}/`, "");
+function formatGitError(stderr: string, gitDir: string): string {
+  const message = /^fatal: (?:(?:prepare|commit): )?(.*)$/m.exec(stderr)?.[1] ?? "git update-ref failed";
+  const text = message.replaceAll(`${Buffer.from(gitDir).toString("latin1")}/`, "");
   const lock = /Unable to create '(.+\.lock)': File exists/.exec(text)?.[1];
   if (lock === undefined) return text;
   return `${lock} exists: another git process changes the ref, or died and left the file; then remove it`;

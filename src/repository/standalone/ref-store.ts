@@ -1,10 +1,10 @@
 import type { ByteString } from "../../base/index.ts";
 import type { RepositoryView } from "../../git/index.ts";
 import type { RefSnapshot, RefView } from "../../refs/index.ts";
-import type { Look } from "./file-stamp.ts";
+import type { FileScan } from "./file-stamp.ts";
 
 /** HEAD and refs at one moment. */
-export interface LookedRefs extends Omit<RefSnapshot, "objectFormat"> {
+export interface StoredRefs extends Omit<RefSnapshot, "objectFormat"> {
   /** The same object until a ref changes. */
   readonly refs: RefView;
   /** What HEAD itself names: `head`, or a symbolic ref that leads there. */
@@ -13,7 +13,7 @@ export interface LookedRefs extends Omit<RefSnapshot, "objectFormat"> {
 
 /** Reads refs in one of git's formats. `objects` gives access to the objects, for peeling tags. */
 export interface RefStore {
-  read(objects: RepositoryView, look: Look, signal: AbortSignal): Promise<LookedRefs>;
+  read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs>;
 }
 
 /** Refs of a view that is only used to read objects. */

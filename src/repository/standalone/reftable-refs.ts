@@ -1,16 +1,16 @@
 import { toByteString } from "../../base/index.ts";
 import type { Git, RepositoryView } from "../../git/index.ts";
 import { applyUpdates, emptyRefTable, type ObjectFormat, type PackedRefTable, parseRefTable } from "../../refs/index.ts";
-import type { FileStamp, Look } from "./file-stamp.ts";
+import type { FileScan, FileStamp } from "./file-stamp.ts";
 import { LayeredRefs } from "./layered-refs.ts";
-import type { LookedRefs, RefStore } from "./ref-store.ts";
+import type { RefStore, StoredRefs } from "./ref-store.ts";
 
 /** Refs in git's reftable format, which git lists once for each change. */
 export class ReftableRefs implements RefStore {
   readonly #gitDir: string;
   readonly #format: ObjectFormat;
   readonly #git: Git;
-  #known: { readonly stamp: FileStamp | undefined; readonly looked: LookedRefs } | undefined;
+  #known: { readonly stamp: FileStamp | undefined; readonly stored: StoredRefs } | undefined;
 
   constructor(gitDir: string, format: ObjectFormat, git: Git) {
     this.#gitDir = gitDir;
@@ -18,19 +18,19 @@ export class ReftableRefs implements RefStore {
     this.#git = git;
   }
 
-  async read(objects: RepositoryView, look: Look, signal: AbortSignal): Promise<LookedRefs> {
+  async read(objects: RepositoryView, scan: FileScan, signal: AbortSignal): Promise<StoredRefs> {
     // Git replaces this file whenever a ref or HEAD changes.
-    const stamp = await look.stamp(`${toByteString(this.#gitDir)}/reftable/tables.list`);
+    const stamp = await scan.stamp(`${toByteString(this.#gitDir)}/reftable/tables.list`);
     const known = this.#known;
-    if (known && stamp?.isUnchangedSince(known.stamp)) return known.looked;
+    if (known && stamp?.isUnchangedSince(known.stamp)) return known.stored;
     const { head: namedByHead, detachedHead, refs, symbolicRefs } = await this.#git.listRefs(await objects.snapshot(signal), signal);
     const updates = refs.map(({ name, oid, peeled }) => ({ ref: name, oldOid: "", newOid: oid, ...(peeled ? { peeledOid: peeled } : {}) }));
     const table = parseRefTable(applyUpdates(emptyRefTable(this.#format), updates, this.#format).toPackedRefs(), this.#format);
     const head = symbolicRefs.get(namedByHead) ?? namedByHead;
-    const isUnchanged = known?.looked.namedByHead === namedByHead && isSame(known.looked, { symbolicRefs, table, detachedHead });
-    const looked = isUnchanged ? known.looked : { head, namedByHead, symbolicRefs, refs: new ListedRefs(table, detachedHead) };
-    this.#known = { stamp, looked };
-    return looked;
+    const isUnchanged = known?.stored.namedByHead === namedByHead && isSame(known.stored, { symbolicRefs, table, detachedHead });
+    const stored = isUnchanged ? known.stored : { head, namedByHead, symbolicRefs, refs: new ListedRefs(table, detachedHead) };
+    this.#known = { stamp, stored };
+    return stored;
   }
 }
 
@@ -44,8 +44,8 @@ class ListedRefs extends LayeredRefs {
 }
 
 function isSame(
-  { refs, symbolicRefs }: LookedRefs,
-  now: Pick<LookedRefs, "symbolicRefs"> & { readonly table: PackedRefTable; readonly detachedHead: string | undefined },
+  { refs, symbolicRefs }: StoredRefs,
+  now: Pick<StoredRefs, "symbolicRefs"> & { readonly table: PackedRefTable; readonly detachedHead: string | undefined },
 ): boolean {
   const { table, detachedHead } = now;
   if (!(refs instanceof ListedRefs) || refs.get("HEAD")?.oid !== detachedHead) return false;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { filesBelow, totalBytes } from "../files-below.ts";
 import type { RepositoryInfo } from "../repositories.ts";
 import type { DiskView } from "./disk-repository.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
+import { undefinedIfNotFound } from "./file-stamp.ts";
 
 /** What a listing shows of a repository on the disk. */
 export async function repositoryInfo(path: string, view: DiskView, signal: AbortSignal): Promise<RepositoryInfo> {
@@ -27,5 +27,5 @@ export async function repositoryInfo(path: string, view: DiskView, signal: Abort
 }
 
 async function namesIn(dir: string): Promise<readonly string[]> {
-  return (await readdir(dir).catch(undefinedIfGone)) ?? [];
+  return (await readdir(dir).catch(undefinedIfNotFound)) ?? [];
 }

@@ -3,15 +3,15 @@ import { dirname, join } from "node:path";
 import { type Clock, CodedError, errnoOf, makeDir, type Random, randomHex, toByteString } from "../../base/index.ts";
 import type { CreateOptions } from "../repositories.ts";
 import { bareConfig } from "../repository-layout.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
+import { undefinedIfNotFound } from "./file-stamp.ts";
 import { markHeadChosen } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
-import { sync } from "./migrate-pack.ts";
+import { fsyncPath } from "./migrate-pack.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
-/** The start of the names of unfinished directories in a storage's temporary directory. */
+/** The name prefix of unfinished directories in a storage's temporary directory. */
 export const draftPrefix = "create-";
-const removed = "removed-";
+const removedPrefix = "removed-";
 /** An unfinished directory that nobody has touched for this long is deleted. */
 const abandonedAfterMs = 3_600_000;
 const touchEveryMs = 300_000;
@@ -76,7 +76,7 @@ export async function placeRepository(storage: StorageDirectory, relativePath: s
   try {
     await makeDir(dirname(target));
     await rename(draft, target);
-    await sync(dirname(target));
+    await fsyncPath(dirname(target));
   } catch (error) {
     if (!["ENOTEMPTY", "EEXIST", "ENOTDIR"].includes(errnoOf(error) ?? "")) throw error;
     await checkNoRepository(target, relativePath);
@@ -98,11 +98,11 @@ async function checkNoRepository(target: string, relativePath: string): Promise<
 /** Moves the repository away. Returns a function that deletes its files. Errors: `repository_not_found`. */
 export async function removeRepository(storage: StorageDirectory, relativePath: string, random: Random): Promise<() => Promise<void>> {
   const target = await storage.locate(relativePath);
-  const aside = join(storage.tempDir, `${removed}${randomHex(random, 8)}`);
+  const aside = join(storage.tempDir, `${removedPrefix}${randomHex(random, 8)}`);
   // A broken repository, which lacks some of its parts, can be removed too.
   if ((await missingParts(toByteString(target))).length === 3) throw notFound(relativePath);
   await rename(target, aside);
-  await sync(dirname(target));
+  await fsyncPath(dirname(target));
   return () => rm(aside, { recursive: true, force: true });
 }
 
@@ -110,12 +110,12 @@ export async function removeRepository(storage: StorageDirectory, relativePath: 
 export async function sweepDrafts(storage: StorageDirectory, clock: Clock): Promise<void> {
   for (const name of await readdir(storage.tempDir)) {
     const path = join(storage.tempDir, name);
-    if (name.startsWith(removed)) await rm(path, { recursive: true, force: true });
-    const stats = name.startsWith(draftPrefix) ? await stat(path).catch(undefinedIfGone) : undefined;
+    if (name.startsWith(removedPrefix)) await rm(path, { recursive: true, force: true });
+    const stats = name.startsWith(draftPrefix) ? await stat(path).catch(undefinedIfNotFound) : undefined;
     if (!stats || clock.now() - stats.mtimeMs <= abandonedAfterMs) continue;
     // A writer that was only suspended must fail, and not publish a half-deleted repository.
-    const aside = join(storage.tempDir, `${removed}${name}`);
-    await rename(path, aside).catch(undefinedIfGone);
+    const aside = join(storage.tempDir, `${removedPrefix}${name}`);
+    await rename(path, aside).catch(undefinedIfNotFound);
     await rm(aside, { recursive: true, force: true });
   }
 }
@@ -134,7 +134,7 @@ export async function writeRepository(dir: string, { objectFormat, head, headCho
   await writeFile(join(dir, "config"), bareConfig(objectFormat));
   if (headChosen) await markHeadChosen(dir);
   await chmod(dir, 0o755 & ~process.umask());
-  for (const name of ["HEAD", "config", "."]) await sync(join(dir, name));
+  for (const name of ["HEAD", "config", "."]) await fsyncPath(join(dir, name));
 }
 
 /** Refuses a path inside another repository. Errors: `invalid_path`. */

@@ -7,25 +7,25 @@ import { writeSymbolicRef } from "./symbolic-ref-file.ts";
 
 /** Lets the symbolic ref `ref` lead to `target`; without one, removes it. Errors: those of `planSymbolicRef`; `conflict`. */
 export async function setSymbolicRef(
-  place: PushSettlementTarget,
+  moveTarget: PushSettlementTarget,
   { ref, target }: { readonly ref: ByteString; readonly target: ByteString | undefined },
   deps: RefMoveDeps,
   signal: AbortSignal,
 ): Promise<void> {
-  const view = await place.repository.look(signal);
+  const view = await moveTarget.repository.read(signal);
   const plan = planSymbolicRef(view, ref, target);
   if (!plan) return;
   // HEAD keeps its branch, whatever becomes of the name.
-  if (plan.head !== view.namedByHead) await writeHead(place, plan.head, deps, signal);
+  if (plan.head !== view.namedByHead) await writeHead(moveTarget, plan.head, deps, signal);
   const end = plan.symbolicRefs.get(ref);
   if (end !== undefined) {
     // Another program may have changed the ref until it was locked.
-    const check = async () => void planSymbolicRef(await place.repository.look(signal), ref, target);
-    return await writeSymbolicRef(place, { ref, target: end, check }, deps, signal);
+    const check = async () => void planSymbolicRef(await moveTarget.repository.read(signal), ref, target);
+    return await writeSymbolicRef(moveTarget, { ref, target: end, check }, deps, signal);
   }
   const none = zeroOid(view.objectFormat);
   const updates = [{ ref, oldOid: view.refs.get(ref)?.oid ?? none, newOid: none }];
-  await using move = await RefMove.begin(place, { updates, atomic: false }, deps);
+  await using move = await RefMove.begin(moveTarget, { updates, atomic: false }, deps);
   if (!(await move.move(updates))) return;
   throw new CodedError("conflict", "git did not remove the symbolic ref, perhaps because another process has locked it; try again", {
     ref,

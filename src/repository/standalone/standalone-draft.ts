@@ -2,14 +2,14 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type ByteString, type Caller, type RepositoryName, randomHex, toByteString } from "../../base/index.ts";
 import type { CheckedPush } from "../../git/index.ts";
-import { firstHead, noSymbolicRefs, type PackedRefTable, type RefResult, type SymbolicRefs } from "../../refs/index.ts";
+import { initialHead, noSymbolicRefs, type PackedRefTable, type RefResult, type SymbolicRefs } from "../../refs/index.ts";
 import { writeHookDirectory } from "../custom-hooks/hook-directory.ts";
 import { initialRefs } from "../initial-refs.ts";
 import type { DraftOptions } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
 import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
 import { toPath } from "./file-stamp.ts";
-import { keepFileOf, migratePack, releasePack, sync } from "./migrate-pack.ts";
+import { fsyncPath, keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-life.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
 import { StandaloneWrite, type StandaloneWriteDeps, type StandaloneWriteTarget } from "./standalone-write.ts";
@@ -50,7 +50,7 @@ export class StandaloneDraft extends StandaloneWrite {
       const quarantineDir = join(directory.path, `tmp_objdir-incoming-${randomHex(deps.random, 6)}`);
       await mkdir(quarantineDir, { mode: 0o700 });
       const repository = new DiskRepository(gitDir, name.relativePath, deps);
-      const view = await repository.look(signal);
+      const view = await repository.read(signal);
       const version = new StandaloneVersion(name, view, deps);
       const { journalDir } = storage;
       return new StandaloneDraft({ ...request, ...name, directory, repository, view, version, quarantineDir, journalDir }, deps);
@@ -86,7 +86,7 @@ export class StandaloneDraft extends StandaloneWrite {
       await migratePack(objectDir, pack, "");
       await releasePack(keepFileOf(objectDir, pack), "");
     }
-    const head = isPush && !headChosen ? firstHead(refs) : undefined;
+    const head = isPush && !headChosen ? initialHead(refs) : undefined;
     if (head !== undefined) await writeSynced(gitDir, "HEAD", `ref: ${head}\n`);
     for (const [name, target] of symbolicRefs) await writeSynced(gitDir, name, `ref: ${target}\n`);
     if (refs.size > 0) await writeSynced(gitDir, "packed-refs", refs.toPackedRefs());
@@ -98,6 +98,6 @@ async function writeSynced(gitDir: string, name: ByteString, content: ByteString
   const pathOf = (relative: ByteString) => toPath(`${toByteString(gitDir)}/${relative}`);
   await mkdir(pathOf(dirname(name)), { recursive: true });
   await writeFile(pathOf(name), content, "latin1");
-  for (let path = name; path !== "."; path = dirname(path)) await sync(pathOf(path));
-  await sync(gitDir);
+  for (let path = name; path !== "."; path = dirname(path)) await fsyncPath(pathOf(path));
+  await fsyncPath(gitDir);
 }

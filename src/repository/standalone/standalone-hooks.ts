@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { type Clock, CodedError, type Random, type RepositoryName } from "../../base/index.ts";
 import { type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ShownPushes } from "../shown-pushes.ts";
-import { DiskNotices } from "./disk-notices.ts";
+import type { QuarantineRegistry } from "../shown-pushes.ts";
+import { DiskOutbox } from "./disk-notices.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 
@@ -11,7 +11,7 @@ export interface StandaloneHooksDeps {
   readonly hooks: Hooks;
   readonly storages: readonly StorageDirectory[];
   readonly find: (repository: RepositoryName) => Promise<DiskRepository>;
-  readonly shown: ShownPushes;
+  readonly shown: QuarantineRegistry;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -20,9 +20,9 @@ export interface StandaloneHooksDeps {
 /** The hooks of bare repositories on the disk. Each repository can have its own in `custom_hooks`, as with Gitaly. */
 export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
   const { find, storages, shown } = deps;
-  const look = async (repository: RepositoryName, signal: AbortSignal) => {
+  const readRefs = async (repository: RepositoryName, signal: AbortSignal) => {
     try {
-      return await (await find(repository)).look(signal);
+      return await (await find(repository)).read(signal);
     } catch (error) {
       if (!CodedError.is(error, "repository_not_found")) throw error;
       return undefined;
@@ -32,8 +32,8 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
     ...deps,
     repositories: {
       node: "",
-      showObjects: (repository, objectDir) => shown.show(repository, objectDir),
-      notices: new DiskNotices({ storages, look }),
+      showObjects: (repository, objectDir) => shown.register(repository, objectDir),
+      outbox: new DiskOutbox({ storages, readRefs }),
       hooksDirs: async (repository) => [join((await find(repository)).gitDir, "custom_hooks")],
       withDirectories: (repository) => async (work) => await work({ gitDir: (await find(repository)).gitDir }),
     },

@@ -34,14 +34,14 @@ import type {
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
-import { ShownPushes, withPush } from "../shown-pushes.ts";
+import { QuarantineRegistry, withPush } from "../shown-pushes.ts";
 import { ConfigReader } from "./config-reader.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { diskCustomHooks } from "./disk-custom-hooks.ts";
 import { readFailure, writeFailure } from "./disk-error.ts";
 import { diskObjectPools, unlinkMembers } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
-import { DiskUpkeep } from "./disk-upkeep.ts";
+import { DiskHousekeeping } from "./disk-upkeep.ts";
 import { forkStandalone } from "./fork.ts";
 import { markHeadChosen, writeHead } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
@@ -71,8 +71,8 @@ export interface StandaloneRepositoriesDeps {
   readonly hooks: Hooks;
 }
 
-/** Number of repositories whose parsed refs are kept. Each needs about as much memory as its `packed-refs`. */
-const maxRemembered = 500;
+/** Number of repositories whose parsed refs are cached. Each needs about as much memory as its `packed-refs`. */
+const maxCachedRepositories = 500;
 /** Interval between checks of the directories. */
 const watchIntervalMs = 10_000;
 const sweepIntervalMs = 3_600_000;
@@ -86,23 +86,23 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   readonly #storages: readonly StorageDirectory[];
   readonly #deps: StandaloneRepositoriesDeps;
   readonly #configs: ConfigReader;
-  readonly #repositories = new LRUCache<string, DiskRepository>({ max: maxRemembered });
+  readonly #repositories = new LRUCache<string, DiskRepository>({ max: maxCachedRepositories });
   readonly #moving = new KeyedMutex();
-  readonly #shown = new ShownPushes();
+  readonly #quarantines = new QuarantineRegistry();
   readonly #pushHooks: PushHooks;
-  readonly #upkeep: DiskUpkeep;
+  readonly #housekeeping: DiskHousekeeping;
   readonly #background = new Set<Promise<void>>();
   readonly #stop = sharedAbortController();
   readonly #disk: DiskAccess = {
     find: async (name, signal) => {
       const found = await this.#find(name);
-      await this.#look(found.storage, found.repository, signal);
+      await this.#readView(found.storage, found.repository, signal);
       return found;
     },
     change: async (name, work, signal) => {
       const found = await this.#disk.find(name, signal);
       found.storage.checkWriteable();
-      await this.#writing(name, () => this.#upkeep.exclusively(found.repository, () => work(found), signal));
+      await this.#writing(name, () => this.#housekeeping.exclusively(found.repository, () => work(found), signal));
     },
   };
 
@@ -110,9 +110,9 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     this.#storages = options.storages.map((storage) => new StorageDirectory(storage, deps.random));
     this.#deps = { ...deps, logger: deps.logger.child({ part: "standalone" }) };
     this.#configs = new ConfigReader(deps.git);
-    this.#upkeep = new DiskUpkeep(deps);
+    this.#housekeeping = new DiskHousekeeping(deps);
     const find = async (name: RepositoryName) => (await this.#find(name)).repository;
-    this.#pushHooks = standaloneHooks({ ...this.#deps, storages: this.#storages, find, shown: this.#shown });
+    this.#pushHooks = standaloneHooks({ ...this.#deps, storages: this.#storages, find, shown: this.#quarantines });
     this.customHooks = diskCustomHooks(this.#disk, deps.random);
     this.objectPools = diskObjectPools(this.#disk);
   }
@@ -121,18 +121,18 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async prepare(signal: AbortSignal): Promise<void> {
     for (const storage of this.#storages) {
       signal.throwIfAborted();
-      await storage.look();
+      await storage.probe();
       if (!storage.status.readable)
-        throw new CodedError("bad_config", "a storage cannot be used", { name: storage.name, problem: storage.trouble });
-      if (!storage.status.writeable) this.#deps.logger.warn("a storage is not writable", { name: storage.name, problem: storage.trouble });
+        throw new CodedError("bad_config", "a storage cannot be used", { name: storage.name, problem: storage.error });
+      if (!storage.status.writeable) this.#deps.logger.warn("a storage is not writable", { name: storage.name, problem: storage.error });
       else await recoverRefUpdates(storage, { ...this.#deps, finish: (path, updates) => this.#finish(storage, path, updates) });
     }
-    this.#later("sweeping the storages", this.#sweep(this.#stop.signal));
-    this.#later("watching the storages", this.#watch(this.#stop.signal));
-    this.#later("notifying hooks of pushes", this.#pushHooks.run(this.#stop.signal));
+    this.#inBackground("sweeping the storages", this.#sweep(this.#stop.signal));
+    this.#inBackground("watching the storages", this.#watch(this.#stop.signal));
+    this.#inBackground("notifying hooks of pushes", this.#pushHooks.run(this.#stop.signal));
   }
 
-  /** A plain disk keeps no earlier generations. */
+  /** Standalone mode keeps no earlier generations. */
   get generations(): undefined {
     return undefined;
   }
@@ -142,24 +142,24 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   }
 
   get checks(): readonly RepositoryCheck[] {
-    return this.#storages.map(({ name, trouble }) => ({ name: `storage ${name}`, ok: trouble === "", message: trouble }));
+    return this.#storages.map(({ name, error }) => ({ name: `storage ${name}`, ok: error === "", message: error }));
   }
 
   async open(name: RepositoryName, signal: AbortSignal, options: OpenOptions = {}): Promise<RepositoryVersion> {
     const { storage, repository } = await this.#find(name);
     if (options.toWrite) storage.checkWriteable();
-    const view = await this.#look(storage, repository, signal);
+    const view = await this.#readView(storage, repository, signal);
     // Git shows the reason only if the refs are refused, not if the push itself is.
     if (options.toWrite) await this.#writing(name, () => access(join(repository.gitDir, "objects"), constants.W_OK));
     const { quarantine } = options;
-    const seen = quarantine ? { ...view, ...withPush(view, this.#shown.find(name, quarantine)) } : view;
+    const seen = quarantine ? { ...view, ...withPush(view, this.#quarantines.find(name, quarantine)) } : view;
     return new StandaloneVersion(name, seen, this.#deps);
   }
 
   async write(name: RepositoryName, signal: AbortSignal, caller: Caller = unknownCaller): Promise<RepositoryWrite> {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    const view = await this.#look(storage, repository, signal);
+    const view = await this.#readView(storage, repository, signal);
     const quarantineDir = join(repository.gitDir, "objects", `tmp_objdir-incoming-${randomHex(this.#deps.random, 6)}`);
     const version = new StandaloneVersion(name, view, this.#deps);
     const target = { ...name, caller, repository, view, version, quarantineDir, journalDir: storage.journalDir };
@@ -212,7 +212,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     checkHead(name, head);
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    const target = await moveTarget(await this.#look(storage, repository, signal), name.relativePath, storage);
+    const target = await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage);
     const { gitDir } = repository;
     const change = async () => {
       await markHeadChosen(gitDir);
@@ -224,17 +224,20 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async setSymbolicRef(name: RepositoryName, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<void> {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    const place = { ...(await moveTarget(await this.#look(storage, repository, signal), name.relativePath, storage)), repository };
-    const change = () => setSymbolicRef(place, { ref, target }, this.#deps, signal);
+    const settlementTarget = {
+      ...(await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage)),
+      repository,
+    };
+    const change = () => setSymbolicRef(settlementTarget, { ref, target }, this.#deps, signal);
     await this.#writing(name, () => this.#moving.run(repository.gitDir, change, signal));
   }
 
   async optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
-    await this.#disk.change(name, ({ repository }) => this.#upkeep.optimize(repository, options, signal), signal);
+    await this.#disk.change(name, ({ repository }) => this.#housekeeping.optimize(repository, options, signal), signal);
   }
 
   async prune(name: RepositoryName, signal: AbortSignal): Promise<void> {
-    await this.#disk.change(name, ({ repository }) => this.#upkeep.optimize(repository, { all: true, prunes: true }, signal), signal);
+    await this.#disk.change(name, ({ repository }) => this.#housekeeping.optimize(repository, { all: true, prunes: true }, signal), signal);
   }
 
   async remove(name: RepositoryName, signal: AbortSignal): Promise<void> {
@@ -244,7 +247,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     const free = () => this.#moving.run(repository.gitDir, () => removeRepository(storage, name.relativePath, this.#deps.random), signal);
     const deleteFiles = await this.#writing(name, free);
     this.#repositories.delete(repository.gitDir);
-    this.#later("deleting a removed repository", deleteFiles());
+    this.#inBackground("deleting a removed repository", deleteFiles());
   }
 
   async list(query: RepositoryQuery, signal: AbortSignal): Promise<readonly RepositoryInfo[]> {
@@ -286,7 +289,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     // Another program may have removed the repository since.
     if (!(await this.exists(name))) return;
     const { repository } = await this.#find(name);
-    const view = await repository.look(neverAborted);
+    const view = await repository.read(neverAborted);
     const { live } = await merge(view, updates, false);
     if (live.length === 0 || live.length === updates.length) return;
     const target = await moveTarget(view, relativePath, storage);
@@ -325,9 +328,9 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     return { storage, repository };
   }
 
-  async #look(storage: StorageDirectory, repository: DiskRepository, signal: AbortSignal): Promise<DiskView> {
+  async #readView(storage: StorageDirectory, repository: DiskRepository, signal: AbortSignal): Promise<DiskView> {
     try {
-      return await repository.look(signal);
+      return await repository.read(signal);
     } catch (error) {
       if (CodedError.is(error, "repository_not_found")) await storage.checkMounted();
       throw readFailure(error, { gitDir: repository.gitDir });
@@ -345,20 +348,21 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async #watch(signal: AbortSignal): Promise<void> {
     for (;;) {
       await this.#deps.clock.sleep(watchIntervalMs, signal);
-      for (const storage of this.#storages) await storage.look();
+      for (const storage of this.#storages) await storage.probe();
     }
   }
 
   async #sweep(signal: AbortSignal): Promise<void> {
     const { clock } = this.#deps;
     for (;;) {
-      for (const storage of this.#storages) if (storage.status.writeable) this.#later("sweeping a storage", sweepDrafts(storage, clock));
+      for (const storage of this.#storages)
+        if (storage.status.writeable) this.#inBackground("sweeping a storage", sweepDrafts(storage, clock));
       await clock.sleep(sweepIntervalMs, signal);
     }
   }
 
   /** Runs work in the background and logs its failure. */
-  #later(what: string, work: Promise<void>): void {
+  #inBackground(what: string, work: Promise<void>): void {
     const done = work
       .catch((error: unknown) => {
         if (!this.#stop.signal.aborted) this.#deps.logger.warn("work on a storage failed", { what, error });
@@ -376,7 +380,7 @@ function checkHead({ relativePath }: RepositoryName, head: ByteString): void {
   if (!isRefName(head)) throw new CodedError("invalid_argument", "HEAD must name a reference below refs/", { relativePath });
 }
 
-/** Nothing would remove the repository: a plain disk belongs to its operator. */
+/** Nothing would remove the repository: a standalone storage belongs to its operator. */
 function checkNoExpiry({ relativePath }: RepositoryName, { expiresAtMs = 0 }: { readonly expiresAtMs?: number }): void {
   if (expiresAtMs === 0) return;
   throw new CodedError("failed_precondition", "repositories cannot expire in standalone mode; create it without an expiry", {

@@ -6,12 +6,12 @@ import {
   type Git,
   type GitObject,
   type GitService,
-  isAnswered,
+  isReportedToClient,
   type ObjectDraft,
   type ObjectInfo,
-  type ObjectWish,
   type ProgramOutput,
-  type ReadingCommand,
+  type ReadCommand,
+  type ReadObjectOptions,
   type RepositoryView,
   type UploadPackOptions,
 } from "../../git/index.ts";
@@ -20,8 +20,8 @@ import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
 import type { RepositoryLayout } from "../repository-layout.ts";
 import { diskLayout } from "./disk-layout.ts";
 import type { DiskView } from "./disk-repository.ts";
-import { undefinedIfGone } from "./file-stamp.ts";
-import { hidingValues } from "./hidden-refs.ts";
+import { undefinedIfNotFound } from "./file-stamp.ts";
+import { hideRefsValues } from "./hidden-refs.ts";
 import { repositoryInfo } from "./repository-info.ts";
 
 /** A repository on the disk, with its refs as they were at one moment. */
@@ -63,13 +63,13 @@ export class StandaloneVersion implements RepositoryVersion {
   }
 
   async config(signal: AbortSignal): Promise<ByteString> {
-    const text = await readFile(join((await this.#view.snapshot(signal)).gitDir, "config"), "latin1").catch(undefinedIfGone);
+    const text = await readFile(join((await this.#view.snapshot(signal)).gitDir, "config"), "latin1").catch(undefinedIfNotFound);
     if (text === undefined) throw new CodedError("not_found", "the repository has no config file");
     return text;
   }
 
-  async readObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<GitObject | undefined> {
-    return await this.#git.readObject(this.#view, revision, wish, signal);
+  async readObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined> {
+    return await this.#git.readObject(this.#view, revision, options, signal);
   }
 
   async readMany(
@@ -80,11 +80,11 @@ export class StandaloneVersion implements RepositoryVersion {
     return await this.#git.readMany(this.#view, revisions, as, signal);
   }
 
-  async describeObject(revision: ByteString, wish: ObjectWish, signal: AbortSignal): Promise<ObjectInfo | undefined> {
-    return await this.#git.describeObject(this.#view, revision, wish, signal);
+  async describeObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<ObjectInfo | undefined> {
+    return await this.#git.describeObject(this.#view, revision, options, signal);
   }
 
-  output(command: ReadingCommand, signal: AbortSignal): AsyncIterable<Uint8Array> {
+  output(command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array> {
     return this.#git.output(this.#view, command, signal);
   }
 
@@ -96,13 +96,13 @@ export class StandaloneVersion implements RepositoryVersion {
     return this.#git.createDraft(this.#view.objectFormat);
   }
 
-  complaints(signal: AbortSignal): Promise<ByteString> {
-    return this.#git.findComplaints(this.#view, signal);
+  fsck(signal: AbortSignal): Promise<ByteString> {
+    return this.#git.fsck(this.#view, signal);
   }
 
   advertise(service: GitService, gitProtocol: string, options?: AdvertiseOptions): Iterable<Uint8Array> {
-    const shown = visible(this.#view, service === "git-receive-pack" ? "receive" : "uploadpack");
-    return this.#git.advertise(shown, service, gitProtocol, options);
+    const visibleView = visible(this.#view, service === "git-receive-pack" ? "receive" : "uploadpack");
+    return this.#git.advertise(visibleView, service, gitProtocol, options);
   }
 
   async *uploadPack(body: AsyncIterable<Uint8Array>, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
@@ -110,7 +110,7 @@ export class StandaloneVersion implements RepositoryVersion {
       yield* this.#git.uploadPack(visible(this.#view, "uploadpack"), body, options);
     } catch (error) {
       // The client has received git's explanation already.
-      if (!isAnswered(error)) throw error;
+      if (!isReportedToClient(error)) throw error;
     }
   }
 
@@ -127,6 +127,6 @@ export class StandaloneVersion implements RepositoryVersion {
 
 /** The view without hidden refs. */
 function visible(view: DiskView, service: "uploadpack" | "receive"): RepositoryView {
-  const values = hidingValues(view.config.entries, service);
+  const values = hideRefsValues(view.config.entries, service);
   return values.length === 0 ? view : { ...view, refs: visibleRefs(view.refs, values) };
 }

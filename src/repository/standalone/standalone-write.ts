@@ -111,7 +111,7 @@ export class StandaloneWrite implements RepositoryWrite {
   }
 
   async #commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
-    const view = await this.#target.repository.look(signal);
+    const view = await this.#target.repository.read(signal);
     if (push.isInspected) checkSameTargets(push.commands, this.#target.view.symbolicRefs, view.symbolicRefs);
     const { updates, report } = followSymbolicRefs(push.commands, view.symbolicRefs);
     return report(await this.#change(view, { ...push, commands: updates }, signal));
@@ -138,9 +138,9 @@ export class StandaloneWrite implements RepositoryWrite {
     if (first.live.length === 0) return first.results;
     const { refStorage } = view.config;
     const target = { repository, relativePath, journalDir, refStorage, snapshot: await view.snapshot(signal) };
-    const losesHead = first.live.some(({ ref, newOid }) => ref === view.namedByHead && isZeroOid(newOid));
+    const deletesHead = first.live.some(({ ref, newOid }) => ref === view.namedByHead && isZeroOid(newOid));
     // Stock git may have let HEAD name a symbolic ref. Without that, HEAD names the branch itself.
-    if (losesHead && view.namedByHead !== view.head) await writeHead(target, view.head, this.#deps, signal);
+    if (deletesHead && view.namedByHead !== view.head) await writeHead(target, view.head, this.#deps, signal);
     // From here on the push is completed even if the client disconnects.
     await using move = await RefMove.begin(target, { updates: first.live, atomic: push.atomic, pack: push.pack }, this.#deps);
     const results = await new PushSettlement(target, push, move, this.#deps).run(view);

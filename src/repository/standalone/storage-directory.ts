@@ -3,7 +3,7 @@ import { access, readFile, realpath, stat, statfs, writeFile } from "node:fs/pro
 import { join, sep } from "node:path";
 import { CodedError, errnoOf, makeDir, type Random, randomHex } from "../../base/index.ts";
 import type { StorageStatus } from "../repositories.ts";
-import { isGone } from "./file-stamp.ts";
+import { isNotFound } from "./file-stamp.ts";
 import { checkSpelling, ignoresCase } from "./path-spelling.ts";
 
 export interface StandaloneStorage {
@@ -24,10 +24,10 @@ export class StorageDirectory {
   readonly tempDir: string;
   /** The directory of the journal entries of ref updates. */
   readonly journalDir: string;
-  /** The directory of notices about pushes of which hooks are still to hear. */
-  readonly noticeDir: string;
-  #real = "";
-  #trouble = "";
+  /** The directory of the hooks' outbox entries. */
+  readonly outboxDir: string;
+  #realPath = "";
+  #error = "";
   #readable = true;
   #writeable = true;
   #fsType = "";
@@ -41,12 +41,12 @@ export class StorageDirectory {
     this.path = path;
     this.tempDir = join(path, ownPrefix, "tmp");
     this.journalDir = join(path, ownPrefix, "ref-updates");
-    this.noticeDir = join(path, ownPrefix, "notices");
+    this.outboxDir = join(path, ownPrefix, "notices");
   }
 
   /** The problem that the last check found. Empty if there is none. */
-  get trouble(): string {
-    return this.#trouble;
+  get error(): string {
+    return this.#error;
   }
 
   get status(): StorageStatus {
@@ -62,14 +62,14 @@ export class StorageDirectory {
   }
 
   /** Checks whether the directory exists and can be written to. Never rejects. */
-  async look(): Promise<void> {
+  async probe(): Promise<void> {
     // Calls run meanwhile, so the old results stay until all new ones are known.
     let readable = false;
     let writeable = false;
-    let trouble = "";
+    let problem = "";
     try {
       if (!(await stat(this.path)).isDirectory()) throw new CodedError("bad_config", "not a directory");
-      this.#real = await realpath(this.path);
+      this.#realPath = await realpath(this.path);
       await access(this.path, constants.R_OK | constants.X_OK);
       await this.checkMounted();
       this.#filesystemId ||= await readFilesystemId(this.path);
@@ -84,16 +84,16 @@ export class StorageDirectory {
       }
       await makeDir(this.tempDir);
       await makeDir(this.journalDir);
-      await makeDir(this.noticeDir);
+      await makeDir(this.outboxDir);
       writeable = true;
-      if (bavail === 0) trouble = `the disk of ${this.path} is full`;
+      if (bavail === 0) problem = `the disk of ${this.path} is full`;
     } catch (error) {
-      const reason = isGone(error) ? "it does not exist" : (errnoOf(error) ?? String((error as Error).message));
-      trouble = readable ? `${this.path} is not writable (${reason})` : `${this.path} cannot be read (${reason})`;
+      const reason = isNotFound(error) ? "it does not exist" : (errnoOf(error) ?? String((error as Error).message));
+      problem = readable ? `${this.path} is not writable (${reason})` : `${this.path} cannot be read (${reason})`;
     }
     this.#readable = readable;
     this.#writeable = writeable;
-    this.#trouble = trouble;
+    this.#error = problem;
   }
 
   /** Fails if the storage's disk is not mounted, so that it is not mistaken for an empty storage. Errors: `store_unavailable`. */
@@ -108,7 +108,7 @@ export class StorageDirectory {
   /** Errors: `store_refuses_writes`. */
   checkWriteable(): void {
     if (!this.#writeable)
-      throw new CodedError("store_refuses_writes", "the storage is not writable", { storageName: this.name, problem: this.#trouble });
+      throw new CodedError("store_refuses_writes", "the storage is not writable", { storageName: this.name, problem: this.#error });
   }
 
   /** The directory of a repository, which need not exist. Errors: `invalid_path`, also if a link leads out of the storage. */
@@ -119,13 +119,13 @@ export class StorageDirectory {
     const path = join(this.path, relativePath);
     for (let parent = relativePath; ; parent = parent.slice(0, parent.lastIndexOf("/"))) {
       const real = await realpath(join(this.path, parent)).catch((error: unknown) => {
-        if (isGone(error)) return undefined;
+        if (isNotFound(error)) return undefined;
         throw error;
       });
       if (real !== undefined) {
         if (this.#ignoresCase) await checkSpelling(this.path, parent, relativePath);
-        this.#real ||= await realpath(this.path);
-        if (real === this.#real || real.startsWith(`${this.#real}${sep}`)) return path;
+        this.#realPath ||= await realpath(this.path);
+        if (real === this.#realPath || real.startsWith(`${this.#realPath}${sep}`)) return path;
         throw new CodedError("invalid_path", "relative path escapes root directory", { relativePath });
       }
       if (!parent.includes("/")) return path;
@@ -144,7 +144,7 @@ const idKey = "gitaly_filesystem_id";
 /** Empty if the storage has no id yet. */
 async function readFilesystemId(path: string): Promise<string> {
   const text = await readFile(join(path, metadataName), "utf8").catch((error: unknown) => {
-    if (isGone(error)) return "{}";
+    if (isNotFound(error)) return "{}";
     throw error;
   });
   const id: unknown = (JSON.parse(text) as Record<string, unknown>)[idKey];

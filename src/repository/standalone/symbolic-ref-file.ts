@@ -45,7 +45,7 @@ export async function writeSymbolicRef(
   const lockName = `${ref}.lock`;
   await using journal = await RefJournal.begin(journalDir, { mark, relativePath, locks: [[lockName, text]] });
   await using draft = await Draft.write(join(journalDir, `${mark}${draftSuffix}`), text);
-  await journal.note(new Map([[lockName, draft.identity]]));
+  await journal.recordLocks(new Map([[lockName, draft.identity]]));
   const file: ByteString = `${toByteString(snapshot.gitDir)}/${ref}`;
   const lock = toPath(`${file}.lock`);
   await mkdir(toPath(dirname(file)), { recursive: true });

@@ -46,7 +46,7 @@ export function admission({ pipeline, storageNames, admitSshUser, router, permit
     const readsFirst = route.target !== undefined || namesRepository(method);
     return async (call) => {
       const first: FirstMessage | undefined = readsFirst ? await call.first() : {};
-      // Gitaly's proxy says the same of every stream without a request.
+      // Gitaly's proxy returns the same error for any stream without a request.
       if (!first) throw new CodedError("internal", "EOF");
       if (route.target) call.repository = targetOf(first, route, storageNames);
       else if (first.repository) call.repository = targetRepository(first.repository, storageNames);

@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { Interceptor } from "../server-call.ts";
 
-/** The part of its life that a node is in. */
+/** A node's lifecycle state. */
 export interface NodeState {
   readonly state: "warming" | "ready" | "draining";
   /** Whether a warming node can serve calls already. Default false. */
@@ -14,10 +14,7 @@ export interface NodeState {
 
 const retryAfterMs = 1000;
 
-/**
- * Until the node has found its repositories, refuses calls about them with a time to retry. Calls about the node itself
- * go through.
- */
+/** While the node warms up, rejects repository calls with a retry delay. Calls about the node itself pass. */
 export function availability(state: () => NodeState): Interceptor {
   return ({ route }, next) => {
     if (route.intercepted || route.target === undefined) return next;

@@ -4,10 +4,7 @@ import { type Interceptor, metadataText } from "../server-call.ts";
 const key = "gitaly-max-staleness";
 const maxMs = 24 * 3_600_000;
 
-/**
- * Reads the greatest accepted age of the answer. Throws `invalid_argument` if it is not a duration between 0 and one
- * day.
- */
+/** Parses the `gitaly-max-staleness` metadata. Throws `invalid_argument` if it is not a duration between 0 and one day. */
 export function maxStaleness(): Interceptor {
   return (_method, next) => (call) => {
     const text = metadataText(call.metadata, key);

@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import type { LogFields, Logger } from "../../observability/index.ts";
-import { asksForState } from "../asks-for-state.ts";
+import { isStatusMethod } from "../asks-for-state.ts";
 import { codeName } from "../code-name.ts";
 import { decisiveError, RedirectStatus } from "../errors.ts";
 import type { CallObserver, CallOutcome } from "../interceptors/observe.ts";
@@ -17,19 +17,19 @@ const loggedMetadata = [
 ] as const;
 
 /** Statuses that show a fault of the node, not of the caller. */
-const serious: ReadonlySet<status> = new Set([status.INTERNAL, status.UNKNOWN, status.DATA_LOSS]);
+const serverFaults: ReadonlySet<status> = new Set([status.INTERNAL, status.UNKNOWN, status.DATA_LOSS]);
 
 /** Logs one line when a call ends, with Gitaly's field names. */
 export function log(logger: Logger): (method: RpcMethod) => CallObserver {
   return (method) => {
-    const ofMethod = logger.child(methodFields(method));
-    const level = asksForState(method) ? "debug" : "info";
+    const methodLogger = logger.child(methodFields(method));
+    const level = isStatusMethod(method) ? "debug" : "info";
     return {
       ended: (call, outcome) => {
         const { code, error } = outcome;
         const fields = callFields(call, outcome);
-        if (error === undefined) ofMethod[level]("finished call", fields);
-        else ofMethod[serious.has(code) ? "error" : "info"]("finished call", { ...fields, ...errorFields(error, code) });
+        if (error === undefined) methodLogger[level]("finished call", fields);
+        else methodLogger[serverFaults.has(code) ? "error" : "info"]("finished call", { ...fields, ...errorFields(error, code) });
       },
     };
   };
@@ -67,6 +67,6 @@ function callFields(call: ServerCall, { code, startedAtMs, tookMs }: CallOutcome
 function errorFields(error: unknown, code: status): LogFields {
   if (error instanceof RedirectStatus) return { redirected_to: error.redirect.owners?.map(({ node }) => node) };
   const coded = decisiveError(error);
-  if (!coded || serious.has(code)) return { error };
+  if (!coded || serverFaults.has(code)) return { error };
   return { error: coded.message, error_code: coded.code, error_metadata: coded.fields };
 }

@@ -103,7 +103,7 @@ export class DescriptorIndex {
   }
 }
 
-/** Cuts a FileDescriptorSet into its files without decoding them. Options that the decoder does not know survive. */
+/** Splits a FileDescriptorSet into its files without decoding them, which preserves options that the decoder does not know. */
 function* filesOf(descriptorSet: Uint8Array): Generator<Uint8Array> {
   const fileField = 0x0a;
   for (let at = 0; at < descriptorSet.length; ) {

@@ -4,7 +4,7 @@ import type { ServerReflectionResponse } from "../../proto/gen/grpc/reflection/v
 import type { ServiceHandlers } from "../handler.ts";
 import type { DescriptorFile, DescriptorIndex } from "./descriptor-index.ts";
 
-type Answer = Omit<ServerReflectionResponse, "validHost" | "originalRequest">;
+type ResponseBody = Omit<ServerReflectionResponse, "validHost" | "originalRequest">;
 
 /** No symbol has a longer name. The limit also bounds the response, which repeats the request. */
 const maxNameLength = 1024;
@@ -17,57 +17,57 @@ export function reflectionService(index: DescriptorIndex, services: () => readon
     ): AsyncGenerator<ServerReflectionResponse> {
       const sent = new Set<DescriptorFile>();
       for await (const request of requests) {
-        const { host, ...asked } = request;
-        if (host.length > maxNameLength || nameIn(asked).length > maxNameLength) {
-          yield errorAnswer(status.INVALID_ARGUMENT, "name too long");
+        const { host, ...query } = request;
+        if (host.length > maxNameLength || requestedName(query).length > maxNameLength) {
+          yield failureResponse(status.INVALID_ARGUMENT, "name too long");
         } else {
-          yield { validHost: host, originalRequest: request, ...answer(request, index, services, sent) };
+          yield { validHost: host, originalRequest: request, ...responseFor(request, index, services, sent) };
         }
       }
     },
   };
 }
 
-function nameIn(request: Omit<ServerReflectionRequest__Output, "host">): string {
+function requestedName(request: Omit<ServerReflectionRequest__Output, "host">): string {
   const { fileByFilename, fileContainingSymbol, fileContainingExtension, allExtensionNumbersOfType, listServices } = request;
   const extended = fileContainingExtension?.containingType;
   return fileByFilename ?? fileContainingSymbol ?? extended ?? allExtensionNumbersOfType ?? listServices ?? "";
 }
 
-function answer(
+function responseFor(
   request: ServerReflectionRequest__Output,
   index: DescriptorIndex,
   services: () => readonly string[],
   sent: Set<DescriptorFile>,
-): Answer {
-  const name = nameIn(request);
+): ResponseBody {
+  const name = requestedName(request);
   switch (request.messageRequest) {
     case "fileByFilename":
-      return fileAnswer(index.file(name), index, sent);
+      return fileResponse(index.file(name), index, sent);
     case "fileContainingSymbol":
-      return fileAnswer(index.fileOfSymbol(name), index, sent);
+      return fileResponse(index.fileOfSymbol(name), index, sent);
     case "fileContainingExtension":
-      return fileAnswer(index.fileOfExtension(name, request.fileContainingExtension?.extensionNumber ?? 0), index, sent);
+      return fileResponse(index.fileOfExtension(name, request.fileContainingExtension?.extensionNumber ?? 0), index, sent);
     case "allExtensionNumbersOfType": {
       const numbers = index.extensionNumbers(name);
-      if (!numbers) return errorAnswer(status.NOT_FOUND, "no such message");
+      if (!numbers) return failureResponse(status.NOT_FOUND, "no such message");
       return { allExtensionNumbersResponse: { baseTypeName: name, extensionNumber: numbers } };
     }
     case "listServices":
       return { listServicesResponse: { service: services().map((service) => ({ name: service })) } };
     default:
-      return errorAnswer(status.INVALID_ARGUMENT, "the request asks for nothing");
+      return failureResponse(status.INVALID_ARGUMENT, "the request asks for nothing");
   }
 }
 
-/** Answers with the file, and with those of its imports that this stream has not sent yet. */
-function fileAnswer(file: DescriptorFile | undefined, index: DescriptorIndex, sent: Set<DescriptorFile>): Answer {
-  if (!file) return errorAnswer(status.NOT_FOUND, "no such file, symbol or extension");
-  const fresh = index.withImports(file).filter((other) => other === file || !sent.has(other));
-  for (const other of fresh) sent.add(other);
-  return { fileDescriptorResponse: { fileDescriptorProto: fresh.map(({ bytes }) => bytes) } };
+/** Responds with the file, and with those of its imports that this stream has not sent yet. */
+function fileResponse(file: DescriptorFile | undefined, index: DescriptorIndex, sent: Set<DescriptorFile>): ResponseBody {
+  if (!file) return failureResponse(status.NOT_FOUND, "no such file, symbol or extension");
+  const unsent = index.withImports(file).filter((other) => other === file || !sent.has(other));
+  for (const other of unsent) sent.add(other);
+  return { fileDescriptorResponse: { fileDescriptorProto: unsent.map(({ bytes }) => bytes) } };
 }
 
-function errorAnswer(errorCode: status, errorMessage: string): Answer {
+function failureResponse(errorCode: status, errorMessage: string): ResponseBody {
   return { errorResponse: { errorCode, errorMessage } };
 }

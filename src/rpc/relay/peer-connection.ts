@@ -10,15 +10,15 @@ import type { MemberInfo } from "../../routing/index.ts";
 
 export interface RelayDeps {
   readonly clock: Clock;
-  /** Undefined if everyone may call. */
+  /** Undefined if authentication is disabled. */
   readonly access?: Pick<GrpcAccess, "tokenToRelay"> | undefined;
-  /** This node's certificates for calls to other nodes. Default: it trusts what the system trusts. */
+  /** This node's certificates for calls to other nodes. Default: the system's CAs. */
   readonly tls?: (() => ClientTls) | undefined;
 }
 
 export type Peer = Pick<MemberInfo, "name" | "grpcAddress" | "grpcTls">;
 
-/** What a member may send on one call or sidechannel before this node has passed it on. */
+/** Flow-control window of one relayed call or sidechannel. */
 export const relayWindowBytes = 1024 * 1024;
 
 const connectTimeoutMs = 5000;
@@ -34,7 +34,7 @@ export async function dial({ grpcAddress, grpcTls }: Peer, deps: RelayDeps, sign
   const socket = grpcTls
     ? connectTls({ ...address, servername, secureContext: secureContextOf(deps.tls?.() ?? {}), ALPNProtocols: ["h2"] })
     : connect(address);
-  // A session that has got a GOAWAY sends no pings.
+  // TCP keepalive, because a session sends no pings after a GOAWAY.
   socket
     .setNoDelay()
     .setKeepAlive(true, pingTimeoutMs)
@@ -49,7 +49,7 @@ export async function dial({ grpcAddress, grpcTls }: Peer, deps: RelayDeps, sign
   }
 }
 
-/** Speaks HTTP/2 on a connection to a member. The session ends, with its calls, if the member stops responding to pings. */
+/** Opens an HTTP/2 session on a connection to a member. The session ends, with its calls, if the member stops responding to pings. */
 export function openSession({ grpcAddress, grpcTls }: Peer, connection: Duplex, clock: Clock): ClientHttp2Session {
   const session = connectHttp2(`${grpcTls ? "https" : "http"}://${grpcAddress}`, {
     createConnection: () => connection,

@@ -8,7 +8,7 @@ import type { Relay } from "./relay.ts";
 /** Each owner that drops packets costs a connect timeout. */
 const maxAttempts = 2;
 
-/** Relays calls to the owners of their repositories, with permits of their own: a relayed call must not keep one that its callbacks need. */
+/** Relays calls to the owners of their repositories. Uses separate permits: a relayed call must not hold one that its callbacks need. */
 export function relayToOwners(
   options: LimitOptions,
   deps: { readonly relay: Relay; readonly metrics: Metrics },

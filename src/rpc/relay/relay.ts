@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { status } from "@grpc/grpc-js";
 import { abortable, CodedError } from "../../base/index.ts";
 import { openSidechannel } from "../handler-context.ts";
-import { interrupted, type RunningCall } from "../running-call.ts";
+import { interruptionError, type RunningCall } from "../running-call.ts";
 import { dial, openSession, type Peer, type RelayDeps } from "./peer-connection.ts";
 import { type RelayOutcome, relayCall } from "./relayed-call.ts";
 import { SharedSessions } from "./shared-sessions.ts";
@@ -12,7 +12,7 @@ import { SidechannelBridge } from "./sidechannel-bridge.ts";
 /** Marks a relayed call, which is never relayed again. Its value is the client's address. */
 export const relayedKey = "gitaly-relayed";
 
-/** Lets other members serve calls. */
+/** Relays calls to other members. */
 export class Relay implements Disposable {
   readonly #deps: RelayDeps;
   readonly #sessions: SharedSessions;
@@ -23,21 +23,21 @@ export class Relay implements Disposable {
   }
 
   /**
-   * Streams a call through a member. Returns false if the member did not serve it and another node safely can: no handler of a write has
-   * started, and nothing has been taken from the client or sent to it. Errors: `RelayedStatus`; `node_unavailable`, or `outcome_unknown` for
-   * a write, if the connection fails; the call's own.
+   * Streams a call through a member. Returns false if the member did not serve it and a retry elsewhere is safe: no write handler has
+   * started, and nothing has been consumed from the client or sent to it. Errors: `RelayedStatus`; `node_unavailable`, or `outcome_unknown`
+   * for a write, if the connection fails; the call's own.
    */
   async through(peer: Peer, call: RunningCall): Promise<boolean> {
     const isRead = call.method.route.kind === "read";
     const attempt = new Attempt(peer, call, this.#deps);
-    // A write must not meet a connection that is already dead, and a callback one that a draining node is closing.
+    // A write must not use a connection that is already dead, nor a callback one that a draining node is closing.
     const isShared = isRead && !call.isCallback && !attempt.hasSidechannel;
     const result = await (isShared ? attempt.onShared(this.#sessions) : attempt.onOwnConnection()).catch((error: unknown) => {
-      throw call.signal.aborted ? interrupted(call.method, call.signal.reason, error) : error;
+      throw call.signal.aborted ? interruptionError(call.method, call.signal.reason, error) : error;
     });
     const isUnavailable = result.outcome === "lost" || (result.outcome === "ended" && result.error?.code === status.UNAVAILABLE);
     if (result.outcome === "not started" || (isRead && isUnavailable && !attempt.hasExchanged)) return false;
-    if (result.outcome === "lost") throw lost(peer, isRead, result.cause);
+    if (result.outcome === "lost") throw connectionLostError(peer, isRead, result.cause);
     Object.assign(call.trailer, result.trailer);
     if (result.error) throw result.error;
     return true;
@@ -50,7 +50,7 @@ export class Relay implements Disposable {
 
 /** One call to one member. */
 class Attempt {
-  /** Whether more than the first request has been taken from the client, or a response sent to it. */
+  /** Whether more than the first request has been consumed from the client, or a response sent to it. */
   hasExchanged = false;
   readonly #peer: Peer;
   readonly #call: RunningCall;
@@ -67,7 +67,7 @@ class Attempt {
   }
 
   async onShared(sessions: SharedSessions): Promise<RelayOutcome> {
-    const session = await sessions.to(this.#peer, this.#call.signal).catch(() => this.#call.signal.throwIfAborted());
+    const session = await sessions.sessionFor(this.#peer, this.#call.signal).catch(() => this.#call.signal.throwIfAborted());
     return session ? await this.#send(session) : { outcome: "not started" };
   }
 
@@ -80,7 +80,7 @@ class Attempt {
     try {
       const result = await this.#send(session);
       if (result.outcome !== "ended" || !bridge?.copied) return result;
-      // The status may overtake the end of the sidechannel. If it is an error, it says more than that of the copy.
+      // The status may overtake the end of the sidechannel. An error status is more informative than the copy's error.
       await abortable(result.error ? bridge.copied.catch(() => {}) : bridge.copied, signal);
       return result;
     } finally {
@@ -121,7 +121,7 @@ class Attempt {
   }
 }
 
-function lost({ name }: Peer, isRead: boolean, cause: unknown): CodedError {
+function connectionLostError({ name }: Peer, isRead: boolean, cause: unknown): CodedError {
   return isRead
     ? new CodedError("node_unavailable", `the relayed call to node ${name} failed`, { node: name }, { cause })
     : new CodedError("outcome_unknown", `the relayed call to node ${name} failed; fetch and compare`, { node: name }, { cause });

@@ -11,11 +11,11 @@ export interface RelayedCall {
   readonly metadata: IncomingHttpHeaders;
   /** The encoded first request message. */
   readonly first: Uint8Array;
-  /** The others, if the method takes a stream. They are not read before the member has accepted the call. */
+  /** The remaining messages of a request stream. They are not read before the member has accepted the call. */
   readonly rest: AsyncIterable<Uint8Array> | undefined;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
-  /** Gets the member's response headers, which say that it has accepted the call. */
+  /** Receives the member's response headers, which signal that it has accepted the call. */
   readonly onHeader: (header: OutgoingHttpHeaders) => void;
   /** Sends an encoded response message to the client. */
   readonly send: (message: Uint8Array) => Promise<void>;
@@ -33,15 +33,15 @@ export type RelayOutcome =
 const maxResponseBytes = 128 * 1024 ** 2;
 /** `grpc-timeout` has at most eight digits. */
 const maxTimeoutMs = 99_999_999;
-/** Headers that describe one hop. */
+/** Hop-by-hop headers. */
 const hopHeader = /^(?::|(?:host|date|content-type|content-length|grpc-(?:timeout|encoding|accept-encoding|status|message))$)/;
 
-/** Sends a call on a session to a member, and passes on its responses. Errors: those of the requests, the signal's reason. */
+/** Sends a call on a session to a member, and forwards its responses. Errors: those of the requests, the signal's reason. */
 export async function relayCall(session: ClientHttp2Session, call: RelayedCall): Promise<RelayOutcome> {
   call.signal.throwIfAborted();
   if (session.closed || session.destroyed) return { outcome: "not started" };
-  const over = sharedAbortController();
-  using linked = linkSignals(call.signal, over.signal);
+  const finished = sharedAbortController();
+  using linked = linkSignals(call.signal, finished.signal);
   // `stream.close` would first end the request stream, which the member would take for a complete request.
   const reset = new AbortController();
   onAbort(linked.signal, () => reset.abort());
@@ -55,44 +55,44 @@ export async function relayCall(session: ClientHttp2Session, call: RelayedCall):
     // A call that fails before its handler starts has its status in the response headers.
     isAccepted = headers["grpc-status"] === undefined;
     if (!isAccepted) trailer = headers;
-    else call.onHeader(endToEnd(headers));
-    if (isAccepted && call.rest) sendRest(call.rest, stream, linked.signal).catch((error: unknown) => over.abort(error));
+    else call.onHeader(endToEndHeaders(headers));
+    if (isAccepted && call.rest) sendRest(call.rest, stream, linked.signal).catch((error: unknown) => finished.abort(error));
   });
   if (call.rest) stream.write(frameOf(call.first));
   else stream.end(frameOf(call.first));
   try {
-    const isComplete = await passResponses(stream, call, linked.signal);
+    const isComplete = await forwardResponses(stream, call, linked.signal);
     linked.signal.throwIfAborted();
     const code = Number(trailer["grpc-status"]);
-    if (!Number.isInteger(code) || !isComplete) return broken(stream);
+    if (!Number.isInteger(code) || !isComplete) return brokenStreamOutcome(stream);
     const error = code === status.OK ? undefined : new RelayedStatus(code, statusMessage(String(trailer["grpc-message"] ?? "")));
     if (code === status.UNAVAILABLE && !isAccepted) return { outcome: "not started", cause: error };
-    return { outcome: "ended", trailer: endToEnd(trailer), error };
+    return { outcome: "ended", trailer: endToEndHeaders(trailer), error };
   } catch (cause) {
     linked.signal.throwIfAborted();
-    return broken(stream, cause);
+    return brokenStreamOutcome(stream, cause);
   } finally {
-    over.abort(new CodedError("cancelled", "the relayed call has ended"));
+    finished.abort(new CodedError("cancelled", "the relayed call has ended"));
   }
 }
 
 /** Returns false if the stream ends within a message. Rejects if it breaks. */
-async function passResponses(stream: ClientHttp2Stream, { send }: RelayedCall, signal: AbortSignal): Promise<boolean> {
+async function forwardResponses(stream: ClientHttp2Stream, { send }: RelayedCall, signal: AbortSignal): Promise<boolean> {
   const reader = new MessageReader(maxResponseBytes);
   for await (const chunk of stream.iterator({ destroyOnReturn: false })) {
     reader.push(chunk as Buffer);
     for (let message = reader.next(); message; message = reader.next()) await abortable(send(message.bytes), signal);
   }
-  return !reader.hasRest;
+  return !reader.hasRemainder;
 }
 
-function broken({ rstCode }: ClientHttp2Stream, cause?: unknown): RelayOutcome {
+function brokenStreamOutcome({ rstCode }: ClientHttp2Stream, cause?: unknown): RelayOutcome {
   return { outcome: rstCode === constants.NGHTTP2_REFUSED_STREAM ? "not started" : "lost", cause };
 }
 
 function requestHeaders({ path, metadata, timeoutMs }: RelayedCall): OutgoingHttpHeaders {
   return {
-    ...endToEnd(metadata),
+    ...endToEndHeaders(metadata),
     ":method": "POST",
     ":path": path,
     "content-type": "application/grpc",
@@ -100,7 +100,7 @@ function requestHeaders({ path, metadata, timeoutMs }: RelayedCall): OutgoingHtt
   };
 }
 
-function endToEnd(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
+function endToEndHeaders(headers: IncomingHttpHeaders): OutgoingHttpHeaders {
   return Object.fromEntries(Object.entries(headers).filter(([key]) => !hopHeader.test(key)));
 }
 

@@ -9,7 +9,7 @@ const lastStreamId = 2 ** 30;
 export class SharedSessions implements Disposable {
   readonly #deps: RelayDeps;
   readonly #current = new Map<string, Promise<ClientHttp2Session>>();
-  /** Also those that take no new calls. */
+  /** Includes retired sessions, which take no new calls. */
   readonly #open = new Set<ClientHttp2Session>();
   readonly #closed = sharedAbortController();
 
@@ -18,7 +18,7 @@ export class SharedSessions implements Disposable {
   }
 
   /** Errors: those of `dial`, the signal's reason. */
-  async to(peer: Peer, signal: AbortSignal): Promise<ClientHttp2Session> {
+  async sessionFor(peer: Peer, signal: AbortSignal): Promise<ClientHttp2Session> {
     const key = `${peer.grpcTls} ${peer.grpcAddress}`;
     const opening = this.#current.get(key) ?? this.#connect(key, peer);
     this.#current.set(key, opening);

@@ -12,11 +12,11 @@ export interface SidechannelBridgeDeps {
   readonly openToClient: () => Promise<Sidechannel>;
 }
 
-/** Connects to a member as GitLab's programs do, and joins the sidechannel that the member opens to that of the client. */
+/** Connects to a member as GitLab's clients do, and bridges the sidechannel that the member opens to that of the client. */
 export class SidechannelBridge {
   /** The stream for HTTP/2. */
   readonly calls: YamuxStream;
-  /** Resolves when the client has all that the member sent. Undefined until the member opens its sidechannel. */
+  /** Resolves when all the member's data is forwarded to the client. Undefined until the member opens its sidechannel. */
   copied: Promise<void> | undefined;
 
   /** The bridge ends with `socket`. */

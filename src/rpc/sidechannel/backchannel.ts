@@ -7,14 +7,14 @@ import { Sidechannel } from "./sidechannel.ts";
 export interface BackchannelOptions {
   /** Bytes that a client may upload in all calls of the connection before the server has read them. */
   readonly windowBytes: number;
-  /** The client must begin with its calls so soon. */
+  /** How long the client may take to open its gRPC stream. */
   readonly timeoutMs: number;
 }
 
 /** Clients accept a limited number of new streams at once. */
 const maxOpening = 64;
 
-/** A connection on which the client's calls are one stream among others, so that the node can open more to the client. */
+/** A yamux connection: the client's gRPC calls use one stream, and the node can open further streams to the client. */
 export class Backchannel {
   /** HOST:PORT of the client. */
   readonly peer: string;
@@ -22,7 +22,7 @@ export class Backchannel {
   readonly #session: YamuxSession;
   readonly #opening = new Semaphore(maxOpening);
 
-  /** `serve` gets the stream with the calls. The connection ends with it. */
+  /** `serve` receives the gRPC stream. The connection closes with that stream. */
   constructor(
     options: BackchannelOptions,
     deps: { readonly clock: Clock; readonly socket: Socket; readonly serve: (calls: YamuxStream) => void },
@@ -46,19 +46,19 @@ export class Backchannel {
     );
   }
 
-  /** Calls `fn` once the connection is gone. */
+  /** Calls `fn` once the connection is closed. */
   onClose(fn: () => void): void {
     if (this.#socket.destroyed) fn();
     else this.#socket.once("close", fn);
   }
 
   /**
-   * Opens the sidechannel that the client expects for one of its calls. `id` is the client's own name for it. Errors: `invalid_argument`,
+   * Opens the sidechannel that the client expects for one of its calls. `id` is assigned by the client. Errors: `invalid_argument`,
    * `node_unavailable`, `limit_exceeded`, the signal's reason.
    */
   async openSidechannel(id: string, signal: AbortSignal): Promise<Sidechannel> {
     if (!/^-?\d{1,18}$/.test(id)) throw new CodedError("invalid_argument", "gitaly-sidechannel-id is not a number");
-    using _turn = await this.#opening.acquire(signal);
+    using _permit = await this.#opening.acquire(signal);
     return await Sidechannel.open(this.#session.open(), BigInt(id), signal);
   }
 }

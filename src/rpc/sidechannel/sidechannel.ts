@@ -3,25 +3,25 @@ import type { YamuxStream } from "../../network/index.ts";
 import { unframe } from "./frames.ts";
 
 const magic = "sidechannel";
-/** A node begins a sidechannel with the magic word and the id of the call. */
+/** A node starts a sidechannel with the magic string and the sidechannel's id. */
 export const greetingBytes = magic.length + 8;
-/** The client's response to that. */
+/** The client's response to the greeting. */
 export const confirmation = "ok";
 const handshakeMs = 5000;
 
-/** A stream beside a call, for what would be slow as messages. Disposing it ends it without what is not sent yet, unless it was ended. */
+/** A raw stream beside a call, for data that would be slow as gRPC messages. Disposing it before `end` aborts it and drops unsent data. */
 export class Sidechannel implements Disposable {
   /** What the client sends, until it closes its side. Errors: `protocol_error`, `cancelled`. */
   readonly requests: AsyncIterable<Uint8Array>;
   readonly #stream: YamuxStream;
-  readonly #left = sharedAbortController();
+  readonly #closed = sharedAbortController();
 
   private constructor(stream: YamuxStream, received: AsyncIterable<Buffer>) {
     this.#stream = stream;
     this.requests = unframe(received);
-    const leave = () => this.#left.abort(new CodedError("cancelled", "the client closed the sidechannel"));
-    if (stream.peerHasEnded || stream.destroyed) leave();
-    stream.once("peerEnd", leave).once("close", leave);
+    const onClosed = () => this.#closed.abort(new CodedError("cancelled", "the client closed the sidechannel"));
+    if (stream.peerHasEnded || stream.destroyed) onClosed();
+    stream.once("peerEnd", onClosed).once("close", onClosed);
   }
 
   /** Tells the client to which of its calls `stream` belongs. Errors: `node_unavailable` if the client does not confirm that. */
@@ -34,7 +34,7 @@ export class Sidechannel implements Disposable {
     using deadline = startDeadline(stream.clock, handshakeMs, signal);
     try {
       const received = await abortable(readConfirmation(chunks), deadline.signal);
-      return new Sidechannel(stream, joined(received, chunks));
+      return new Sidechannel(stream, prepend(received, chunks));
     } catch (error) {
       stream.abandon();
       signal.throwIfAborted();
@@ -44,19 +44,19 @@ export class Sidechannel implements Disposable {
 
   /** Aborts when the client closes the stream. Nothing that is written afterwards reaches it. */
   get signal(): AbortSignal {
-    return this.#left.signal;
+    return this.#closed.signal;
   }
 
-  /** Resolves when the client may get more. Errors: the reason of `signal`. */
+  /** Resolves when more may be written. Errors: the reason of `signal`. */
   write(bytes: Uint8Array): Promise<void> {
     return writeMessage(this.#stream, bytes, this.signal);
   }
 
-  /** Resolves when everything is on its way to the client. Errors: the reason of `signal`. */
+  /** Resolves when all data is flushed. Errors: the reason of `signal`. */
   async end(): Promise<void> {
     this.signal.throwIfAborted();
     const ended = new Promise<void>((resolve) => this.#stream.end(resolve));
-    // What the client still sends would keep its own end from being seen.
+    // Discard the client's remaining data, which would hide the end of its side.
     this.#stream.resume();
     await abortable(ended, this.signal);
   }
@@ -78,7 +78,7 @@ async function readConfirmation(chunks: AsyncIterator<Buffer>): Promise<Buffer> 
   return received.subarray(confirmation.length);
 }
 
-async function* joined(first: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void, undefined> {
+async function* prepend(first: Buffer, rest: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void, undefined> {
   yield first;
   yield* rest;
 }

@@ -7,18 +7,18 @@ import { Backchannel } from "./backchannel.ts";
 export interface ConnectionOptions {
   /** Bytes that a client may upload before the server acknowledges them. */
   readonly windowBytes: number;
-  /** A client may take so long before it says anything. */
+  /** How long a client may take to send its first bytes. */
   readonly firstBytesMs: number;
 }
 
-/** Programs of GitLab begin with this word. The first bytes of all other clients are HTTP/2. */
+/** GitLab's clients start with this string. All other clients start with HTTP/2. */
 export const backchannelMagic = "backchannel";
 
 /**
- * Returns a function that takes new connections, finds out what the client speaks, and hands the stream with its calls to `serve`: that is the
- * connection itself, or one of the streams on it.
+ * Returns a connection handler that detects the client's protocol and passes the gRPC stream to `serve`: the connection itself, or one of
+ * its yamux streams.
  */
-export function sortConnections(
+export function demuxConnections(
   { windowBytes, firstBytesMs }: ConnectionOptions,
   clock: Clock,
   serve: (calls: Duplex, backchannel?: Backchannel) => void,

@@ -13,11 +13,11 @@ import { peerOf } from "../peer.ts";
 import type { Backchannel } from "../sidechannel/backchannel.ts";
 
 export interface ConnectionsOptions {
-  /** The most open calls on one connection. */
+  /** Maximum number of open calls per connection. */
   readonly maxStreamsPerConnection: number;
   /** Bytes that a client may upload before the server acknowledges them, per connection and per call. */
   readonly windowBytes: number;
-  /** The server probes a connection at this interval, and cuts it if it does not answer within 20 seconds. */
+  /** The server pings a connection at this interval, and closes it if there is no response within 20 seconds. */
   readonly keepaliveMs: number;
 }
 
@@ -25,7 +25,7 @@ export interface ConnectionsOptions {
 export interface Connection {
   /** HOST:PORT of the client. */
   readonly peer: string;
-  /** Undefined if the client has opened a plain connection. */
+  /** Undefined unless the client has opened a multiplexed connection. */
   readonly backchannel: Backchannel | undefined;
 }
 
@@ -34,21 +34,21 @@ export type OnCall = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, c
 
 const keepaliveTimeoutMs = 20_000;
 /**
- * The calls that a client may cancel at once and per second. Node ends the connection of a client that cancels more, with all its other calls.
- * Node's own limits, which Node 20 always uses, are 1000 and 33: fewer than a busy proxy needs.
+ * Burst and per-second limits on a client's stream resets. Node closes the connection of a client that exceeds them, with all its other
+ * calls. Node's defaults, which Node 20 always uses, are 1000 and 33: fewer than a busy proxy needs.
  */
-const cancellations = { streamResetBurst: 10_000, streamResetRate: 1000 };
+const resetLimits = { streamResetBurst: 10_000, streamResetRate: 1000 };
 const unknownClient: Connection = { peer: peerOf({}), backchannel: undefined };
 const ignore = () => {};
 
-/** Speaks HTTP/2 on connections that were accepted elsewhere. */
+/** Serves HTTP/2 on connections that were accepted elsewhere. */
 export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #clock: Clock;
   readonly #server: Http2Server;
   readonly #open = new Map<Http2Session, Connection>();
   #accepted: { readonly calls: Duplex; readonly connection: Connection } | undefined;
-  #emptied = ignore;
+  #onAllClosed = ignore;
   #calls = 0;
   #isClosing = false;
 
@@ -59,14 +59,14 @@ export class Connections {
     this.#server = createServer({
       // Windows and back-pressure bound what a connection holds. Where Node's own limit is reached, it refuses calls at random.
       maxSessionMemory: Number.MAX_SAFE_INTEGER,
-      ...cancellations,
+      ...resetLimits,
       settings: { maxConcurrentStreams, initialWindowSize },
     });
     this.#server.on("session", (session) => {
       if (this.#accepted) this.#begin(session, this.#accepted.calls, this.#accepted.connection);
     });
     this.#server.on("stream", (stream, headers) => {
-      // Without a listener, a broken stream would end the process. Its event "close" says enough.
+      // Without a listener, a stream error would crash the process. The "close" event is enough to handle it.
       stream.on("error", ignore);
       this.#calls++;
       stream.once("close", () => this.#calls--);
@@ -74,12 +74,12 @@ export class Connections {
     });
   }
 
-  /** Whether a client is still to get the end of an answer. */
+  /** Whether a response is still being delivered. */
   get isBusy(): boolean {
     return this.#calls > 0;
   }
 
-  /** Takes a stream on which a client makes calls: a connection, or a part of one that has a backchannel. */
+  /** Serves a stream that carries gRPC calls: a connection, or one yamux stream of a backchannel. */
   accept(calls: Duplex, backchannel?: Backchannel): void {
     // The event "session" comes before `emit` returns.
     this.#accepted = { calls, connection: { peer: backchannel?.peer ?? peerOf(calls as Socket), backchannel } };
@@ -87,13 +87,13 @@ export class Connections {
     this.#accepted = undefined;
   }
 
-  /** Tells all clients to make no more calls here. Resolves when the last connection has ended, which some clients leave to the server. */
+  /** Sends GOAWAY to all clients. Resolves when the last connection has closed, which some clients leave to the server. */
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const session of this.#open.keys()) session.close();
     if (this.#open.size === 0) return;
     await new Promise<void>((resolve) => {
-      this.#emptied = resolve;
+      this.#onAllClosed = resolve;
     });
   }
 
@@ -104,7 +104,7 @@ export class Connections {
 
   #begin(session: ServerHttp2Session, calls: Duplex, connection: Connection): void {
     this.#open.set(session, connection);
-    // Node 20 closes a session while nghttp2 still reads the client's goodbye. Some frames that follow would then abort the process
+    // Node 20 closes a session while nghttp2 is still reading the client's GOAWAY. Some frames that follow would then abort the process
     // (https://github.com/nghttp2/nghttp2/pull/2509).
     const close = session.close.bind(session);
     session.close = (callback) => void setImmediate(close, callback);
@@ -112,7 +112,7 @@ export class Connections {
     if (this.#isClosing) session.close();
     session.setLocalWindowSize(this.#options.windowBytes);
     const probe = () => {
-      // The client has said goodbye, and has kept the connection open since.
+      // The client has sent GOAWAY but left the connection open.
       if (session.destroyed) return void calls.destroy();
       timer = this.#clock.timer(keepaliveTimeoutMs, () => calls.destroy());
       session.ping(() => {
@@ -124,7 +124,7 @@ export class Connections {
     session.once("close", () => {
       timer[Symbol.dispose]();
       this.#open.delete(session);
-      if (this.#open.size === 0) this.#emptied();
+      if (this.#open.size === 0) this.#onAllClosed();
     });
   }
 }

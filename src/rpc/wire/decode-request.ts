@@ -1,7 +1,7 @@
 import { CodedError, type MemoryReservation, type Steps } from "../../base/index.ts";
 import { decompress } from "./decompress.ts";
 
-/** How the messages of a method's requests are read. */
+/** How a method's request messages are decoded. */
 export interface RequestFormat {
   readonly decode: (bytes: Uint8Array) => object;
   /** Counts the fields of a message, but stops above `max`. */

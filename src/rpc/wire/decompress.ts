@@ -7,13 +7,10 @@ const decoders = new Map([
   ["deflate", promisify(inflate)],
 ]);
 
-/** What clients may send, as the header `grpc-accept-encoding` says it. */
+/** The value of the `grpc-accept-encoding` header. */
 export const acceptedEncodings: string = ["identity", ...decoders.keys()].join(",");
 
-/**
- * Decompresses a message, which may have `maxBytes` then. Errors: `not_built_yet` for an unknown encoding, `limit_exceeded`,
- * `protocol_error`.
- */
+/** Decompresses a message to at most `maxBytes`. Errors: `not_built_yet` for an unknown encoding, `limit_exceeded`, `protocol_error`. */
 export async function decompress(bytes: Uint8Array, encoding: string | undefined, maxBytes: number): Promise<Buffer> {
   const decode = decoders.get(encoding ?? "");
   if (!decode) {

@@ -2,15 +2,15 @@ import { CodedError } from "../../base/index.ts";
 
 /** A flag for compression, and the length of the message. */
 const prefixBytes = 5;
-/** An unfinished message gets room for so many times what has come of it. */
-const growth = 16;
+/** The buffer for a partial message is at most this multiple of the bytes received so far. */
+const growthFactor = 16;
 
 export interface EncodedMessage {
   readonly isCompressed: boolean;
   readonly bytes: Buffer;
 }
 
-/** Puts gRPC's prefix before an encoded message. */
+/** Prepends gRPC's length prefix to an encoded message. */
 export function frameOf(message: Uint8Array): Buffer {
   const frame = Buffer.allocUnsafe(prefixBytes + message.length);
   frame[0] = 0;
@@ -19,23 +19,20 @@ export function frameOf(message: Uint8Array): Buffer {
   return frame;
 }
 
-/**
- * Finds the messages in the bytes of a request. It copies what it must keep: even a chunk of one byte holds all that the platform has read from
- * the connection with it.
- */
+/** Splits a byte stream into gRPC messages. Partial messages are copied, because even a one-byte chunk retains Node's whole read buffer. */
 export class MessageReader {
   readonly #maxBytes: number;
-  /** What has come since the last message that `next` has returned. */
+  /** The bytes received since the last message that `next` returned. */
   #bytes: Buffer = Buffer.alloc(0);
-  /** Begins with `#bytes` and has room for more. Undefined while `#bytes` is a part of a chunk. */
-  #kept: Buffer | undefined;
+  /** Backing buffer of `#bytes`, with spare capacity. Undefined while `#bytes` is a slice of a chunk. */
+  #buffer: Buffer | undefined;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  /** Whether bytes are left that belong to no message that `next` has returned. */
-  get hasRest(): boolean {
+  /** Whether unconsumed bytes remain. */
+  get hasRemainder(): boolean {
     return this.#bytes.length > 0;
   }
 
@@ -44,7 +41,7 @@ export class MessageReader {
     return this.#bytes.length;
   }
 
-  /** Takes the next bytes. Call `next` before the next `push`, until it returns undefined. */
+  /** Appends a chunk. Before the next `push`, call `next` until it returns undefined. */
   push(chunk: Buffer): void {
     const at = this.#bytes.length;
     if (at === 0) {
@@ -52,25 +49,25 @@ export class MessageReader {
       return;
     }
     const length = at + chunk.length;
-    const kept = this.#kept && length <= this.#kept.length ? this.#kept : this.#keep(length);
-    kept.set(chunk, at);
-    this.#bytes = kept.subarray(0, length);
+    const buffer = this.#buffer && length <= this.#buffer.length ? this.#buffer : this.#grow(length);
+    buffer.set(chunk, at);
+    this.#bytes = buffer.subarray(0, length);
   }
 
-  /** The next message, or undefined if it is not whole yet. Errors: `limit_exceeded` as soon as its prefix says that it is too long. */
+  /** The next message, or undefined if it is incomplete. Errors: `limit_exceeded` as soon as its prefix declares too large a size. */
   next(): EncodedMessage | undefined {
     const end = this.#end();
     if (end === undefined || this.#bytes.length < end) {
-      if (this.hasRest && !this.#kept) this.#bytes = this.#keep(this.#bytes.length).subarray(0, this.#bytes.length);
+      if (this.hasRemainder && !this.#buffer) this.#bytes = this.#grow(this.#bytes.length).subarray(0, this.#bytes.length);
       return undefined;
     }
     const message = { isCompressed: this.#bytes[0] !== 0, bytes: this.#bytes.subarray(prefixBytes, end) };
     this.#bytes = this.#bytes.subarray(end);
-    this.#kept = undefined;
+    this.#buffer = undefined;
     return message;
   }
 
-  /** Where the message ends, once its prefix is there. */
+  /** The end offset of the message, once its prefix has arrived. */
   #end(): number | undefined {
     if (this.#bytes.length < prefixBytes) return undefined;
     const bytes = this.#bytes.readUInt32BE(1);
@@ -83,11 +80,14 @@ export class MessageReader {
     return prefixBytes + bytes;
   }
 
-  /** Copies the bytes to where `length` have room, and the whole message if much of it is there: a prefix alone reserves no memory. */
-  #keep(length: number): Buffer {
-    const kept = Buffer.allocUnsafeSlow(Math.max(length, Math.min(this.#end() ?? prefixBytes, growth * length)));
-    kept.set(this.#bytes);
-    this.#kept = kept;
-    return kept;
+  /**
+   * Copies the bytes to a buffer of at least `length`, sized for the whole message once enough of it has arrived: a prefix alone reserves
+   * no memory.
+   */
+  #grow(length: number): Buffer {
+    const buffer = Buffer.allocUnsafeSlow(Math.max(length, Math.min(this.#end() ?? prefixBytes, growthFactor * length)));
+    buffer.set(this.#bytes);
+    this.#buffer = buffer;
+    return buffer;
   }
 }

@@ -19,12 +19,12 @@ const schema = z
     path: ["objectStorageUrl"],
   });
 
-/** Where a cluster keeps its data and how its ring is set up, as a member answers it. Contains no secrets. */
+/** Where a cluster stores its data and how its ring is set up, as a member reports it. Contains no secrets. */
 export type ClusterFacts = z.infer<typeof schema>;
 
-/** Picks the facts about the cluster from a member's answer and validates them. Errors: `protocol_error`. */
-export function clusterFactsOf(answer: Readonly<Record<keyof ClusterFacts, unknown>>): ClusterFacts {
-  const parsed = schema.safeParse(answer);
+/** Extracts and validates the cluster's facts from a member's response. Errors: `protocol_error`. */
+export function clusterFactsOf(response: Readonly<Record<keyof ClusterFacts, unknown>>): ClusterFacts {
+  const parsed = schema.safeParse(response);
   if (parsed.success) return parsed.data;
   const wrong = [...new Set(parsed.error.issues.map(({ path }) => path.join(".")))].join(", ");
   throw new CodedError("protocol_error", "a member's bootstrap response is malformed", { wrong });

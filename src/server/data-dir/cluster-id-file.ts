@@ -15,8 +15,8 @@ export function isMarked(dataDir: string): boolean {
   return readFileIfExists(join(dataDir, "cluster-id")) !== undefined;
 }
 
-/** Whether `directory` exists on this host, is open to this user, and holds this cluster's id. */
-export function isOfCluster(directory: string, clusterId: string): boolean {
+/** Whether `directory` exists on this host, is accessible to this user, and holds this cluster's id. */
+export function belongsToCluster(directory: string, clusterId: string): boolean {
   try {
     accessSync(directory, constants.R_OK | constants.W_OK | constants.X_OK);
     return readFileIfExists(join(directory, "cluster-id"))?.trim() === clusterId;

@@ -1,6 +1,6 @@
 import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { CodedError, errnoOf, identify, isRunning, type ProcessIdentity, type Random, randomHex } from "../../base/index.ts";
+import { CodedError, errnoOf, identifyProcess, isRunning, type ProcessIdentity, type Random, randomHex } from "../../base/index.ts";
 
 interface Holder extends ProcessIdentity {
   /** Name of the node, once it has one. */
@@ -9,9 +9,7 @@ interface Holder extends ProcessIdentity {
   readonly grpc?: string;
 }
 
-/**
- * The right to use a data directory, held by one process at a time. If the holder is killed, the next node takes the lock over by itself.
- */
+/** An exclusive lock on a data directory. If the holder is killed, the next node takes over the stale lock automatically. */
 export interface DataDirLock extends Disposable {
   readonly dir: string;
   /** Adds the node's name and address to the lock file, for the error that other nodes report. */
@@ -21,14 +19,14 @@ export interface DataDirLock extends Disposable {
 /** Creates `dir` if needed and locks it. Errors: `data_dir_in_use` with the holder, `failed_precondition` if `dir` cannot be written. */
 export function lockDataDir(dir: string, random: Random): DataDirLock {
   const lockFile = join(dir, "lock");
-  const self = identify(process.pid);
-  const scratch = () => join(dir, `lock.${process.pid}.${randomHex(random, 4)}`);
+  const self = identifyProcess(process.pid);
+  const tempPath = () => join(dir, `lock.${process.pid}.${randomHex(random, 4)}`);
   const write = (holder: Holder): string => {
-    const file = scratch();
+    const file = tempPath();
     try {
       writeFileSync(file, JSON.stringify(holder), { mode: 0o600 });
     } catch (error) {
-      // A full disk leaves an empty file, and a service manager may try the start again and again.
+      // A full disk leaves an empty file, and a service manager may retry the start many times.
       rmSync(file, { force: true });
       throw error;
     }
@@ -37,7 +35,7 @@ export function lockDataDir(dir: string, random: Random): DataDirLock {
 
   let own: string;
   try {
-    // Others may share the directories above.
+    // The parent directories may be shared with other users.
     mkdirSync(dirname(dir), { recursive: true });
     mkdirSync(dir, { recursive: true, mode: 0o700 });
     own = write(self);
@@ -48,7 +46,7 @@ export function lockDataDir(dir: string, random: Random): DataDirLock {
     });
   }
   try {
-    while (!tryLink(own, lockFile)) removeDead(lockFile, scratch());
+    while (!tryLink(own, lockFile)) removeStaleLock(lockFile, tempPath());
   } finally {
     rmSync(own, { force: true });
   }
@@ -75,11 +73,11 @@ function tryLink(from: string, to: string): boolean {
   }
 }
 
-/** Removes the lock of a process that no longer runs. Errors: `data_dir_in_use` if its holder runs. */
-function removeDead(lockFile: string, aside: string): void {
-  const judged = read(lockFile);
-  if (judged === undefined) return;
-  const holder = parse(judged);
+/** Removes the lock of a process that is no longer running. Errors: `data_dir_in_use` if its holder is running. */
+function removeStaleLock(lockFile: string, aside: string): void {
+  const content = read(lockFile);
+  if (content === undefined) return;
+  const holder = parse(content);
   if (holder && isRunning(holder)) {
     throw new CodedError("data_dir_in_use", "another node uses the data directory", {
       pid: holder.pid,
@@ -93,8 +91,8 @@ function removeDead(lockFile: string, aside: string): void {
     if (errnoOf(error) === "ENOENT") return;
     throw error;
   }
-  // Another node may have replaced the dead lock since it was read. Then this has moved the lock of a running node: it goes back.
-  if (read(aside) !== judged) tryLink(aside, lockFile);
+  // Another node may have replaced the stale lock since it was read. Then a live lock was moved, so restore it.
+  if (read(aside) !== content) tryLink(aside, lockFile);
   rmSync(aside, { force: true });
 }
 

@@ -6,13 +6,13 @@ import { readFileIfExists, writeFileAtomic } from "./atomic-file.ts";
 const port = z.number().int().min(1).max(65535);
 const schema = z.object({ grpc: port.optional(), http: port, gossip: port.optional() });
 
-/** The ports of the last start. The node takes them again if they are free, so that its addresses stay the same. */
-export type KeptPorts = z.infer<typeof schema>;
+/** The ports of the last start. The node reuses them if they are free, so that its addresses stay the same. */
+export type PersistedPorts = z.infer<typeof schema>;
 
 const fileOf = (dataDir: string) => join(dataDir, "ports.json");
 
 /** Undefined if the file is missing or damaged: without it the node takes other ports, which the members learn by gossip. */
-export function readKeptPorts(dataDir: string): KeptPorts | undefined {
+export function readPersistedPorts(dataDir: string): PersistedPorts | undefined {
   try {
     return schema.parse(JSON.parse(readFileIfExists(fileOf(dataDir)) ?? "null"));
   } catch {
@@ -20,22 +20,22 @@ export function readKeptPorts(dataDir: string): KeptPorts | undefined {
   }
 }
 
-export function keepPorts(dataDir: string, ports: KeptPorts): void {
+export function persistPorts(dataDir: string, ports: PersistedPorts): void {
   writeFileAtomic(fileOf(dataDir), `${JSON.stringify(ports)}\n`);
 }
 
 /** Forgets the ports of the last start if gRPC had `port`, which another node has now. */
 export function forgetPort(dataDir: string, port: number): void {
-  if (readKeptPorts(dataDir)?.grpc === port) rmSync(fileOf(dataDir), { force: true });
+  if (readPersistedPorts(dataDir)?.grpc === port) rmSync(fileOf(dataDir), { force: true });
 }
 
 const hostFileOf = (dataDir: string) => join(dataDir, "advertised-host");
 
 /** The address of this machine that peers reached after the default one failed; undefined if there was none. */
-export function readKeptHost(dataDir: string): string | undefined {
+export function readPersistedHost(dataDir: string): string | undefined {
   return readFileIfExists(hostFileOf(dataDir))?.trim();
 }
 
-export function keepHost(dataDir: string, host: string | undefined): void {
+export function persistHost(dataDir: string, host: string | undefined): void {
   writeFileAtomic(hostFileOf(dataDir), `${host ?? ""}\n`);
 }

@@ -16,7 +16,7 @@ const schema = z.object({
 const fileOf = (dataDir: string) => join(dataDir, "ring.json");
 
 /** The ring settings that the node inherited from its cluster. Undefined if the file is missing, damaged or of another cluster. */
-export function readKeptRing(dataDir: string, clusterId: string): DecidedRing | undefined {
+export function readPersistedRing(dataDir: string, clusterId: string): DecidedRing | undefined {
   try {
     const { clusterId: ofFile, ...ring } = schema.parse(JSON.parse(readFileIfExists(fileOf(dataDir)) ?? "null"));
     return ofFile === clusterId ? ring : undefined;
@@ -26,7 +26,7 @@ export function readKeptRing(dataDir: string, clusterId: string): DecidedRing | 
 }
 
 /** Persists inherited ring settings, for a start at which no member responds. */
-export function keepRing(dataDir: string, clusterId: string, { replicas, hashSeed }: DecidedRing): void {
+export function persistRing(dataDir: string, clusterId: string, { replicas, hashSeed }: DecidedRing): void {
   const text = `${JSON.stringify({ clusterId, replicas, hashSeed: hashSeed?.toString() })}\n`;
   if (readFileIfExists(fileOf(dataDir)) !== text) writeFileAtomic(fileOf(dataDir), text);
 }

@@ -9,7 +9,7 @@ const fileOf = (dataDir: string) => join(dataDir, "node-name");
 /** A node's name, and whether this start derived it from the gRPC port. */
 export interface ChosenName {
   readonly name: string;
-  readonly made: boolean;
+  readonly isGenerated: boolean;
 }
 
 /** The configured name, else the one in the data directory, else `HOSTNAME:PORT`, without the port where gRPC has none. Errors: `bad_config` for a name with other characters. */
@@ -19,16 +19,16 @@ export function chooseNodeName(options: {
   hostname: string;
   grpcPort: number | undefined;
 }): ChosenName {
-  const kept = readFileIfExists(fileOf(options.dataDir))?.trim();
+  const persisted = readFileIfExists(fileOf(options.dataDir))?.trim();
   // A host name may hold characters that a node name may not.
   const host = options.hostname.replace(/[^A-Za-z0-9._-]/g, "-").slice(0, 120) || "node";
-  const made = options.grpcPort === undefined ? host : `${host}:${options.grpcPort}`;
-  const name = options.given ?? kept ?? made;
+  const generated = options.grpcPort === undefined ? host : `${host}:${options.grpcPort}`;
+  const name = options.given ?? persisted ?? generated;
   if (!legal.test(name)) throw new CodedError("bad_config", "a node name is 1 to 128 of A-Z a-z 0-9 . _ : -", { name });
-  return { name, made: options.given === undefined && kept === undefined };
+  return { name, isGenerated: options.given === undefined && persisted === undefined };
 }
 
 /** Writes the name to the data directory for later starts, because the name decides which repositories the node owns. */
-export function keepNodeName(dataDir: string, name: string): void {
+export function persistNodeName(dataDir: string, name: string): void {
   if (readFileIfExists(fileOf(dataDir))?.trim() !== name) writeFileAtomic(fileOf(dataDir), `${name}\n`);
 }

@@ -1,6 +1,6 @@
 import type { Clock } from "../../base/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
-import type { DatabasePlace } from "../joining/database-place.ts";
+import type { DatabaseLocation } from "../joining/database-place.ts";
 import type { Membership } from "../membership/membership.ts";
 import { noDatabase } from "../membership/setting-conflicts.ts";
 
@@ -13,9 +13,9 @@ interface AnnounceDatabaseDeps {
 const intervalMs = 250;
 
 /** Gossips the id of this node's database, also after it was replaced, until `signal` aborts. Never rejects. */
-export async function announceDatabase(place: DatabasePlace, deps: AnnounceDatabaseDeps, signal: AbortSignal): Promise<void> {
+export async function announceDatabase(location: DatabaseLocation, deps: AnnounceDatabaseDeps, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
-    deps.membership.setDatabaseId(place.kind === "none" ? noDatabase : deps.catalog.databaseId);
+    deps.membership.setDatabaseId(location.kind === "none" ? noDatabase : deps.catalog.databaseId);
     await deps.clock.sleep(intervalMs, signal).catch(() => {});
   }
 }

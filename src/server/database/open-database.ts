@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
-import { Backoff, type Clock, CodedError, decodeUrlPart, type Late, type Random, standardPostgresUrl } from "../../base/index.ts";
+import { Backoff, type Clock, CodedError, decodeUrlPart, type LateInit, type Random, standardPostgresUrl } from "../../base/index.ts";
 import { startEmbeddedPostgres } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
 import { connectRedis, createLoadBalancer, type GivenLoadBalancerOptions, type LoadBalancer, Switches } from "../../db/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
-import type { DatabasePlace } from "../joining/database-place.ts";
+import type { DatabaseLocation } from "../joining/database-place.ts";
 
 interface OpenDatabaseDeps {
   readonly clock: Clock;
@@ -14,7 +14,7 @@ interface OpenDatabaseDeps {
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
   readonly closing: CloseStack;
-  readonly database: Late<LoadBalancer>;
+  readonly database: LateInit<LoadBalancer>;
   readonly settings: DatabaseSettings;
 }
 
@@ -27,14 +27,14 @@ interface DatabaseSettings extends Pick<Config["database"], "balancer" | "sticki
 
 const secretParameter = /^user$|password|passwd|secret|token/i;
 
-/** Describes the place for people, without user names and passwords. */
-export function describeDatabase(place: DatabasePlace): string {
-  if (place.kind === "embedded") return `embedded in ${place.directory}`;
-  if (place.kind === "none") return "none; set database.url";
-  return withoutUserInfo(place.primary);
+/** Formats the location for display, without user names and passwords. */
+export function describeDatabase(location: DatabaseLocation): string {
+  if (location.kind === "embedded") return `embedded in ${location.directory}`;
+  if (location.kind === "none") return "none; set database.url";
+  return withoutUserInfo(location.primary);
 }
 
-/** A database URL without user names and passwords, neither before the host nor as parameters. Other nodes and people may see it. */
+/** A database URL without user names and passwords, neither in the userinfo nor as parameters. Safe to show to other nodes and users. */
 export function withoutUserInfo(given: string): string {
   const url = standardPostgresUrl(given);
   if (!URL.canParse(url) || !url.includes("://")) return "(not a url)";
@@ -63,26 +63,26 @@ function withoutPassword(given: string): string {
 }
 
 /**
- * Opens the database and sets `deps.database`. Tries again until it succeeds or `signal` aborts. Never rejects: without a database the node
+ * Opens the database and sets `deps.database`. Retries until it succeeds or `signal` aborts. Never rejects: without a database the node
  * serves everything but listings, and reports the reason.
  */
-export async function openDatabase(place: DatabasePlace, deps: OpenDatabaseDeps, signal: AbortSignal): Promise<void> {
-  if (place.kind === "none") {
-    deps.database.explain("no database is known to this node; set database.url");
+export async function openDatabase(location: DatabaseLocation, deps: OpenDatabaseDeps, signal: AbortSignal): Promise<void> {
+  if (location.kind === "none") {
+    deps.database.setReason("no database is known to this node; set database.url");
     return;
   }
-  deps.database.explain("the database is starting");
+  deps.database.setReason("the database is starting");
   const backoff = new Backoff({ firstMs: 1000, maxMs: 60_000 }, deps);
   while (!signal.aborted) {
     try {
-      await open(place, deps, signal);
+      await open(location, deps, signal);
       return;
     } catch (error) {
       if (signal.aborted) return;
-      deps.database.explain(`${error instanceof Error ? error.message : "the database cannot be opened"}; database.url names another`);
+      deps.database.setReason(`${error instanceof Error ? error.message : "the database cannot be opened"}; database.url names another`);
       deps.logger.error("the node serves without a database: listings fail, everything else works", {
         error,
-        database: describeDatabase(place),
+        database: describeDatabase(location),
       });
       if (CodedError.is(error, "bad_config")) return;
     }
@@ -91,7 +91,7 @@ export async function openDatabase(place: DatabasePlace, deps: OpenDatabaseDeps,
 }
 
 async function open(
-  place: Exclude<DatabasePlace, { kind: "none" }>,
+  location: Exclude<DatabaseLocation, { kind: "none" }>,
   { closing, database, settings, ...parts }: OpenDatabaseDeps,
   signal: AbortSignal,
 ): Promise<void> {
@@ -99,7 +99,7 @@ async function open(
   const switches = new Switches(balancer.switches, "web");
   const options = {
     ...balancer,
-    ...(await serversOf(place, { ...parts, closing }, signal)),
+    ...(await serversOf(location, { ...parts, closing }, signal)),
     switches,
     followsLateWork: false,
     overload: { ...balancer.overload, ...(fleetWide ? { sharedBy: liveNodes } : {}) },
@@ -108,17 +108,17 @@ async function open(
   database.set(closing.use("load balancer", await createLoadBalancer(options, parts), disposeAsync));
 }
 
-/** The servers at a place. Starts an embedded one, which `closing` stops. */
+/** The servers at a location. Starts an embedded one, which `closing` stops. */
 export async function serversOf(
-  place: Exclude<DatabasePlace, { kind: "none" }>,
+  location: Exclude<DatabaseLocation, { kind: "none" }>,
   { closing, ...parts }: Pick<OpenDatabaseDeps, "clock" | "random" | "logger" | "closing">,
   signal: AbortSignal,
 ): Promise<Pick<GivenLoadBalancerOptions, "primary" | "replicas" | "discovery">> {
-  if (place.kind === "urls") {
-    const { kind: _kind, ...servers } = place;
+  if (location.kind === "urls") {
+    const { kind: _kind, ...servers } = location;
     return servers;
   }
-  const server = closing.use("embedded database", await startEmbeddedPostgres({ dir: place.directory }, parts, signal), disposeAsync);
+  const server = closing.use("embedded database", await startEmbeddedPostgres({ dir: location.directory }, parts, signal), disposeAsync);
   return { primary: server.url() };
 }
 

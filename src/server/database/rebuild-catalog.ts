@@ -10,9 +10,9 @@ import { createRepositorySource } from "../../repository/index.ts";
 import { openObjectStore, RepositoryScan, readClusterId } from "../../storage/index.ts";
 import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
-import { isOfCluster } from "../data-dir/cluster-id-file.ts";
-import type { DatabasePlace } from "../joining/database-place.ts";
-import { type ClusterPlace, knownPlace } from "../joining/locate-cluster.ts";
+import { belongsToCluster } from "../data-dir/cluster-id-file.ts";
+import type { DatabaseLocation } from "../joining/database-place.ts";
+import { type ClusterLocation, knownLocation } from "../joining/locate-cluster.ts";
 import { serversOf } from "./open-database.ts";
 
 /** Options of `rebuildCatalog`. */
@@ -40,13 +40,13 @@ export async function rebuildCatalog(config: Config, options: RebuildCatalogOpti
   const closing = new CloseStack(silentLogger);
   try {
     const dataDir = config.dataDir ?? defaultDataDir(process.env);
-    const place = knownPlace(config, dataDir, false);
-    if (!place || (place.storeEmbedded && !existsSync(fileURLToPath(place.storeUrl)))) throw noStore();
-    const store = closing.use("object store", await openObjectStore(place.storeUrl, parts), disposeAsync);
+    const location = knownLocation(config, dataDir, false);
+    if (!location || (location.storeEmbedded && !existsSync(fileURLToPath(location.storeUrl)))) throw noStore();
+    const store = closing.use("object store", await openObjectStore(location.storeUrl, parts), disposeAsync);
     const clusterId = await readClusterId(store, signal);
     if (clusterId === undefined) throw noStore();
-    const databasePlace = databaseOf(config, dataDir, place, clusterId);
-    const servers = await serversOf(databasePlace, { ...parts, closing }, signal);
+    const databaseLocation = databaseOf(config, dataDir, location, clusterId);
+    const servers = await serversOf(databaseLocation, { ...parts, closing }, signal);
     const opened = await createLoadBalancer({ ...config.database.balancer, ...servers, applicationName: "gitaly catalog rebuild" }, parts);
     const database = closing.use("database", opened, disposeAsync);
     const source = createRepositorySource(new RepositoryScan({ ...parts, store }));
@@ -57,12 +57,17 @@ export async function rebuildCatalog(config: Config, options: RebuildCatalogOpti
 }
 
 /** The database of a node with this configuration and data directory. An embedded one is created only if that node would create it too. */
-function databaseOf(config: Config, dataDir: string, place: ClusterPlace, clusterId: string): Exclude<DatabasePlace, { kind: "none" }> {
+function databaseOf(
+  config: Config,
+  dataDir: string,
+  location: ClusterLocation,
+  clusterId: string,
+): Exclude<DatabaseLocation, { kind: "none" }> {
   const { url, replicas, discovery } = config.database;
   if (url !== undefined) return { kind: "urls", primary: url, replicas, ...(discovery && { discovery }) };
-  if (place.database && place.database.kind !== "none") return place.database;
-  const isOwn = isOfCluster(dataDir, clusterId) && (place.storeEmbedded || existsSync(join(dataDir, "postgres")));
-  if (!place.database && isOwn) return { kind: "embedded", directory: dataDir };
+  if (location.database && location.database.kind !== "none") return location.database;
+  const isOwn = belongsToCluster(dataDir, clusterId) && (location.storeEmbedded || existsSync(join(dataDir, "postgres")));
+  if (!location.database && isOwn) return { kind: "embedded", directory: dataDir };
   throw new CodedError(
     "failed_precondition",
     "the database of the catalog is not known; give database.url, or the data directory of its node",
@@ -76,7 +81,7 @@ function noStore(): CodedError {
   return new CodedError("failed_precondition", "there is no object store of a cluster; give --config, --data-dir or --object-storage");
 }
 
-/** A logger that passes damaged repositories on and drops the rest: what matters of that reaches the caller as an error. */
+/** A logger that reports damaged repositories and drops the rest: anything important reaches the caller as an error. */
 function damageLogger(onDamaged: (repository: string) => void): Logger {
   return {
     ...silentLogger,

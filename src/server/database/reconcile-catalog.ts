@@ -5,8 +5,8 @@ import type { MemberViews } from "../membership/member-view.ts";
 import type { NodeParts } from "../node-parts.ts";
 
 /**
- * Keeps the catalog in step with the object store, from the moment the node has a database until `signal` aborts. An interval of 0 switches
- * it off. Never rejects.
+ * Reconciles the catalog with the object store, from when the node has a database until `signal` aborts. An interval of 0 disables it.
+ * Never rejects.
  */
 export async function reconcileCatalog(
   options: Pick<ReconcilerOptions, "node" | "clusterId" | "intervalMs">,

@@ -6,18 +6,18 @@ export interface CacheWatchDeps {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly status: NodeStatus;
-  /** Why the cache can take no repositories now; "" when it can. Never rejects. */
-  readonly trouble: () => Promise<string>;
+  /** Why the cache cannot store repositories now; "" when it can. Never rejects. */
+  readonly probe: () => Promise<string>;
 }
 
 const intervalMs = 4000;
 /** The check writes one small file without syncing it, which even a busy disk does much faster. */
 const timeoutMs = 9000;
 
-/** Writes to `status` whether the cache can take repositories. */
+/** Writes to `status` whether the cache can store repositories. */
 export class CacheWatch {
   readonly #deps: CacheWatchDeps;
-  /** A check on a frozen disk holds a thread, so no second one starts. */
+  /** A check on a hung disk holds a thread, so no second one starts. */
   #pending: Promise<string> | undefined;
 
   constructor(deps: CacheWatchDeps) {
@@ -27,16 +27,16 @@ export class CacheWatch {
   /** Checks once. Never rejects. */
   async check(signal: AbortSignal): Promise<void> {
     const { clock, logger, status } = this.#deps;
-    this.#pending ??= this.#deps.trouble().finally(() => {
+    this.#pending ??= this.#deps.probe().finally(() => {
       this.#pending = undefined;
     });
     using deadline = startDeadline(clock, timeoutMs, signal);
-    const trouble = await abortable(this.#pending, deadline.signal).catch(
+    const error = await abortable(this.#pending, deadline.signal).catch(
       () => "the cache's disk does not respond: check cache.dir and its disk",
     );
     if (signal.aborted) return;
-    if (trouble !== "" && status.cacheTrouble === "") logger.error("the cache can take no repositories", { reason: trouble });
-    status.cacheTrouble = trouble;
+    if (error !== "" && status.cacheTrouble === "") logger.error("the cache can take no repositories", { reason: error });
+    status.cacheTrouble = error;
   }
 
   /** Checks until `signal` aborts. Never rejects. */

@@ -1,4 +1,4 @@
-import { type Clock, neverAborted, Running } from "../../base/index.ts";
+import { type Clock, neverAborted, TaskTracker } from "../../base/index.ts";
 
 export interface StoreWatchDeps {
   readonly clock: Clock;
@@ -7,9 +7,9 @@ export interface StoreWatchDeps {
 }
 
 const intervalMs = 1000;
-/** A response that is not older than this saves the probe, so a node under load sends none. */
+/** A response at most this old makes a probe unnecessary, so a node under load sends none. */
 const maxAgeMs = 2000;
-/** A node whose own probe has failed within this time cannot tell a peer that the store is sound. */
+/** A node whose own probe has failed within this time cannot confirm to a peer that the store is healthy. */
 const vouchAfterMs = 6000;
 
 /**
@@ -18,7 +18,7 @@ const vouchAfterMs = 6000;
  */
 export class StoreWatch {
   readonly #deps: StoreWatchDeps;
-  readonly #confirmations = new Running();
+  readonly #confirmations = new TaskTracker();
   #signal = neverAborted;
   #failedAtMs = Number.NEGATIVE_INFINITY;
   /** The current failure. A success ends it, so that the results of older probes cannot apply to the next one. */

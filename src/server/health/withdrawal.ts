@@ -5,7 +5,7 @@ import type { Membership } from "../membership/membership.ts";
 import type { NodeStatus } from "../node-status.ts";
 
 export interface WithdrawalOptions {
-  /** The longest warm-up before the node returns to the ring. */
+  /** Maximum duration of the warm-up before the node returns to the ring. */
   readonly warmUpTimeoutMs: number;
 }
 
@@ -19,7 +19,7 @@ export interface WithdrawalDeps {
   readonly ownFault: () => string;
   /** Whether this node can use its cache and the store. During a shared outage it cannot, although it has no fault of its own. */
   readonly canServe: () => boolean;
-  /** Whether a member has said that it cannot serve. */
+  /** Whether a member has reported that it cannot serve. */
   readonly cannotServe: (member: string) => boolean;
   /** Whether a member has responded to a probe that began after `sinceMs`. */
   readonly hasResponded: (member: string, sinceMs: number) => boolean;

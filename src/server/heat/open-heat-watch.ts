@@ -13,12 +13,12 @@ export interface HeatParts {
   readonly calls: WarmCalls;
 }
 
-/** What repositories tell `meter`. Without a heat watch, nobody would ever empty the meter. */
+/** The callback through which repositories report reads to `meter`. None without a heat watch, since nothing would drain the meter. */
 export function meteredReads({ hotReads }: HeatOptions, meter: ReadMeter): Pick<ClusteredRepositoriesDeps, "onRead"> {
   return hotReads === 0 ? {} : { onRead: (relativePath) => meter.begin(relativePath) };
 }
 
-/** What gives the hot repositories of this node more owners. */
+/** Creates the watcher that gives this node's hot repositories more owners. */
 export function openHeatWatch(options: HeatOptions, { node, catalog, meter, calls }: HeatParts): HeatWatch {
   const { storageName } = calls;
   const prepare: HeatWatchDeps["prepare"] = async (relativePath, replicas, signal) => {
@@ -37,7 +37,7 @@ export function openHeatWatch(options: HeatOptions, { node, catalog, meter, call
         }
       }),
     );
-    // The others help already if one does not answer.
+    // If one does not respond, the others still help.
     if (added.length > 0 && problems.every((text) => text !== "")) {
       throw new CodedError("node_unavailable", "no further owner has fetched the repository", { problem: problems[0] });
     }
@@ -54,8 +54,8 @@ export function openHeatWatch(options: HeatOptions, { node, catalog, meter, call
 type Repository = Parameters<typeof ownersOf>[1];
 
 /**
- * The placement by which this node owns the repository: the repository's own, or the one that counts for callers in this node's zone. Undefined
- * if the node is no owner.
+ * The placement by which this node owns the repository: the repository's own, or the one that applies to callers in this node's zone.
+ * Undefined if the node is not an owner.
  */
 function placementHere({ self, ring }: MemberView, repository: Repository, own: Placement): Placement | undefined {
   const zone = ring.sites.find(({ name }) => name === self)?.zone;
@@ -75,7 +75,7 @@ export function ownerCounts(view: MemberView, repository: Repository, own: Place
   };
 }
 
-/** The nodes that own a repository only once it has `replicas` owners, as far as they answer. */
+/** The ready nodes that become owners of a repository once it has `replicas` owners. */
 function addedOwners({ self, ring, members }: MemberView, repository: Repository, placement: Placement, replicas: number) {
   const now = new Set(ownersOf(ring, repository, placement).map(({ name }) => name));
   const next = new Set(ownersOf(ring, repository, { ...placement, hotReplicas: replicas }).map(({ name }) => name));

@@ -3,18 +3,18 @@ import type { JoinAddress } from "../../config/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { ClusterFacts } from "../data-dir/cluster-file.ts";
 import type { DecidedRing } from "../membership/ring-settings.ts";
-import { type GrpcPeer, isRefusal } from "../peer-client.ts";
+import { type GrpcPeer, isAuthError } from "../peer-client.ts";
 import type { Endpoints } from "../reachability/paths.ts";
 
 /** A member's response to a node that wants to join. */
-export interface PeerAnswer extends ClusterFacts {
+export interface PeerResponse extends ClusterFacts {
   readonly node: string;
   readonly storageName: string;
   /** HOST:PORT of live gossip members, the responding one first. */
   readonly gossipAddresses: readonly string[];
   /** Those of its ring settings that are more than a provisional default. */
   readonly decidedRing: DecidedRing;
-  /** What it advertises. For version 0.1.0, which does not say, the gRPC address at which it responded. */
+  /** What it advertises. For version 0.1.0, which does not report that, the gRPC address at which it responded. */
   readonly endpoints: Endpoints;
   /** Where it responded. */
   readonly via: GrpcPeer;
@@ -29,15 +29,15 @@ export interface SeedAddress {
   readonly name: string;
 }
 
-/** Where one instance of a service runs. */
+/** A DNS SRV record. */
 interface ServiceRecord {
   readonly name: string;
   readonly port: number;
-  /** Those with the least value come first. */
+  /** Lower values are preferred. */
   readonly priority: number;
 }
 
-export interface AskPeersDeps {
+export interface QueryPeersDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -46,27 +46,27 @@ export interface AskPeersDeps {
   /** The DNS service records (SRV) of a name. */
   readonly resolveServices: (name: string) => Promise<readonly ServiceRecord[]>;
   /** `ClusterService.Bootstrap` of one member. Errors: also `unauthenticated`, `permission_denied`. */
-  readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal) => Promise<PeerAnswer>;
+  readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal) => Promise<PeerResponse>;
   /** The members that the member at a gossip address knows. This node joins none of them. */
   readonly gossipMembers: (host: string, port: number, signal: AbortSignal) => Promise<readonly GrpcPeer[]>;
 }
 
-/** Addresses that are tried for one name. */
+/** Maximum addresses tried for one name. */
 export const maxAddressesPerTarget = 5;
 const responseTimeoutMs = 2000;
 const resolveTimeoutMs = 6000;
-/** Service records that are resolved at a time. */
+/** Maximum SRV records resolved at a time. */
 const maxServiceRecords = 16;
 
 /**
- * Asks the members behind one join target: the addresses of its name in turn, at most five, until one responds.
+ * Queries the members behind one join target: the addresses of its name in turn, at most five, until one responds.
  * Errors: those of the last address; `node_unavailable` if the name has no address.
  */
-export async function askPeer(target: JoinAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
+export async function queryPeer(target: JoinAddress, deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
   let failure: unknown;
   for (const address of (await resolveTarget(target, deps, signal)).slice(0, maxAddressesPerTarget)) {
     try {
-      return await askAddress(target, address, deps, signal);
+      return await queryAddress(target, address, deps, signal);
     } catch (error) {
       if (signal.aborted) throw error;
       failure = error;
@@ -75,15 +75,20 @@ export async function askPeer(target: JoinAddress, deps: AskPeersDeps, signal: A
   throw failure;
 }
 
-/** Asks the member at one address of a join target. Errors: those of the request. */
-export async function askAddress(target: JoinAddress, address: SeedAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
+/** Queries the member at one address of a join target. Errors: those of the request. */
+export async function queryAddress(
+  target: JoinAddress,
+  address: SeedAddress,
+  deps: QueryPeersDeps,
+  signal: AbortSignal,
+): Promise<PeerResponse> {
   using deadline = startDeadline(deps.clock, responseTimeoutMs, signal);
   if (target.scheme !== "gossip") return await deps.bootstrap({ ...address, tls: target.scheme === "grpcs" }, deadline.signal);
-  return await askMembers(await deps.gossipMembers(address.host, address.port, deadline.signal), deps, deadline.signal);
+  return await queryMembers(await deps.gossipMembers(address.host, address.port, deadline.signal), deps, deadline.signal);
 }
 
 /** The addresses behind a join target, in random order; preferred service records first. Errors: `node_unavailable` if there is none. */
-export async function resolveTarget(target: JoinAddress, deps: AskPeersDeps, signal: AbortSignal): Promise<readonly SeedAddress[]> {
+export async function resolveTarget(target: JoinAddress, deps: QueryPeersDeps, signal: AbortSignal): Promise<readonly SeedAddress[]> {
   using deadline = startDeadline(deps.clock, resolveTimeoutMs, signal);
   let reason = "no addresses";
   const addresses = await abortable(addressesOf(target, deps), deadline.signal).catch((error: unknown) => {
@@ -96,10 +101,10 @@ export async function resolveTarget(target: JoinAddress, deps: AskPeersDeps, sig
   throw new CodedError("node_unavailable", message, { target: target.text });
 }
 
-/** A name of this form is that of a service, for example `_grpc._tcp.gitaly.example.com`. */
+/** Matches an SRV name, for example `_grpc._tcp.gitaly.example.com`. */
 const serviceName = /^_[^.]+\._(?:tcp|udp)\./i;
 
-async function addressesOf({ host, port }: JoinAddress, deps: AskPeersDeps): Promise<SeedAddress[]> {
+async function addressesOf({ host, port }: JoinAddress, deps: QueryPeersDeps): Promise<SeedAddress[]> {
   const resolve = async (at: { readonly name: string; readonly port: number }) =>
     shuffle(deps.random, [...(await deps.resolve(at.name))]).map((address) => ({ host: address, port: at.port, name: at.name }));
   if (!serviceName.test(host)) return await resolve({ name: host, port });
@@ -109,7 +114,7 @@ async function addressesOf({ host, port }: JoinAddress, deps: AskPeersDeps): Pro
   return found.flatMap((result) => (result.status === "fulfilled" ? result.value.slice(0, 1) : []));
 }
 
-/** Says why a join target cannot be joined, for operators. */
+/** Explains to operators why a join target cannot be joined. */
 export function explainJoinFailure(target: JoinAddress, error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const { tls, theirs, ours } = CodedError.is(error) ? error.fields : {};
@@ -123,51 +128,51 @@ export function cannotJoin(target: JoinAddress, error: unknown): string {
 }
 
 /** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
-export function checkCluster(answer: PeerAnswer, target: JoinAddress, clusterId: string): void {
-  if (answer.clusterId === clusterId) return;
+export function checkCluster(response: PeerResponse, target: JoinAddress, clusterId: string): void {
+  if (response.clusterId === clusterId) return;
   throw new CodedError("cluster_mismatch", "the join address belongs to another cluster; give all nodes the same object_storage.url", {
     target: target.text,
-    theirs: answer.clusterId,
+    theirs: response.clusterId,
     ours: clusterId,
   });
 }
 
-/** What became of one request to each join target. */
+/** The outcome of one request to each join target. */
 export interface FirstContact {
   /** The response of the first target in the list that responded; undefined if none did. */
-  readonly answer: PeerAnswer | undefined;
+  readonly response: PeerResponse | undefined;
   readonly errors: ReadonlyMap<JoinAddress, unknown>;
 }
 
 /**
- * Asks all targets in parallel, each one once. Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or
- * `permission_denied` if no target responds and one refuses this node's token.
+ * Queries all targets in parallel, each one once. Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or
+ * `permission_denied` if no target responds and one rejects this node's token.
  */
-export async function askOnce(
+export async function queryOnce(
   targets: readonly JoinAddress[],
   clusterId: string,
-  deps: AskPeersDeps,
+  deps: QueryPeersDeps,
   signal: AbortSignal,
 ): Promise<FirstContact> {
   const errors = new Map<JoinAddress, unknown>();
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     targets.map(async (target) => {
-      const answer = await askPeer(target, deps, signal).catch((error: unknown) => {
+      const response = await queryPeer(target, deps, signal).catch((error: unknown) => {
         signal.throwIfAborted();
         errors.set(target, error);
       });
-      if (answer) checkCluster(answer, target, clusterId);
-      return answer;
+      if (response) checkCluster(response, target, clusterId);
+      return response;
     }),
   );
-  const answer = answers.find((found) => found !== undefined);
-  const refusal = [...errors.values()].find(isRefusal);
-  if (!answer && refusal) throw refusal;
-  return { answer, errors };
+  const response = responses.find((found) => found !== undefined);
+  const refusal = [...errors.values()].find(isAuthError);
+  if (!response && refusal) throw refusal;
+  return { response, errors };
 }
 
-/** Asks up to five of these members until one responds. Errors: those of the last one. */
-export async function askMembers(peers: readonly GrpcPeer[], deps: AskPeersDeps, signal: AbortSignal): Promise<PeerAnswer> {
+/** Queries up to five of these members until one responds. Errors: those of the last one. */
+export async function queryMembers(peers: readonly GrpcPeer[], deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
   let failure: unknown = new CodedError("node_unavailable", "the member at the gossip address knows no node that serves repositories");
   for (const peer of shuffle(deps.random, [...peers]).slice(0, maxAddressesPerTarget)) {
     try {

@@ -2,9 +2,9 @@ import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createClusterGuard } from "../../gossip/index.ts";
 import { disposeAsync } from "../close-stack.ts";
-import { keepHost } from "../data-dir/kept-addresses.ts";
-import { readKeptPeers } from "../data-dir/kept-peers.ts";
-import { keepRing, readKeptRing } from "../data-dir/kept-ring.ts";
+import { persistHost } from "../data-dir/kept-addresses.ts";
+import { readPersistedPeers } from "../data-dir/kept-peers.ts";
+import { persistRing, readPersistedRing } from "../data-dir/kept-ring.ts";
 import type { StoreWatch } from "../health/store-watch.ts";
 import { wantedAddress } from "../listeners/listeners.ts";
 import { Membership } from "../membership/membership.ts";
@@ -14,26 +14,26 @@ import { type OpenedGossip, openGossip } from "../membership/open-gossip.ts";
 import { type DecidedRing, defaultRing, firstDecided, isDecided } from "../membership/ring-settings.ts";
 import { ringConflicts } from "../membership/setting-conflicts.ts";
 import type { NodeParts } from "../node-parts.ts";
-import { grpcPeerOf, isRefusal, type PeerCredentials } from "../peer-client.ts";
+import { grpcPeerOf, isAuthError, type PeerCredentials } from "../peer-client.ts";
 import { InboundTest, type OwnEndpoints } from "../reachability/inbound-test.ts";
 import { NodeEndpoints } from "../reachability/node-endpoints.ts";
 import { PeerMonitor } from "../reachability/peer-monitor.ts";
 import { peerNetwork } from "../reachability/peer-network.ts";
 import { ProbeResponder } from "../reachability/probe-responder.ts";
-import { type AskPeersDeps, askMembers, type FirstContact, type PeerAnswer } from "./ask-peers.ts";
+import { type FirstContact, type PeerResponse, type QueryPeersDeps, queryMembers } from "./ask-peers.ts";
 import { JoinLoop } from "./join-loop.ts";
 import { isMember, isMemberAddress, isOwnAddress, joinSeed } from "./join-seed.ts";
-import type { ClusterPlace } from "./locate-cluster.ts";
+import type { ClusterLocation } from "./locate-cluster.ts";
 
 /** How long a start waits for the members that the node knew before it stopped. */
-const keptPeersTimeoutMs = 2000;
+const persistedPeersTimeoutMs = 2000;
 
 export interface EnterGossip extends FirstContact {
   readonly config: Config;
   readonly parts: NodeParts;
-  readonly place: ClusterPlace;
+  readonly location: ClusterLocation;
   readonly clusterId: string;
-  readonly calls: AskPeersDeps;
+  readonly calls: QueryPeersDeps;
   readonly credentials: PeerCredentials;
   readonly store: StoreWatch;
 }
@@ -54,7 +54,7 @@ export interface EnteredGossip {
  * `permission_denied` if the members refuse this node's token.
  */
 export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Promise<EnteredGossip> {
-  const { parts, answer, clusterId, calls, credentials, store } = enter;
+  const { parts, response, clusterId, calls, credentials, store } = enter;
   const { clock, random, logger, metrics, views, status, closing } = parts;
   signal.throwIfAborted();
   const { membership, own, gossip } = await startMembership(enter);
@@ -71,11 +71,11 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
     ...calls,
     clusterId,
     self: parts.name,
-    // A member of version 0.1.0 names its ring settings only in a response.
+    // A member of version 0.1.0 reports its ring settings only in a response.
     isKnown: (target, address) =>
       isOwnAddress(target, address, bound, own) || (isDecided(membership.ring) && isMemberAddress(target, address, views.current)),
-    isMember: (answer) => isMember(answer, views.current),
-    join: (answer, limited) => joinSeed(answer, { clock, own, membership, monitor, view: () => views.current }, limited),
+    isMember: (response) => isMember(response, views.current),
+    join: (response, limited) => joinSeed(response, { clock, own, membership, monitor, view: () => views.current }, limited),
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
     refused: metrics.counter(
@@ -93,12 +93,12 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
       ...monitor.olderPeers.map((name) => `${name} has an older version and cannot verify the paths to this node`),
     ],
   });
-  await joinKeptPeers(membership, enter, signal);
-  if (answer) await loop.round(true, signal);
+  await joinPersistedPeers(membership, enter, signal);
+  if (response) await loop.round(true, signal);
   else {
     // The node starts to serve, and the loop joins later.
     loop.startWith(enter.errors);
-    membership.inherit((await askKnownMembers(enter, signal))?.decidedRing ?? {});
+    membership.inherit((await queryKnownMembers(enter, signal))?.decidedRing ?? {});
   }
   return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
 }
@@ -128,13 +128,13 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
   );
   const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
     membership.setEndpoints(endpoints);
-    persist("the advertised address", parts, () => keepHost(dataDir, advertisement.host.chosen));
+    persist("the advertised address", parts, () => persistHost(dataDir, advertisement.host.chosen));
   });
   return { membership, own, gossip };
 }
 
 /** The ring settings in this order: configured, a member's, inherited at an earlier start. Only a node that joins nobody takes the defaults. */
-function initialRing({ config, parts, place, answer, clusterId }: EnterGossip): {
+function initialRing({ config, parts, location, response, clusterId }: EnterGossip): {
   ring: DecidedRing;
   onInherited: (ring: DecidedRing) => void;
 } {
@@ -144,10 +144,10 @@ function initialRing({ config, parts, place, answer, clusterId }: EnterGossip): 
       replicas: cluster.replicas === undefined ? replicas : undefined,
       hashSeed: cluster.hashSeed === undefined ? hashSeed : undefined,
     };
-    persist("the ring settings", parts, () => keepRing(parts.dataDir, clusterId, inherited));
+    persist("the ring settings", parts, () => persistRing(parts.dataDir, clusterId, inherited));
   };
-  const earlier = readKeptRing(parts.dataDir, clusterId) ?? (answer ? undefined : place);
-  const known = firstDecided(cluster, answer?.decidedRing, earlier);
+  const earlier = readPersistedRing(parts.dataDir, clusterId) ?? (response ? undefined : location);
+  const known = firstDecided(cluster, response?.decidedRing, earlier);
   if (parts.targets.length === 0) return { ring: firstDecided(known, defaultRing), onInherited };
   onInherited(known);
   return { ring: known, onInherited };
@@ -163,10 +163,10 @@ function persist(what: string, { logger }: NodeParts, write: () => void): void {
 }
 
 /** Gossip itself retries the members that do not respond now. */
-async function joinKeptPeers(membership: Membership, { parts, clusterId }: EnterGossip, signal: AbortSignal): Promise<void> {
-  const peers = (readKeptPeers(parts.dataDir, clusterId)?.gossip ?? []).filter((address) => address !== membership.address);
+async function joinPersistedPeers(membership: Membership, { parts, clusterId }: EnterGossip, signal: AbortSignal): Promise<void> {
+  const peers = (readPersistedPeers(parts.dataDir, clusterId)?.gossip ?? []).filter((address) => address !== membership.address);
   if (peers.length === 0) return;
-  using deadline = startDeadline(parts.clock, keptPeersTimeoutMs, signal);
+  using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
   try {
     await membership.join(peers, deadline.signal);
   } catch (error) {
@@ -179,16 +179,16 @@ async function joinKeptPeers(membership: Membership, { parts, clusterId }: Enter
 }
 
 /**
- * Asks the members that the node found by gossip alone; undefined if none responds. They may have another token, and clients could then
+ * Queries the members that the node found by gossip alone; undefined if none responds. They may have another token, and clients could then
  * not follow redirects between them. Errors: `unauthenticated`, `permission_denied`.
  */
-async function askKnownMembers({ parts, calls }: EnterGossip, signal: AbortSignal): Promise<PeerAnswer | undefined> {
+async function queryKnownMembers({ parts, calls }: EnterGossip, signal: AbortSignal): Promise<PeerResponse | undefined> {
   const members = parts.views.current.members.filter(({ name, status }) => name !== parts.name && status === "ready");
   if (members.length === 0) return undefined;
-  using deadline = startDeadline(parts.clock, keptPeersTimeoutMs, signal);
-  return await askMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
+  using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
+  return await queryMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
     signal.throwIfAborted();
-    if (isRefusal(error)) throw error;
+    if (isAuthError(error)) throw error;
     parts.logger.warn("the members that this node knows by gossip do not respond to its requests", { error });
     return undefined;
   });

@@ -1,21 +1,21 @@
 import { Backoff, CodedError } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
-import { isRefusal } from "../peer-client.ts";
-import { type AskPeersDeps, askPeer, explainJoinFailure, type PeerAnswer } from "./ask-peers.ts";
+import { isAuthError } from "../peer-client.ts";
+import { explainJoinFailure, type PeerResponse, type QueryPeersDeps, queryPeer } from "./ask-peers.ts";
 
 const reminderIntervalMs = 60_000;
 
 /**
- * Asks all join targets, with back-off between the rounds, until one answers. A node that joins never founds a cluster of its own,
- * however long it waits. Calls `onWaiting` after each round with the reason why no target answered.
- * Errors: `unauthenticated` or `permission_denied` if no target answers and one refuses this node's token.
+ * Queries all join targets, with backoff between the rounds, until one responds. A joining node never founds its own cluster, however long
+ * it waits. Calls `onWaiting` after each round with the reason why no target responded.
+ * Errors: `unauthenticated` or `permission_denied` if no target responds and one rejects this node's token.
  */
 export async function findCluster(
   targets: readonly JoinAddress[],
-  deps: AskPeersDeps,
+  deps: QueryPeersDeps,
   onWaiting: (reason: string) => void,
   signal: AbortSignal,
-): Promise<PeerAnswer> {
+): Promise<PeerResponse> {
   const backoff = new Backoff({ firstMs: 100, maxMs: 3000 }, deps);
   let remindedAtMs = Number.NEGATIVE_INFINITY;
   for (;;) {
@@ -24,11 +24,11 @@ export async function findCluster(
     let hasResponse = false;
     for (const target of targets) {
       try {
-        return await askPeer(target, deps, signal);
+        return await queryPeer(target, deps, signal);
       } catch (error) {
         signal.throwIfAborted();
         if (CodedError.is(error, "cluster_mismatch")) throw error;
-        if (isRefusal(error)) refusal = error;
+        if (isAuthError(error)) refusal = error;
         hasResponse ||= CodedError.is(error) && "node" in error.fields;
         failures.push(explainJoinFailure(target, error));
       }

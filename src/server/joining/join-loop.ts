@@ -1,32 +1,32 @@
 import { Backoff, CodedError, startDeadline } from "../../base/index.ts";
 import type { JoinAddress } from "../../config/index.ts";
 import type { Counter } from "../../observability/index.ts";
-import { isRefusal } from "../peer-client.ts";
+import { isAuthError } from "../peer-client.ts";
 import {
-  type AskPeersDeps,
-  askAddress,
   cannotJoin,
   checkCluster,
   maxAddressesPerTarget,
-  type PeerAnswer,
+  type PeerResponse,
+  type QueryPeersDeps,
+  queryAddress,
   resolveTarget,
   type SeedAddress,
 } from "./ask-peers.ts";
 
-export interface JoinLoopDeps extends AskPeersDeps {
+export interface JoinLoopDeps extends QueryPeersDeps {
   readonly clusterId: string;
   readonly self: string;
   /** Whether a request to the address would bring nothing new, because this node or a live member is there. */
   readonly isKnown: (target: JoinAddress, address: SeedAddress) => boolean;
   /** Whether the response comes from this node or from a live member. */
-  readonly isMember: (answer: PeerAnswer) => boolean;
+  readonly isMember: (response: PeerResponse) => boolean;
   /**
    * Verifies the paths to and from the responding node, and joins it. False if that failed for a reason that is reported elsewhere.
    * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`, `node_unavailable`.
    */
-  readonly join: (answer: PeerAnswer, signal: AbortSignal) => Promise<boolean>;
-  /** Takes over the ring settings that a member names, as far as this node has none. */
-  readonly inherit: (answer: PeerAnswer) => void;
+  readonly join: (response: PeerResponse, signal: AbortSignal) => Promise<boolean>;
+  /** Adopts the ring settings that a member reports, where this node has none. */
+  readonly inherit: (response: PeerResponse) => void;
   /** Whether no other live member is known. */
   readonly alone: () => boolean;
   readonly refused: Counter;
@@ -124,22 +124,22 @@ export class JoinLoop {
   async #tryAddress(target: JoinAddress, address: SeedAddress, strict: boolean, signal: AbortSignal): Promise<JoinFailure | undefined> {
     const { clock, clusterId, logger, isMember, join, inherit, refused } = this.#deps;
     using deadline = startDeadline(clock, attemptTimeoutMs, signal);
-    let answer: PeerAnswer | undefined;
+    let response: PeerResponse | undefined;
     try {
-      answer = await askAddress(target, address, this.#deps, deadline.signal);
-      checkCluster(answer, target, clusterId);
-      if (!isMember(answer)) {
-        if (!(await join(answer, deadline.signal))) return { message: undefined, hasResponded: true };
-        logger.info("joined the cluster through a join address", { target: target.text, member: answer.node });
+      response = await queryAddress(target, address, this.#deps, deadline.signal);
+      checkCluster(response, target, clusterId);
+      if (!isMember(response)) {
+        if (!(await join(response, deadline.signal))) return { message: undefined, hasResponded: true };
+        logger.info("joined the cluster through a join address", { target: target.text, member: response.node });
       }
-      inherit(answer);
+      inherit(response);
       return undefined;
     } catch (error) {
       signal.throwIfAborted();
       const isMismatch = CodedError.is(error, "cluster_mismatch");
       if (strict && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
       if (isMismatch) refused.add();
-      return { message: cannotJoin(target, error), hasResponded: answer !== undefined || isMismatch || isRefusal(error) };
+      return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error) };
     }
   }
 

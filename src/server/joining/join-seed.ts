@@ -6,7 +6,7 @@ import type { Membership } from "../membership/membership.ts";
 import { loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { OwnEndpoints } from "../reachability/inbound-test.ts";
 import type { PeerMonitor } from "../reachability/peer-monitor.ts";
-import type { PeerAnswer, SeedAddress } from "./ask-peers.ts";
+import type { PeerResponse, SeedAddress } from "./ask-peers.ts";
 
 export interface JoinSeedDeps {
   readonly clock: Clock;
@@ -22,35 +22,35 @@ export type BoundSchemes = Readonly<Record<JoinAddress["scheme"], ListenerAddres
 const gossipJoinTimeoutMs = 5000;
 
 /** Verifies the paths between this node and one that responded to a join address, then joins it. See `JoinLoopDeps.join`. */
-export async function joinSeed(answer: PeerAnswer, deps: JoinSeedDeps, signal: AbortSignal): Promise<boolean> {
+export async function joinSeed(response: PeerResponse, deps: JoinSeedDeps, signal: AbortSignal): Promise<boolean> {
   const { clock, own, view, membership, monitor } = deps;
-  checkNotOnLoopback(answer, own);
-  const verify = () => monitor.verifySeed(answer.endpoints, answer.via, signal);
+  checkNotOnLoopback(response, own);
+  const verify = () => monitor.verifySeed(response.endpoints, response.via, signal);
   // Version 0.1.0 adds gossip to its response to a ping, which would bypass the join's check of this node's name.
-  const verifiesFirst = answer.endpoints.supportsProbe === true;
+  const verifiesFirst = response.endpoints.supportsProbe === true;
   if (verifiesFirst && !(await verify())) return false;
   using deadline = startDeadline(clock, gossipJoinTimeoutMs, signal);
-  await membership.join(answer.gossipAddresses, deadline.signal).catch((error: unknown) => {
+  await membership.join(response.gossipAddresses, deadline.signal).catch((error: unknown) => {
     signal.throwIfAborted();
     if (CodedError.is(error, "failed_precondition") || CodedError.is(error, "cluster_mismatch")) throw error;
   });
   // A join also succeeds if the address leads to another member, or to this node.
-  if (isMember(answer, view())) return true;
+  if (isMember(response, view())) return true;
   if (!verifiesFirst) await verify();
-  if (monitor.hasFailuresWith(answer.node)) return false;
-  const message = `${answer.node} does not take part in gossip at ${answer.endpoints.gossipAddress}; check cluster.encryption_keys, cluster.label and its advertise_host`;
+  if (monitor.hasFailuresWith(response.node)) return false;
+  const message = `${response.node} does not take part in gossip at ${response.endpoints.gossipAddress}; check cluster.encryption_keys, cluster.label and its advertise_host`;
   throw new CodedError("node_unavailable", message);
 }
 
 /** Errors: `node_unavailable` if this node gossips on loopback and the responding node is on another host. */
-export function checkNotOnLoopback({ via }: PeerAnswer, own: OwnEndpoints): void {
+export function checkNotOnLoopback({ via }: PeerResponse, own: OwnEndpoints): void {
   const { host = "" } = splitHostPort(own.current.gossipAddress) ?? {};
   if (!isLoopback(host) || own.isLocal(via.host)) return;
   throw new CodedError("node_unavailable", `other hosts cannot reach this node at ${host}, where it gossips: ${loopbackRemedy}`);
 }
 
 /** Whether the response comes from this node or a live member. Another node with the same name does not count. */
-export function isMember({ node, endpoints }: PeerAnswer, view: MemberView): boolean {
+export function isMember({ node, endpoints }: PeerResponse, view: MemberView): boolean {
   return liveMembers(view).some(({ name, gossipAddress }) => name === node && gossipAddress === endpoints.gossipAddress);
 }
 

@@ -1,17 +1,17 @@
 import { type Config, isLoopback, isWildcard, type JoinAddress } from "../../config/index.ts";
-import type { KeptPorts } from "../data-dir/kept-addresses.ts";
+import type { PersistedPorts } from "../data-dir/kept-addresses.ts";
 
 /**
  * The join addresses without those of this node itself, so that all nodes can share one configuration that lists every node. An address
  * is this node's own if it is the bound or the advertised one of a listener, with the configured port or that of the last start.
  */
-export function joinTargets(config: Config, kept: KeptPorts | undefined): readonly JoinAddress[] {
+export function joinTargets(config: Config, persisted: PersistedPorts | undefined): readonly JoinAddress[] {
   const { advertiseHost, advertisePorts = {}, grpcOverTls } = config;
   return config.joinAddrs.filter(({ scheme, host, port }) => {
     const wanted = { gossip: config.gossip, grpc: config.grpc, grpcs: grpcOverTls }[scheme];
     if (!wanted) return true;
-    const keptPort = { gossip: kept?.gossip, grpc: kept?.grpc, grpcs: undefined }[scheme];
-    const boundPort = wanted.explicit && wanted.port !== 0 ? wanted.port : keptPort;
+    const persistedPort = { gossip: persisted?.gossip, grpc: persisted?.grpc, grpcs: undefined }[scheme];
+    const boundPort = wanted.explicit && wanted.port !== 0 ? wanted.port : persistedPort;
     const mappedPort = { gossip: advertisePorts.gossip, grpc: grpcOverTls ? undefined : advertisePorts.grpc, grpcs: advertisePorts.grpc }[
       scheme
     ];
@@ -28,8 +28,8 @@ function leadsTo(host: string, bound: string): boolean {
 }
 
 /**
- * Ports that no listener takes if it may choose: those of this host that the join addresses name, because peers will use them, and those that the
- * configuration gives to the listeners over TLS.
+ * Ports that no listener may pick automatically: those of this host in the join addresses, because peers will use them, and those
+ * configured for the TLS listeners.
  */
 export function reservedPorts({ grpcOverTls, https }: Config, targets: readonly JoinAddress[]): ReadonlySet<number> {
   const own = [grpcOverTls, https].flatMap((address) => (address?.explicit ? [address.port] : []));

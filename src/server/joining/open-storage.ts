@@ -1,12 +1,12 @@
-import { CodedError, endOfTurn } from "../../base/index.ts";
+import { afterPollPhase, CodedError } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createRepositoryStorage, type ObjectStore, type ProbedRepositoryStorage } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import { isMarked, markDataDir } from "../data-dir/cluster-id-file.ts";
 import type { NodeParts } from "../node-parts.ts";
-import type { ClusterPlace } from "./locate-cluster.ts";
+import type { ClusterLocation } from "./locate-cluster.ts";
 import { openClusterStore } from "./open-cluster-store.ts";
-import { proveStore } from "./prove-store.ts";
+import { verifyStore } from "./prove-store.ts";
 
 export interface OpenStorageDeps {
   readonly node: NodeParts;
@@ -16,7 +16,7 @@ export interface OpenStorageDeps {
   readonly lostRecords: (path: string, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
-/** A proven object store and the cluster in it. The node closes both parts. */
+/** A verified object store and the cluster in it. The node closes both. */
 export interface OpenedStorage {
   readonly store: ObjectStore;
   readonly storage: ProbedRepositoryStorage;
@@ -29,7 +29,7 @@ export interface OpenedStorage {
  */
 export async function openStorage(
   config: Config,
-  place: ClusterPlace,
+  location: ClusterLocation,
   { node, onWaiting, recordFormat, lostRecords }: OpenStorageDeps,
   signal: AbortSignal,
 ): Promise<OpenedStorage> {
@@ -37,17 +37,17 @@ export async function openStorage(
   const deps = { clock, random, logger, metrics, tracer, onWaiting };
   onWaiting("the object store");
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
-  const opened = await openClusterStore(place.storeUrl, storeOptions, deps, signal);
+  const opened = await openClusterStore(location.storeUrl, storeOptions, deps, signal);
   const store = closing.use("object store", opened, disposeAsync);
   const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
   const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
   const storage = closing.use(
     "storage",
-    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, lostRecords, gathered: endOfTurn }),
+    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, lostRecords, gathered: afterPollPhase }),
     disposeAsync,
   );
-  const clusterId = await proveStore({ ...deps, store, storage, namedByMember: place.clusterId !== undefined }, signal);
-  checkClusterId(clusterId, place.clusterId);
+  const clusterId = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);
+  checkClusterId(clusterId, location.clusterId);
   signal.throwIfAborted();
   markDataDir(dataDir, clusterId);
   return { store, storage, clusterId };

@@ -7,13 +7,13 @@ import type { BootstrapResponse__Output } from "../../proto/gen/gitaly_gossip/v1
 import { clusterFactsOf } from "../data-dir/cluster-file.ts";
 import { gossipEncryption } from "../membership/gossip-encryption.ts";
 import { decodeNodeMeta } from "../membership/node-meta.ts";
-import { type GrpcPeer, grpcPeerOf, isRefusal, type PeerCredentials, peerClient } from "../peer-client.ts";
+import { type GrpcPeer, grpcPeerOf, isAuthError, type PeerCredentials, peerClient } from "../peer-client.ts";
 import { explainCause, loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { Path } from "../reachability/paths.ts";
 import { endpointsOf } from "../reachability/probe-messages.ts";
 import { sharedLookups } from "../reachability/shared-lookups.ts";
 import { testConnection } from "../reachability/test-connection.ts";
-import type { AskPeersDeps, PeerAnswer } from "./ask-peers.ts";
+import type { PeerResponse, QueryPeersDeps } from "./ask-peers.ts";
 
 interface PeerCallsDeps {
   readonly clock: Clock;
@@ -27,7 +27,7 @@ interface PeerCallsOptions extends PeerCredentials {
 }
 
 /** The network calls of a node that joins. */
-export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPeersDeps {
+export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): QueryPeersDeps {
   return {
     ...deps,
     resolve: sharedLookups(),
@@ -38,11 +38,11 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPe
       const response = await client.cluster.bootstrap({ node: options.self }, { signal }).catch((error: unknown) => {
         throw explained(error, peer);
       });
-      return answerOf(response, peer);
+      return toPeerResponse(response, peer);
     },
     gossipMembers: async (host, port, signal) => {
       await checkConnection({ host, port }, "gossip_tcp", signal);
-      // A separate member asks, so that this node's own member merges nothing of the response.
+      // A temporary member sends the query, so that this node's own member merges nothing of the response.
       const member = await createMember(
         {
           name: `query-${randomHex(deps.random, 8)}`,
@@ -66,7 +66,7 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): AskPe
   };
 }
 
-/** The gRPC client does not say why a connection fails. Errors: `node_unavailable` with the cause and its remedy. */
+/** The gRPC client does not report why a connection fails. Errors: `node_unavailable` with the cause and its remedy. */
 async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, path: Path, signal: AbortSignal): Promise<void> {
   const cause = await testConnection(host, port, signal);
   if (cause === "ok") return;
@@ -74,7 +74,7 @@ async function checkConnection({ host, port }: Pick<GrpcPeer, "host" | "port">, 
   throw new CodedError("node_unavailable", `${explainCause(hostPort(host, port), { path, cause })}${hint}`);
 }
 
-function answerOf(response: BootstrapResponse__Output, via: GrpcPeer): PeerAnswer {
+function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): PeerResponse {
   const { node, gossipAddresses, replicasUndecided, hashSeedUndecided } = response;
   const facts = clusterFactsOf({ ...response, replicas: Math.max(1, response.replicas) });
   const grpcAddress = hostPort(via.host, via.port);
@@ -93,9 +93,9 @@ function answerOf(response: BootstrapResponse__Output, via: GrpcPeer): PeerAnswe
   };
 }
 
-/** The error of a request to a port that accepts connections, in words for the operator of a node that joins. */
+/** Rewords the error of a request to a port that accepts connections, for the operator of a joining node. */
 function explained(error: unknown, { host, port }: GrpcPeer): unknown {
-  if (isRefusal(error)) {
+  if (isAuthError(error)) {
     const message =
       error.code === "unauthenticated"
         ? "the cluster asks for a token; give this node the same auth.token"

@@ -2,23 +2,23 @@ import { Backoff, type Clock, CodedError, type Random } from "../../base/index.t
 import type { Logger } from "../../observability/index.ts";
 import { type ObjectStore, type ProbedRepositoryStorage, readClusterId, readOrCreateClusterId } from "../../storage/index.ts";
 
-interface ProveStoreDeps {
+interface VerifyStoreDeps {
   readonly store: ObjectStore;
   readonly storage: ProbedRepositoryStorage;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly onWaiting: (reason: string) => void;
-  /** A member named the store. This node needs credentials of its own for it, and waiting does not help if they are missing. */
+  /** A member reported the store. This node needs its own credentials for it, and waiting does not help if they are missing. */
   readonly namedByMember: boolean;
 }
 
 /**
- * Waits until the object store answers and returns the cluster's id, which the first node of a cluster writes there.
- * Errors: `failed_precondition` if the store lacks a guarantee that repositories need, or refuses a joiner's credentials;
- * `store_refuses_writes` if it holds no cluster and takes no writes.
+ * Waits until the object store responds and returns the cluster's id, which the first node of a cluster writes there.
+ * Errors: `failed_precondition` if the store lacks a guarantee that repositories need, or rejects a joiner's credentials;
+ * `store_refuses_writes` if it holds no cluster and is read-only.
  */
-export async function proveStore(deps: ProveStoreDeps, signal: AbortSignal): Promise<string> {
+export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): Promise<string> {
   const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
     const health = await deps.storage.probe(signal);
@@ -38,7 +38,7 @@ export async function proveStore(deps: ProveStoreDeps, signal: AbortSignal): Pro
   }
 }
 
-async function clusterIdOf({ store, random }: ProveStoreDeps, readOnly: boolean, signal: AbortSignal): Promise<string | undefined> {
+async function clusterIdOf({ store, random }: VerifyStoreDeps, readOnly: boolean, signal: AbortSignal): Promise<string | undefined> {
   try {
     if (!readOnly) return await readOrCreateClusterId(store, random, signal);
     const id = await readClusterId(store, signal);
@@ -50,11 +50,11 @@ async function clusterIdOf({ store, random }: ProveStoreDeps, readOnly: boolean,
   }
 }
 
-/** What the store says to credentials that were never right for it. The S3 client itself reports the first one if it finds none. */
+/** The store's errors for credentials that were never valid for it. The S3 client itself reports the first one if it finds none. */
 const wrongCredentials: ReadonlySet<unknown> = new Set(["CredentialsProviderError", "403 InvalidAccessKeyId", "403 SignatureDoesNotMatch"]);
 
 /** The members can read the cluster's id in this store. If this node cannot, its credentials are wrong. Errors: `failed_precondition`. */
-async function checkCredentials({ store }: ProveStoreDeps, signal: AbortSignal): Promise<void> {
+async function checkCredentials({ store }: VerifyStoreDeps, signal: AbortSignal): Promise<void> {
   try {
     await readClusterId(store, signal);
   } catch (error) {

@@ -12,7 +12,7 @@ export interface BoundListeners {
 
 /** The addresses by which others know the listeners. */
 export interface AdvertisedAddresses {
-  /** HOST:PORT for clients; without a plain port `grpcs://HOST:PORT`, or `unix:PATH` if gRPC listens on a socket alone. */
+  /** HOST:PORT for clients; without a plaintext port `grpcs://HOST:PORT`, or `unix:PATH` if gRPC listens only on a socket. */
   readonly grpcAddress: string;
   readonly httpAddress: string;
   /** HOST:PORT of the listeners over TLS; undefined if there are none. */
@@ -30,7 +30,7 @@ export function advertisedAddresses(
 ): AdvertisedAddresses {
   const { advertiseHost, advertiseHttp, advertisePorts = {}, socketPath } = config;
   const advertised = ({ host, port }: ListenerAddress, mappedPort = port) => hostPort(advertiseHost ?? hostFor(host), mappedPort);
-  // Beside a listener over TLS, the plain one is not for those who know the node by its advertised name.
+  // If there is a TLS listener, only that one uses the advertised name, not the plaintext one.
   const local = ({ host, port }: ListenerAddress) => hostPort(hostFor(host), port);
   const grpcsAddress = grpcs && advertised(grpcs, advertisePorts.grpc);
   const httpsAddress = https && advertised(https, advertisePorts.http);

@@ -1,7 +1,7 @@
 import { CodedError, errnoOf, hostPort } from "../../base/index.ts";
 
 /** How many ports after its default one a listener tries. */
-const span = 200;
+const portRange = 200;
 
 export interface WantedAddress {
   readonly host: string;
@@ -11,7 +11,7 @@ export interface WantedAddress {
 }
 
 /**
- * Listens on the wanted port. If that is a default and taken, listens on the next free one. `avoid` holds ports that are left free
+ * Listens on the requested port. If that is a default and in use, listens on the next free one. `avoid` holds ports that are left free
  * because a peer is expected to use them. Errors: `failed_precondition` with the address.
  */
 export async function listenOnFree<T>(
@@ -20,7 +20,7 @@ export async function listenOnFree<T>(
   avoid: ReadonlySet<number>,
   listen: (host: string, port: number) => Promise<T>,
 ): Promise<T> {
-  const last = wanted.explicit || wanted.port === 0 ? wanted.port : Math.min(wanted.port + span, 65535);
+  const last = wanted.explicit || wanted.port === 0 ? wanted.port : Math.min(wanted.port + portRange, 65535);
   for (let port = wanted.port; ; port++) {
     if (!wanted.explicit && avoid.has(port)) continue;
     try {

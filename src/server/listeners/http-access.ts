@@ -2,7 +2,7 @@ import { hostname } from "node:os";
 import { HttpAccess, type HttpAccessDeps, postJson } from "../../access/index.ts";
 import type { Config } from "../../config/index.ts";
 
-/** Opens the rules for the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
+/** Opens the access control of the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
 export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {
   const { http, https, advertiseHost, advertiseHttp, httpAccess, auth } = config;
   const advertised = [https?.host, advertiseHost, advertiseHttp && new URL(advertiseHttp).hostname].filter((name) => name !== undefined);

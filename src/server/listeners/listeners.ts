@@ -3,11 +3,11 @@ import type { AddressInfo } from "node:net";
 import { createServer as createTcpServer } from "node:net";
 import { createGrpcAccess, type HttpAccess } from "../../access/index.ts";
 import type { AuditLog } from "../../audit/index.ts";
-import type { Clock, Late, Random } from "../../base/index.ts";
+import type { Clock, LateInit, Random } from "../../base/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import { createGateway, type Gateway } from "../../gateway/index.ts";
-import type { LargeFileService } from "../../lfs/index.ts";
+import type { LfsService } from "../../lfs/index.ts";
 import type { CallLimits } from "../../limits/index.ts";
 import type { NodeTls } from "../../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.ts";
@@ -17,7 +17,7 @@ import { createRpcServer, type RpcServer } from "../../rpc/index.ts";
 import { createServices, type ServicesDeps, tokenAfterChange } from "../../services/index.ts";
 import type { PublicObjects } from "../../storage/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
-import type { KeptPorts } from "../data-dir/kept-addresses.ts";
+import type { PersistedPorts } from "../data-dir/kept-addresses.ts";
 import type { NodeStatus } from "../node-status.ts";
 import { Advertisement } from "./advertisement.ts";
 import { createPipeline } from "./create-pipeline.ts";
@@ -26,7 +26,7 @@ import { openHttpAccess } from "./http-access.ts";
 import { openMetricsListener } from "./metrics-listener.ts";
 import type { OwnHost } from "./own-host.ts";
 import { addRoleRoutes } from "./role-routes.ts";
-import { makeRoomForSocket } from "./unix-socket.ts";
+import { prepareSocketPath } from "./unix-socket.ts";
 import { warnOfUnusedLimits } from "./unused-limits.ts";
 import { createWebSites } from "./web-sites.ts";
 
@@ -43,12 +43,12 @@ interface ListenersDeps {
   readonly spread: ReadSpread;
   readonly limits: CallLimits;
   readonly audit: AuditLog | undefined;
-  readonly largeFiles: Late<LargeFileService>;
-  readonly publicObjects: Late<PublicObjects>;
-  /** Gets the rules of the HTTP listener. */
-  readonly httpAccess: Late<HttpAccess>;
+  readonly lfsService: LateInit<LfsService>;
+  readonly publicObjects: LateInit<PublicObjects>;
+  /** Set to the access control of the HTTP listener. */
+  readonly httpAccess: LateInit<HttpAccess>;
   readonly status: NodeStatus;
-  readonly database: Late<LoadBalancer>;
+  readonly database: LateInit<LoadBalancer>;
 }
 
 /** The gRPC and the HTTP listener, both accepting connections. */
@@ -59,22 +59,22 @@ export interface Listeners {
 }
 
 /** The configured address; if no port is configured, with the port of the last start. */
-export function wantedAddress(configured: ListenAddress, keptPort: number | undefined, avoid: ReadonlySet<number>): WantedAddress {
+export function wantedAddress(configured: ListenAddress, persistedPort: number | undefined, avoid: ReadonlySet<number>): WantedAddress {
   const { host, port, explicit } = configured;
-  if (explicit || keptPort === undefined || avoid.has(keptPort)) return { host, port, explicit };
-  return { host, port: keptPort, explicit: false };
+  if (explicit || persistedPort === undefined || avoid.has(persistedPort)) return { host, port, explicit };
+  return { host, port: persistedPort, explicit: false };
 }
 
 /** Finds a free port for the gRPC listener before it exists: the node's name may contain the port. */
-export async function settleGrpcPort(wanted: WantedAddress, avoid: ReadonlySet<number>): Promise<number> {
+export async function findGrpcPort(wanted: WantedAddress, avoid: ReadonlySet<number>): Promise<number> {
   return listenOnFree("grpc", wanted, avoid, async (host, port) => {
     const server = createTcpServer();
     server.listen({ host, port, exclusive: true });
     await once(server, "listening");
-    const settled = (server.address() as AddressInfo).port;
+    const boundPort = (server.address() as AddressInfo).port;
     server.close();
     await once(server, "close");
-    return settled;
+    return boundPort;
   });
 }
 
@@ -82,7 +82,7 @@ export async function settleGrpcPort(wanted: WantedAddress, avoid: ReadonlySet<n
 export async function openListeners(
   config: Config,
   grpcPort: number | undefined,
-  keptPorts: KeptPorts | undefined,
+  persistedPorts: PersistedPorts | undefined,
   avoid: ReadonlySet<number>,
   deps: ListenersDeps,
 ): Promise<Listeners> {
@@ -93,14 +93,14 @@ export async function openListeners(
   const grpcs =
     config.grpcOverTls && (await listenOnFree("grpcs", config.grpcOverTls, avoid, (host, port) => rpc.listenForTls({ host, port }, tls)));
   if (config.socketPath !== undefined) {
-    await makeRoomForSocket(config.socketPath);
+    await prepareSocketPath(config.socketPath);
     await rpc.listenOnSocket(config.socketPath);
   }
 
   const gateway = deps.closing.use("http", await createHttp(config, pipeline, deps), (server) => server.destroy());
   const http = await listenOnFree(
     "http",
-    wantedAddress(config.http, keptPorts?.http, avoid),
+    wantedAddress(config.http, persistedPorts?.http, avoid),
     new Set([...avoid, ...(grpc ? [grpc.port] : [])]),
     (host, port) => gateway.listen({ host, port }),
   );
@@ -145,7 +145,7 @@ function createGrpc(
 }
 
 async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDeps): Promise<Gateway> {
-  const { services, largeFiles, publicObjects, status, database, clock, logger, metrics } = deps;
+  const { services, lfsService, publicObjects, status, database, clock, logger, metrics } = deps;
   const { storageNames, node, tokens } = services;
   const access = await openHttpAccess(config, { ...deps, tokens });
   deps.httpAccess.set(access);
@@ -164,7 +164,7 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
       logger,
       metrics,
       tracer: deps.tracer,
-      largeFiles,
+      lfs: lfsService,
       memory: services.memory,
       tls: deps.tls.forCalls,
       smartHttp: services.smartHttp,
@@ -177,7 +177,7 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
       extraRoutes: (app) => {
         if (!services.standalone) addRoleRoutes(app, node.name, database, config.database.roleEndpoints);
       },
-      ready: () => ({ ready: status.trouble === "", reason: status.trouble }),
+      ready: () => ({ ready: status.notReadyReason === "", reason: status.notReadyReason }),
     },
   );
 }

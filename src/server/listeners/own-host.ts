@@ -22,7 +22,7 @@ export class OwnHost {
   readonly #addresses: InterfaceAddresses;
   #chosen: string | undefined;
 
-  /** `chosen` is the choice of an earlier start. It counts if the machine still has that address. */
+  /** `chosen` is the choice of an earlier start. It applies if the machine still has that address. */
   constructor(chosen: string | undefined, addresses: InterfaceAddresses = systemAddresses) {
     this.#addresses = addresses;
     this.#chosen = this.candidates.find((address) => address === chosen);

@@ -1,12 +1,12 @@
-import type { Late } from "../../base/index.ts";
+import type { LateInit } from "../../base/index.ts";
 import { type LoadBalancer, type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
 import type { GatewayDeps } from "../../gateway/index.ts";
 
-/** Adds the database's role endpoints to the HTTP listener. They answer 503 until the node has a database. */
+/** Adds the database's role endpoints to the HTTP listener. They respond with 503 until the node has a database. */
 export function addRoleRoutes(
   app: Parameters<NonNullable<GatewayDeps["extraRoutes"]>>[0],
   nodeName: string,
-  database: Late<LoadBalancer>,
+  database: LateInit<LoadBalancer>,
   options: RoleEndpointOptions,
 ): void {
   const handle = roleEndpoints(() => database.ifSet, options);

@@ -18,7 +18,7 @@ interface WebSitesDeps {
   readonly logger: Logger;
 }
 
-/** What the HTTP listener serves beside git, the first that has an address first. */
+/** What the HTTP listener serves besides git, in routing order: the first match wins. */
 export function createWebSites({ auth }: Pick<Config, "auth">, deps: WebSitesDeps): readonly WebSite[] {
   const { services, tls, closing, clock, random, logger } = deps;
   const { repositories, storageNames, memory } = services;

@@ -8,7 +8,7 @@ export interface CpuQuota {
   /** The cgroup's directory. */
   readonly cgroup: string;
   readonly cpus: number;
-  /** CPU time of all its processes, since some time in the past. */
+  /** Cumulative CPU time of all its processes. */
   readonly usedMs: number;
 }
 

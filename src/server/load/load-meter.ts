@@ -4,36 +4,36 @@ import { performance } from "node:perf_hooks";
 import type { Clock } from "../../base/index.ts";
 import { type CpuQuota, readCpuQuotas } from "./cpu-quotas.ts";
 
-/** How busy a node is, by what may be short: 0 is idle, 1 or more is full. */
+/** A node's load by resource: 0 is idle, 1 or more is saturated. */
 export interface LoadFigures {
-  /** Part of the processors' time that went into work of normal priority. */
+  /** Fraction of CPU time spent on work of normal priority. */
   readonly processor: number;
-  /** Programs that want a processor or wait for a disk, for each processor, as the system's load average counts them. */
+  /** Processes that are runnable or blocked on disk I/O, per CPU, as in the system's load average. */
   readonly runQueue: number;
-  /** Part of the time in which this process ran its own code, which uses one processor at most. */
+  /** Event loop utilization of this process, which uses one CPU at most. */
   readonly eventLoop: number;
-  /** Programs that wait for a disk at this moment. */
+  /** Processes currently blocked on disk I/O. */
   readonly disk: number;
-  /** Children of git that serve calls. */
+  /** Git child processes that serve calls. */
   readonly packs: number;
 }
 
 export interface LoadMeterDeps {
   readonly clock: Pick<Clock, "monotonic">;
-  /** The children of git that serve calls now. */
+  /** The number of git child processes currently serving calls. */
   readonly packs: () => number;
   readonly machine?: Machine;
 }
 
-/** What the system says about itself. */
+/** The system's load statistics. */
 export interface Machine {
-  /** All processors of the machine, for systems without /proc/stat. */
-  readonly processors: number;
+  /** The machine's CPU count, for systems without /proc/stat. */
+  readonly cpuCount: number;
   /** Undefined if there is no such file. */
   readonly readFile: (path: string) => string | undefined;
-  /** Milliseconds that the processors have worked and have been idle, since some time in the past. */
+  /** Cumulative busy and idle CPU time, in milliseconds. */
   readonly times: () => Times;
-  /** The same for this process's own code. */
+  /** The same for this process's event loop. */
   readonly loopTimes: () => Times;
   /** The load average of the last minute. */
   readonly loadAverage: () => number;
@@ -44,12 +44,12 @@ interface Times {
   readonly idleMs: number;
 }
 
-/** From these counts on, a node is full. */
-const full = { runQueuePerProcessor: 3, diskQueue: 8, packs: 64 };
+/** The counts at which a node is saturated. */
+const saturation = { runQueuePerCpu: 3, diskQueue: 8, packs: 64 };
 
 const tickMs = 10;
 
-/** Measures how busy the machine and this process are. */
+/** Measures the load of the machine and of this process. */
 export class LoadMeter {
   readonly #deps: LoadMeterDeps;
   readonly #machine: Machine;
@@ -58,30 +58,30 @@ export class LoadMeter {
   constructor(deps: LoadMeterDeps) {
     this.#deps = deps;
     this.#machine = deps.machine ?? thisMachine;
-    this.#last = this.#count();
+    this.#last = this.#readCounters();
   }
 
   /** The figures since the last call. */
   read(): LoadFigures {
     const last = this.#last;
-    const now = this.#count();
+    const now = this.#readCounters();
     this.#last = now;
     return {
-      processor: Math.max(busyPart(last.machine, now.machine), quotaPart(last, now)),
+      processor: Math.max(utilization(last.machine, now.machine), quotaUtilization(last, now)),
       // The load average is that of the whole machine, also in a container.
-      runQueue: this.#machine.loadAverage() / now.processors / full.runQueuePerProcessor,
-      eventLoop: busyPart(last.loop, now.loop),
-      disk: now.waitingForDisk / full.diskQueue,
-      packs: this.#deps.packs() / full.packs,
+      runQueue: this.#machine.loadAverage() / now.cpuCount / saturation.runQueuePerCpu,
+      eventLoop: utilization(last.loop, now.loop),
+      disk: now.waitingForDisk / saturation.diskQueue,
+      packs: this.#deps.packs() / saturation.packs,
     };
   }
 
-  #count(): Counters {
-    const { processors, readFile, times, loopTimes } = this.#machine;
+  #readCounters(): Counters {
+    const { cpuCount, readFile, times, loopTimes } = this.#machine;
     const stat = readFile("/proc/stat");
     return {
       atMs: this.#deps.clock.monotonic(),
-      processors: stat?.match(/^cpu\d+ /gm)?.length ?? processors,
+      cpuCount: stat?.match(/^cpu\d+ /gm)?.length ?? cpuCount,
       machine: (stat === undefined ? undefined : timesOfStat(stat)) ?? times(),
       loop: loopTimes(),
       waitingForDisk: Number(/^procs_blocked (\d+)$/m.exec(stat ?? "")?.[1] ?? 0),
@@ -92,21 +92,21 @@ export class LoadMeter {
 
 interface Counters {
   readonly atMs: number;
-  readonly processors: number;
+  readonly cpuCount: number;
   readonly machine: Times;
   readonly loop: Times;
   readonly waitingForDisk: number;
   readonly quotas: readonly CpuQuota[];
 }
 
-function busyPart(last: Times, now: Times): number {
+function utilization(last: Times, now: Times): number {
   const busyMs = now.busyMs - last.busyMs;
   const allMs = busyMs + now.idleMs - last.idleMs;
   return allMs > 0 ? Math.max(0, busyMs / allMs) : 0;
 }
 
 /** The used share of the tightest CPU quota. */
-function quotaPart(last: Counters, now: Counters): number {
+function quotaUtilization(last: Counters, now: Counters): number {
   if (now.atMs <= last.atMs) return 0;
   const shares = now.quotas.map(({ cgroup, cpus, usedMs }) => {
     const usedBeforeMs = last.quotas.find((quota) => quota.cgroup === cgroup)?.usedMs ?? usedMs;
@@ -115,7 +115,7 @@ function quotaPart(last: Counters, now: Counters): number {
   return Math.max(0, ...shares);
 }
 
-/** Work of low priority, such as compaction, makes room for calls, so it counts as idle time, like waits for a disk. */
+/** Low-priority work, such as compaction, yields to calls, so it counts as idle time, like iowait. */
 function timesOfStat(stat: string): Times | undefined {
   const ticks = /^cpu +(\d+(?: \d+){7})/.exec(stat)?.[1]?.split(" ").map(Number);
   if (!ticks) return undefined;
@@ -124,8 +124,8 @@ function timesOfStat(stat: string): Times | undefined {
 }
 
 const thisMachine: Machine = {
-  processors: Math.max(1, cpus().length),
-  // These files are not on a disk, so reading them never waits.
+  cpuCount: Math.max(1, cpus().length),
+  // These files are not on a disk, so reading them never blocks.
   readFile: (path) => {
     try {
       return readFileSync(path, "latin1");

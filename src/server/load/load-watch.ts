@@ -9,7 +9,7 @@ import { initialWeight, nextWeight, type WeightState, weightShares } from "./wei
 export interface LoadWatchOptions {
   /** The node's configured weight. */
   readonly weight: number;
-  /** Whether the weight follows the load. If not, the load is only announced. */
+  /** Whether the weight adapts to the load. If not, the load is only announced. */
   readonly adaptsWeight: boolean;
 }
 
@@ -21,22 +21,22 @@ export interface LoadWatchDeps {
   readonly views: Pick<MemberViews, "current">;
   readonly membership: Pick<Membership, "setLoad">;
   /** Has the next owners fetch what they take over once this node has the smaller `weight`. Never rejects. */
-  readonly giveAway: (weight: number, signal: AbortSignal) => Promise<void>;
+  readonly shed: (weight: number, signal: AbortSignal) => Promise<void>;
   /** The load since the last call. */
   readonly read: () => LoadFigures;
 }
 
 const intervalMs = 2000;
-/** A process that answers with so much delay on average is full. */
-const fullLagMs = 200;
-/** The others hear the load in such steps, of changes that are large enough, and not more often. */
+/** Event loop lag at which a process counts as saturated. */
+const saturatedLagMs = 200;
+/** The load is announced in steps of this size, only for large enough changes, and at a limited rate. */
 const percentStep = 10;
 const minPercentChange = 7.5;
 const announceEveryMs = 15_000;
-/** The others may take so long to fetch what they take over. A node with too much to do cannot wait for all of it. */
-const giveAwayMs = 30_000;
+/** How long the others may take to fetch what they take over. An overloaded node cannot wait for all of it. */
+const shedTimeoutMs = 30_000;
 
-/** Tells the others how busy this node is, and gives repositories away while it has too much to do. */
+/** Announces this node's load, and sheds repositories while it is overloaded. */
 export class LoadWatch {
   readonly #options: LoadWatchOptions;
   readonly #deps: LoadWatchDeps;
@@ -57,34 +57,34 @@ export class LoadWatch {
     this.#state = initialWeight(deps.clock.monotonic());
   }
 
-  /** Looks every 2 seconds until `signal` aborts. */
+  /** Samples every 2 seconds until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock } = this.#deps;
     for (;;) {
       const dueMs = clock.monotonic() + intervalMs;
       await clock.sleep(intervalMs, signal).catch(() => {});
       if (signal.aborted) return;
-      await this.#look(clock.monotonic() - dueMs, signal);
+      await this.#sample(clock.monotonic() - dueMs, signal);
     }
   }
 
-  async #look(lagMs: number, signal: AbortSignal): Promise<void> {
+  async #sample(lagMs: number, signal: AbortSignal): Promise<void> {
     const { clock, status, read } = this.#deps;
     // A member that has left must not announce itself again.
     if (status.state === "draining") return;
     const measured = read();
-    const figures = { ...measured, eventLoop: Math.max(measured.eventLoop, lagMs / fullLagMs) };
+    const figures = { ...measured, eventLoop: Math.max(measured.eventLoop, lagMs / saturatedLagMs) };
     for (const [part, value] of Object.entries(figures)) this.#part.set(value, { part });
     const before = this.#state;
-    const sample = { atMs: clock.monotonic(), load: Math.max(...Object.values(figures)), others: this.#others() };
+    const sample = { atMs: clock.monotonic(), load: Math.max(...Object.values(figures)), others: this.#averagePeerLoad() };
     this.#state = nextWeight(before, sample);
     this.#load.set(this.#state.load);
-    if (this.#state.step !== before.step) await this.#change(figures, signal);
+    if (this.#state.step !== before.step) await this.#changeWeight(figures, signal);
     else this.#announceLoad(sample.atMs);
   }
 
-  /** The average load of the other nodes that can take repositories. Undefined if none says, or if this node may give none away. */
-  #others(): number | undefined {
+  /** The average load of the other nodes that can take repositories. Undefined if none reports one, or if this node may not shed. */
+  #averagePeerLoad(): number | undefined {
     const { status, views } = this.#deps;
     if (!this.#options.adaptsWeight || status.state !== "ready") return undefined;
     const { members, self } = views.current;
@@ -93,16 +93,16 @@ export class LoadWatch {
     return known.length === 0 ? undefined : known.reduce((sum, percent) => sum + percent, 0) / known.length / 100;
   }
 
-  async #change(figures: LoadFigures, signal: AbortSignal): Promise<void> {
-    const { clock, logger, status, giveAway } = this.#deps;
+  async #changeWeight(figures: LoadFigures, signal: AbortSignal): Promise<void> {
+    const { clock, logger, status, shed } = this.#deps;
     const weight = this.#options.weight * this.#weightShare;
     const load = rounded(this.#state.load);
     const parts = Object.fromEntries(Object.entries(figures).map(([part, value]) => [part, rounded(value)]));
     const message = this.#state.lastChange === "down" ? "the node is overloaded and lowers its weight" : "the node raises its weight again";
     logger.info(message, { weight, configuredWeight: this.#options.weight, load, parts });
     if (this.#state.lastChange === "down") {
-      using deadline = startDeadline(clock, giveAwayMs, signal);
-      await giveAway(weight, deadline.signal);
+      using deadline = startDeadline(clock, shedTimeoutMs, signal);
+      await shed(weight, deadline.signal);
       // The node may have begun to leave meanwhile.
       if (status.state !== "ready") return;
     }

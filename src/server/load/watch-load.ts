@@ -5,7 +5,7 @@ import type { Takeover } from "../takeover/takeover.ts";
 import { LoadMeter } from "./load-meter.ts";
 import { LoadWatch } from "./load-watch.ts";
 
-/** Lets this node's share of repositories follow its load until `signal` aborts. */
+/** Adapts this node's share of repositories to its load until `signal` aborts. */
 export async function watchLoad(
   { weight, adaptWeight }: Config["cluster"],
   deps: { readonly node: NodeParts; readonly membership: Membership; readonly takeover: Takeover },
@@ -18,7 +18,7 @@ export async function watchLoad(
     {
       ...node,
       membership,
-      giveAway: (kept, limited) => takeover.giveAway(kept, limited),
+      shed: (newWeight, limited) => takeover.shed(newWeight, limited),
       read: () => meter.read(),
     },
   );

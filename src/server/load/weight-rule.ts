@@ -1,46 +1,46 @@
-/** One look at the load of this node and of the others. */
+/** One sample of the load of this node and of the others. */
 export interface LoadSample {
   readonly atMs: number;
-  /** How busy this node is: 0 is idle, 1 or more is full. */
+  /** This node's load: 0 is idle, 1 or more is saturated. */
   readonly load: number;
-  /** How busy the other owners of repositories are on average, as they say; undefined if there are none. */
+  /** The average reported load of the other owners of repositories; undefined if there are none. */
   readonly others: number | undefined;
 }
 
-/** What the rule remembers between two samples. */
+/** The rule's state between two samples. */
 export interface WeightState {
-  /** Place in {@link weightShares}. */
+  /** Index into {@link weightShares}. */
   readonly step: number;
-  /** The load without its short peaks. */
+  /** The smoothed load. */
   readonly load: number;
   readonly sampledAtMs: number;
   readonly changedAtMs: number;
   readonly lastChange: "up" | "down";
-  /** Since when the node has been overloaded, or calm, without a break. Begins anew with each change. */
+  /** Whether the node is overloaded, calm or in between, and since when without a break. The time restarts with each weight change. */
   readonly mood: "overloaded" | "calm" | "busy";
   readonly moodSinceMs: number;
   /** How often it was overloaded again after it had taken repositories back. */
   readonly relapses: number;
 }
 
-/** The parts of its configured weight that a node may take. From one to the next, its load grows by half at most. */
+/** The fractions of its configured weight that a node may use. From one to the next, its load grows by half at most. */
 export const weightShares = [1, 0.75, 0.5, 0.375, 0.25] as const;
 
 const minuteMs = 60_000;
 const smoothingMs = 20_000;
 
-/** Above this load a node gives repositories away, if the others have room. */
+/** Above this load a node sheds repositories, if the others have spare capacity. */
 const overload = 0.85;
-/** What the others must have free, compared with this node. If all are full, giving repositories away only makes caches cold. */
-const room = 0.2;
+/** How much lower the others' load must be than this node's. If all are saturated, shedding only makes caches cold. */
+const minHeadroom = 0.2;
 /** Below this load a node takes repositories back. One step more still leaves it below {@link overload}. */
 const calm = 0.5;
 
 const overloadedForMs = 30_000;
-/** The ring changes with each step, and clients then have to learn the owners anew. */
+/** Each step changes the ring, and clients then have to learn the owners again. */
 const minPauseMs = minuteMs;
 const calmForMs = 5 * minuteMs;
-/** The time of calm doubles with each relapse, so that load that comes and goes does not move repositories each time. */
+/** The required calm period doubles with each relapse, so that intermittent load does not move repositories each time. */
 const maxRelapses = 5;
 const forgetRelapsesMs = 24 * 60 * minuteMs;
 
@@ -58,12 +58,12 @@ export function initialWeight(atMs: number): WeightState {
   };
 }
 
-/** Decides what part of its weight a node takes. It sheds soon and recovers slowly, one step at a time. Pure. */
+/** Decides what fraction of its weight a node uses. It sheds quickly and recovers slowly, one step at a time. Pure. */
 export function nextWeight(state: WeightState, sample: LoadSample): WeightState {
   const { atMs } = sample;
-  const keep = Math.exp(-Math.max(0, atMs - state.sampledAtMs) / smoothingMs);
-  // A peak counts as a full node for as long as it lasts, not for longer.
-  const load = state.load * keep + Math.min(Math.max(sample.load, 0), 1) * (1 - keep);
+  const decay = Math.exp(-Math.max(0, atMs - state.sampledAtMs) / smoothingMs);
+  // The sample is clamped to 1, so that a peak counts as saturation only for as long as it lasts.
+  const load = state.load * decay + Math.min(Math.max(sample.load, 0), 1) * (1 - decay);
   const mood = moodOf(load, sample.others);
   const moodSinceMs = mood === state.mood ? state.moodSinceMs : atMs;
   const next = { ...state, load, sampledAtMs: atMs, mood, moodSinceMs };
@@ -79,7 +79,7 @@ export function nextWeight(state: WeightState, sample: LoadSample): WeightState 
 }
 
 function moodOf(load: number, others: number | undefined): WeightState["mood"] {
-  if (load >= overload && others !== undefined && load - others >= room) return "overloaded";
+  if (load >= overload && others !== undefined && load - others >= minHeadroom) return "overloaded";
   return load <= calm ? "calm" : "busy";
 }
 

@@ -7,7 +7,7 @@ export interface ConfirmDrainDeps {
   readonly views: Pick<MemberViews, "current">;
   /** Sends this node's gossip state to the member over TCP. */
   readonly pushPull: (member: MemberInfo, signal: AbortSignal) => Promise<void>;
-  /** This node's status in the member's view, asked over gRPC; undefined if it is not in that view. */
+  /** This node's status in the member's view, queried over gRPC; undefined if it is not in that view. */
   readonly ownStatusAt: (member: MemberInfo, signal: AbortSignal) => Promise<string | undefined>;
 }
 
@@ -44,7 +44,7 @@ async function hasSeenDrain(member: MemberInfo, { clock, pushPull, ownStatusAt }
     await pushPull(member, deadline.signal);
     return true;
   } catch {
-    // The gossip port may be blocked for TCP, while the news has arrived over UDP or through another member.
+    // The gossip port may be blocked for TCP, while the update has arrived over UDP or through another member.
     using deadline = startDeadline(clock, requestTimeoutMs, signal);
     return (await ownStatusAt(member, deadline.signal)) !== "ready";
   }

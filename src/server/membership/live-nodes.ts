@@ -1,13 +1,13 @@
 import type { MemberStatus, MemberView } from "../../routing/index.ts";
 
-const living: ReadonlySet<MemberStatus> = new Set(["warming", "ready", "draining", "alive", "suspect"]);
+const liveStatuses: ReadonlySet<MemberStatus> = new Set(["warming", "ready", "draining", "alive", "suspect"]);
 
 // Each read that falls back to the primary needs the count, and a view never changes.
 const counted = new WeakMap<MemberView, number>();
 
-/** The names of the members that run this software, and whether each of them lives. */
+/** The names of the members that run this software, and whether each of them is live. */
 export function livenessOf({ members }: MemberView): ReadonlyMap<string, boolean> {
-  return new Map(members.filter(({ grpcAddress }) => grpcAddress !== "").map(({ name, status }) => [name, living.has(status)]));
+  return new Map(members.filter(({ grpcAddress }) => grpcAddress !== "").map(({ name, status }) => [name, liveStatuses.has(status)]));
 }
 
 /** The number of live nodes in the view, this one included. Members of other software, which have no gRPC address, do not count. */
@@ -15,7 +15,7 @@ export function liveNodes(view: MemberView): number {
   const known = counted.get(view);
   if (known !== undefined) return known;
   const { self, members } = view;
-  const others = members.filter(({ name, status, grpcAddress }) => name !== self && grpcAddress !== "" && living.has(status));
+  const others = members.filter(({ name, status, grpcAddress }) => name !== self && grpcAddress !== "" && liveStatuses.has(status));
   counted.set(view, 1 + others.length);
   return 1 + others.length;
 }

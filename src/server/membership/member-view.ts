@@ -22,7 +22,7 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
   const own = decodeNodeMeta(records.find(({ name }) => name === self)?.meta ?? new Uint8Array())?.settings;
   const members = records.map((record): MemberInfo => {
     const node = decodeNodeMeta(record.meta);
-    const { weight, note } = placeOf(record, node);
+    const { weight, note } = weightAndNoteOf(record, node);
     const alive = record.state === "alive" || record.state === "suspect";
     if (node?.state === "ready" && alive) sites.push({ name: record.name, weight, zone: node.zone });
     const status: MemberStatus = record.state === "alive" ? liveStatusOf(node) : statusOf[record.state];
@@ -56,7 +56,7 @@ export function toMemberView(self: string, records: readonly GossipRecord[], set
  * Returns a member's weight in the ring, and the reason if it is no site or weighs less than it announces. Every node must compute the
  * same weight.
  */
-function placeOf({ state }: GossipRecord, node: AnnouncedFacts | undefined): Pick<MemberInfo, "weight" | "note"> {
+function weightAndNoteOf({ state }: GossipRecord, node: AnnouncedFacts | undefined): Pick<MemberInfo, "weight" | "note"> {
   if (!node) return { weight: 0, note: "owns nothing: not a Gitaly node" };
   if (node.ringHashVersion !== ringHashVersion) {
     return { weight: 0, note: `owns nothing: its ring hash has version ${node.ringHashVersion}, this node's has ${ringHashVersion}` };

@@ -12,7 +12,7 @@ export interface MembershipCheckDeps {
   readonly notes: () => readonly string[];
 }
 
-const maxShown = 4;
+const maxListed = 4;
 const logIntervalMs = 1000;
 
 /** Reports the state of this node's membership: as a check of its status, as a metric, and in the log. */
@@ -59,5 +59,5 @@ export function joinProblems(problems: readonly string[]): string {
 }
 
 function abridged(lines: readonly string[]): readonly string[] {
-  return lines.length <= maxShown ? lines : [...lines.slice(0, maxShown), `and ${lines.length - maxShown} more; see the log`];
+  return lines.length <= maxListed ? lines : [...lines.slice(0, maxListed), `and ${lines.length - maxListed} more; see the log`];
 }

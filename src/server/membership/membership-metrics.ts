@@ -2,7 +2,7 @@ import type { Metrics } from "../../observability/index.ts";
 import type { MemberViews } from "./member-view.ts";
 
 /** Digits of the ring's fingerprint that fit into a metric without loss. */
-const shownDigits = 12;
+const fingerprintDigits = 12;
 
 /** Defines the metrics of the cluster as this node sees it. `views` is read at each scrape. */
 export function membershipMetrics(metrics: Metrics, views: MemberViews): void {
@@ -18,6 +18,6 @@ export function membershipMetrics(metrics: Metrics, views: MemberViews): void {
     "gitaly_cluster_ring_fingerprint",
     "A number for the ring that this node sees; equal rings have equal numbers",
     [],
-    (gauge) => gauge.set(Number.parseInt(views.current.ring.fingerprint.slice(0, shownDigits), 16)),
+    (gauge) => gauge.set(Number.parseInt(views.current.ring.fingerprint.slice(0, fingerprintDigits), 16)),
   );
 }

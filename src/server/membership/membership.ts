@@ -17,7 +17,7 @@ interface MembershipDeps {
   readonly views: MemberViews;
   /** A member that has joined nobody yet. The membership closes it. */
   readonly member: LocalMember;
-  /** Called when the node takes over ring settings from a peer. */
+  /** Called when the node adopts ring settings from a peer. */
   readonly onInherited: (ring: DecidedRing) => void;
 }
 
@@ -29,11 +29,11 @@ export interface MembershipOptions {
   readonly facts: Omit<NodeFacts, "state" | "settings">;
 }
 
-/** What a node's load means to the others. */
+/** The load that a node announces. */
 export interface NodeLoad {
-  /** How busy the node is, from 0 to 100. */
+  /** From 0 to 100. */
   readonly percent: number;
-  /** The part of its configured weight that the node announces. */
+  /** The fraction of its configured weight that the node announces. */
   readonly weightShare: number;
 }
 
@@ -123,7 +123,7 @@ export class Membership implements AsyncDisposable {
     this.#announce();
   }
 
-  /** Announces how busy this node is, and takes its share of repositories accordingly. */
+  /** Announces this node's load, and the weight that follows from it. */
   setLoad(load: NodeLoad): void {
     this.#load = load;
     this.#announce();
@@ -143,7 +143,7 @@ export class Membership implements AsyncDisposable {
     this.#announce();
   }
 
-  /** Takes over those of a peer's ring settings that are not decided for this node. */
+  /** Adopts those of a peer's ring settings that are not decided for this node. */
   inherit(theirs: DecidedRing): void {
     const ring = firstDecided(this.#ring, theirs);
     if (ring.replicas === this.#ring.replicas && ring.hashSeed === this.#ring.hashSeed) return;

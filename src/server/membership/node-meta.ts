@@ -23,7 +23,7 @@ export interface NodeFacts {
   readonly clusterId: string;
   /** How much of what it will own a warming node has fetched. Default 0. */
   readonly warmedPercent?: number;
-  /** How busy the node is, from 0 to 100. Default 0. */
+  /** The node's load, from 0 to 100. Default 0. */
   readonly loadPercent?: number;
   /** Whether other hosts are not meant to reach the HTTP listener. Default false. */
   readonly httpOnLoopback?: boolean | undefined;
@@ -64,7 +64,7 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
     ...(facts.settings && { settings: settingsMessage(facts.settings) }),
   });
   if (bytes.length <= maxMetaBytes) return bytes;
-  // Addresses that leave no room for the settings still work; peers then treat the node like one of version 0.1.0.
+  // Addresses that leave no space for the settings still work; peers then treat the node like one of version 0.1.0.
   if (facts.settings) return encodeNodeMeta({ ...facts, settings: undefined });
   throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
 }
@@ -87,12 +87,12 @@ function settingsOf({ replicas, hashSeed, databaseId, storageName }: NonNullable
   };
 }
 
-/** What another node's metadata says. */
+/** Another node's decoded metadata. */
 export interface AnnouncedFacts extends Omit<NodeFacts, "clusterId" | "state" | "loadPercent"> {
   /** A newer version may announce a state that this one does not know. */
   readonly state: NodeState | "unknown";
   readonly warmedPercent: number;
-  /** Undefined if the node's version does not say. */
+  /** Undefined if the node's version does not report it. */
   readonly loadPercent: number | undefined;
   /** Version of the hash that the node computes its ring with. */
   readonly ringHashVersion: number;

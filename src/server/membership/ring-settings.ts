@@ -3,7 +3,9 @@ export interface RingSettings {
   readonly hashSeed: bigint;
 }
 
-/** The ring settings that are decided for a node. A node that has not reached its cluster yet may lack some, and uses defaults so long. */
+/**
+ * The ring settings that are decided for a node. A node that has not reached its cluster yet may lack some, and uses defaults until then.
+ */
 export interface DecidedRing {
   readonly replicas?: number | undefined;
   readonly hashSeed?: bigint | undefined;

@@ -12,7 +12,7 @@ export interface SharedSettings extends DecidedRing {
 /** The database id of a node that knows no database. */
 export const noDatabase = "00";
 
-const shownNames = 3;
+const maxListedNames = 3;
 
 /** The settings in which a member differs from this node. */
 export function conflictsBetween(own: SharedSettings, theirs: SharedSettings): SettingConflict[] {
@@ -44,8 +44,8 @@ export function ringConflicts({ members }: MemberView): string[] {
 export function databaseConflict({ members }: MemberView): string {
   const names = members.filter(({ conflicts }) => conflicts?.some(({ setting }) => setting === "database")).map(({ name }) => name);
   if (names.length === 0) return "";
-  const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : "";
-  return `this node does not share its database with ${names.slice(0, shownNames).join(", ")}${more}; set database.url to the same PostgreSQL database on every node`;
+  const more = names.length > maxListedNames ? ` and ${names.length - maxListedNames} more` : "";
+  return `this node does not share its database with ${names.slice(0, maxListedNames).join(", ")}${more}; set database.url to the same PostgreSQL database on every node`;
 }
 
 /** Errors: `cluster_mismatch` if a member serves the storage under another name, so that each would refuse the other's calls. */

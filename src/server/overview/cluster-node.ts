@@ -1,12 +1,12 @@
 import type { ClusterNode, NodeReport } from "../../admin/index.ts";
 import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
 import { fullNote, type MemberInfo } from "../../routing/index.ts";
-import type { MemberAnswer } from "./member-reports.ts";
+import type { PollResult } from "./member-reports.ts";
 import { reportOf } from "./report-of.ts";
 import type { RingShares } from "./ring-shares.ts";
 
-/** Puts together what is known about a member. */
-export function clusterNode(member: MemberInfo, answer: MemberAnswer<NodeReport> | undefined, shares: RingShares): ClusterNode {
+/** Combines what is known about a member. */
+export function clusterNode(member: MemberInfo, result: PollResult<NodeReport> | undefined, shares: RingShares): ClusterNode {
   const { name, status, httpUrl, zone, version, weight, loadPercent } = member;
   return {
     name,
@@ -19,13 +19,12 @@ export function clusterNode(member: MemberInfo, answer: MemberAnswer<NodeReport>
     note: fullNote(member),
     share: shares.shares.get(name) ?? 0,
     nextShare: status === "warming" && weight > 0 ? shares.nextShare({ name, weight, zone }) : undefined,
-    answers: answer?.answers,
-    report: answer?.report,
+    answers: result?.isResponding,
+    report: result?.report,
   };
 }
 
-/** A node that is not part of a cluster. */
-export function loneNode(own: StatusResponse): ClusterNode {
+export function standaloneNode(own: StatusResponse): ClusterNode {
   const { node = "", state = "", version = "", storages = [] } = own;
   return {
     name: node,

@@ -1,10 +1,10 @@
-import type { ClusterFacts, ClusterSnapshot, NodeReport, RepositoryOwners } from "../../admin/index.ts";
+import type { ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../admin/index.ts";
 import type { Clock, RepositoryName } from "../../base/index.ts";
 import type { Ring } from "../../ring/index.ts";
 import { explainOwners, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
 import { nodeStatus, type ServicesDeps } from "../../services/index.ts";
 import { grpcPeerOf, type PeerCredentials, peerClient } from "../peer-client.ts";
-import { clusterNode, loneNode } from "./cluster-node.ts";
+import { clusterNode, standaloneNode } from "./cluster-node.ts";
 import { MemberLog } from "./member-log.ts";
 import { MemberReports } from "./member-reports.ts";
 import { reportOf } from "./report-of.ts";
@@ -15,12 +15,12 @@ export interface ClusterOverviewDeps {
   readonly clock: Clock;
 }
 
-/** Many pages that are open at once share a snapshot that is not older than this. */
-const snapshotMs = 500;
-const maxShownOwners = 50;
+/** Concurrent page requests share a snapshot that is at most this old. */
+const snapshotMaxAgeMs = 500;
+const maxListedOwners = 50;
 
-/** What this node knows about the cluster, for people. */
-export class ClusterOverview implements ClusterFacts, AsyncDisposable {
+/** What this node knows about the cluster, for display. */
+export class ClusterOverview implements ClusterStatusSource, AsyncDisposable {
   readonly #deps: ClusterOverviewDeps;
   readonly #log: MemberLog;
   readonly #reports: MemberReports<NodeReport>;
@@ -32,17 +32,17 @@ export class ClusterOverview implements ClusterFacts, AsyncDisposable {
     const { services, clock } = deps;
     this.#deps = deps;
     this.#log = new MemberLog(clock);
-    this.#subscription = services.onViewChange(() => this.#log.note(services.view().members));
-    const ask = async (member: MemberInfo, signal: AbortSignal) => {
+    this.#subscription = services.onViewChange(() => this.#log.record(services.view().members));
+    const fetchReport = async (member: MemberInfo, signal: AbortSignal) => {
       await using client = peerClient(grpcPeerOf(member), credentials);
       return reportOf(await client.cluster.status({}, { signal }));
     };
-    this.#reports = new MemberReports({ ask, clock });
+    this.#reports = new MemberReports({ fetchReport, clock });
   }
 
   read(): Promise<ClusterSnapshot> {
     const nowMs = this.#deps.clock.monotonic();
-    if (!this.#newest || nowMs - this.#newest.atMs >= snapshotMs) this.#newest = { atMs: nowMs, snapshot: this.#read() };
+    if (!this.#newest || nowMs - this.#newest.atMs >= snapshotMaxAgeMs) this.#newest = { atMs: nowMs, snapshot: this.#read() };
     return this.#newest.snapshot;
   }
 
@@ -53,7 +53,7 @@ export class ClusterOverview implements ClusterFacts, AsyncDisposable {
     const { owners, replicas, usualReplicas } = explainOwners(ring, name, placement);
     const byName = new Map(members.map((member) => [member.name, member]));
     return {
-      owners: owners.slice(0, maxShownOwners).map(({ name: owner, zone = "", weight, cost }) => {
+      owners: owners.slice(0, maxListedOwners).map(({ name: owner, zone = "", weight, cost }) => {
         const [successor = ""] = gainedOwners(ring, ringWithout(ring, new Set([owner])), name, placement);
         const { httpUrl = "", status = "" } = byName.get(owner) ?? {};
         return { name: owner, httpUrl, status, zone, weight, cost, successor };
@@ -75,13 +75,13 @@ export class ClusterOverview implements ClusterFacts, AsyncDisposable {
     const own = await nodeStatus(services)();
     const { self, members, ring } = services.view();
     const others = members.filter(({ name }) => name !== self);
-    const answers = new Map(this.#reports.read(others)).set(self, { answers: true, report: reportOf(own) });
+    const results = new Map(this.#reports.read(others)).set(self, { isResponding: true, report: reportOf(own) });
     const shares = this.#sharesOf(ring);
     return {
       self,
       clusterId: own.clusterId ?? "",
       replicas: ring.replicas,
-      nodes: services.standalone ? [loneNode(own)] : members.map((member) => clusterNode(member, answers.get(member.name), shares)),
+      nodes: services.standalone ? [standaloneNode(own)] : members.map((member) => clusterNode(member, results.get(member.name), shares)),
       database: services.database()?.status,
       events: this.#log.events,
     };

@@ -6,7 +6,7 @@ export interface MemberEvent {
   /** Milliseconds since 1970. */
   readonly atMs: number;
   readonly node: string;
-  /** Goes on after the member's name: `is ready`. */
+  /** Follows the member's name: `is ready`. */
   readonly what: string;
 }
 
@@ -22,7 +22,7 @@ const phrases: Readonly<Record<MemberStatus, string>> = {
   left: "has left",
 };
 
-/** What people want to know about the difference between two views. Pure. */
+/** The changes between two views that are worth displaying. Pure. */
 export function memberChanges(before: readonly MemberInfo[], after: readonly MemberInfo[]): Omit<MemberEvent, "atMs">[] {
   const known = new Map(before.map((member) => [member.name, member]));
   const present = new Set(after.map(({ name }) => name));
@@ -35,7 +35,7 @@ export function memberChanges(before: readonly MemberInfo[], after: readonly Mem
 
 function changesOf(before: MemberInfo | undefined, { status, weight, version }: MemberInfo): string[] {
   if (!before) return [phrases[status]];
-  // A member that is not there any more has no weight or version to speak of.
+  // A member that is gone has no meaningful weight or version.
   const wasThere = before.weight > 0 && weight > 0;
   const isOwnChange = before.status === "ready" && status === "ready";
   return [
@@ -49,7 +49,7 @@ function changesOf(before: MemberInfo | undefined, { status, weight, version }: 
   ];
 }
 
-/** Remembers the last things that happened to the members. */
+/** Keeps the most recent member events. */
 export class MemberLog {
   readonly #clock: Clock;
   #members: readonly MemberInfo[] = [];
@@ -65,10 +65,10 @@ export class MemberLog {
   }
 
   /** Call this with the members after each change. */
-  note(members: readonly MemberInfo[]): void {
+  record(members: readonly MemberInfo[]): void {
     const atMs = this.#clock.now();
-    const news = memberChanges(this.#members, members).map((change) => ({ atMs, ...change }));
+    const added = memberChanges(this.#members, members).map((change) => ({ atMs, ...change }));
     this.#members = members;
-    if (news.length > 0) this.#events = [...news.reverse(), ...this.#events].slice(0, maxEvents);
+    if (added.length > 0) this.#events = [...added.reverse(), ...this.#events].slice(0, maxEvents);
   }
 }

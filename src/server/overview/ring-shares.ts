@@ -1,7 +1,7 @@
 import { ownerShares, type Ring, type Site } from "../../ring/index.ts";
 import { ringWith } from "../../routing/index.ts";
 
-/** The part of all repositories that each node of one ring owns. Computed once, because that takes long for a large ring. */
+/** The fraction of all repositories that each node of one ring owns. Computed once, because that is slow for a large ring. */
 export class RingShares {
   readonly #ring: Ring;
   /** By the names of the nodes, from 0 to 1. */
@@ -19,7 +19,9 @@ export class RingShares {
     return fingerprint === own && sites.every(({ zone }, i) => zone === known[i]?.zone);
   }
 
-  /** The part that a further node will own once it has joined the ring. Nodes with the same weight and zone get the same part. */
+  /**
+   * The fraction that an additional node will own once it has joined the ring. Nodes with the same weight and zone get the same fraction.
+   */
   nextShare(site: Site): number {
     const kind = `${site.weight} ${site.zone ?? ""}`;
     const share = this.#nextShares.get(kind) ?? ownerShares(ringWith(this.#ring, site)).get(site.name) ?? 0;

@@ -3,44 +3,44 @@ import type { Logger } from "../../observability/index.ts";
 import type { NodeAddresses } from "../gitaly-server.ts";
 import type { NodeProcess } from "./node-process.ts";
 
-const firstPauseMs = 500;
-const maxPauseMs = 30_000;
-/** A process that has run for so long is started again as soon as one that ends for the first time. */
-const soundAfterMs = 60_000;
+const initialBackoffMs = 500;
+const maxBackoffMs = 30_000;
+/** The backoff is reset once a process has run for this long. */
+const stableAfterMs = 60_000;
 
-export interface KeptProcessOptions {
-  /** Its number, for people; the first process has 1. */
+export interface SupervisedProcessOptions {
+  /** Its number, for display; the first process has 1. */
   readonly number: number;
-  /** How long the process may take to drain before it is ended. */
+  /** How long the process may take to drain before it is terminated. */
   readonly drainTimeoutMs: number;
 }
 
-export interface KeptProcessDeps {
+export interface SupervisedProcessDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly start: () => NodeProcess;
 }
 
-/** Keeps one process running: when it ends, another one is started, after pauses that grow while it does not last. */
-export class KeptProcess {
-  readonly #options: KeptProcessOptions;
-  readonly #deps: KeptProcessDeps;
+/** Keeps one process running: restarts it when it exits, with a backoff that grows while it keeps crashing. */
+export class SupervisedProcess {
+  readonly #options: SupervisedProcessOptions;
+  readonly #deps: SupervisedProcessDeps;
   readonly #stop = sharedAbortController();
-  readonly #kept: Promise<void>;
+  readonly #supervising: Promise<void>;
   #current: NodeProcess | undefined;
   #addresses: NodeAddresses | undefined;
-  #lastEnd = "";
+  #lastExitReason = "";
   #becomeReady: () => void = () => {};
   /** Resolves when the node can serve for the first time. */
   readonly ready = new Promise<void>((resolve) => {
     this.#becomeReady = resolve;
   });
 
-  constructor(options: KeptProcessOptions, deps: KeptProcessDeps) {
+  constructor(options: SupervisedProcessOptions, deps: SupervisedProcessDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#kept = this.#keep(this.#stop.signal);
+    this.#supervising = this.#supervise(this.#stop.signal);
   }
 
   /** Undefined while the node cannot serve. */
@@ -51,47 +51,47 @@ export class KeptProcess {
   /** Why the node cannot serve yet, in a few words; "" when it can. */
   get waitingFor(): string {
     if (this.#addresses) return "";
-    return `process ${this.#options.number}${this.#lastEnd && `, which has ended: ${this.#lastEnd}`}`;
+    return `process ${this.#options.number}${this.#lastExitReason && `, which has ended: ${this.#lastExitReason}`}`;
   }
 
-  /** Resolves when the process has finished its calls and ended. No other one is started. */
+  /** Resolves when the process has finished its calls and exited. It is not restarted. */
   async drain(): Promise<void> {
     this.#stop.abort();
     this.#current?.drain();
     using deadline = startDeadline(this.#deps.clock, this.#options.drainTimeoutMs);
     deadline.signal.addEventListener("abort", () => this.#current?.destroy(), { once: true });
-    await this.#kept;
+    await this.#supervising;
   }
 
-  /** Resolves when the process has ended, which it does soon. No other one is started. */
+  /** Terminates the process and resolves when it has exited. It is not restarted. */
   async destroy(): Promise<void> {
     this.#stop.abort();
     this.#current?.destroy();
-    await this.#kept;
+    await this.#supervising;
   }
 
-  async #keep(signal: AbortSignal): Promise<void> {
+  async #supervise(signal: AbortSignal): Promise<void> {
     const { clock, logger, start } = this.#deps;
-    const backoff = new Backoff({ firstMs: firstPauseMs, maxMs: maxPauseMs }, this.#deps);
+    const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs }, this.#deps);
     while (!signal.aborted) {
       const startedMs = clock.monotonic();
-      this.#lastEnd = await this.#run(start);
+      this.#lastExitReason = await this.#run(start);
       this.#current = undefined;
       this.#addresses = undefined;
       if (signal.aborted) return;
-      logger.error("a process exited and is being restarted", { process: this.#options.number, reason: this.#lastEnd });
-      if (clock.monotonic() - startedMs >= soundAfterMs) backoff.reset();
+      logger.error("a process exited and is being restarted", { process: this.#options.number, reason: this.#lastExitReason });
+      if (clock.monotonic() - startedMs >= stableAfterMs) backoff.reset();
       await backoff.wait(signal).catch(() => {});
     }
   }
 
-  /** Resolves with the reason of the end. */
+  /** Resolves with the exit reason. */
   async #run(start: () => NodeProcess): Promise<string> {
     let current: NodeProcess;
     try {
       current = start();
     } catch (error) {
-      // For example, memory is short at the moment.
+      // For example, the system is temporarily out of memory.
       return `it does not start: ${errnoOf(error) ?? String(error)}`;
     }
     this.#current = current;
@@ -100,6 +100,6 @@ export class KeptProcess {
       this.#addresses = addresses;
       this.#becomeReady();
     });
-    return await current.ended;
+    return await current.exited;
   }
 }

@@ -4,23 +4,23 @@ import { type Clock, packageRoot } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
 import type { NodeAddresses } from "../gitaly-server.ts";
 
-/** What a further process is told. Without the channel to the first one it ends at once. */
-export type ProcessOrder = { readonly type: "start"; readonly config: Config } | { readonly type: "drain" };
+/** A message to a child process. The child exits immediately if it loses its IPC channel to the first process. */
+export type ProcessCommand = { readonly type: "start"; readonly config: Config } | { readonly type: "drain" };
 
-/** What a further process says. */
+/** A message from a child process. */
 export type ProcessReport =
   | { readonly type: "ready"; readonly addresses: NodeAddresses }
   | { readonly type: "failed"; readonly reason: string };
 
 /** A process that runs one node. */
 export interface NodeProcess {
-  /** Resolves when the node can serve, and never if the process ends before. */
+  /** Resolves when the node can serve, and never if the process exits first. */
   readonly ready: Promise<NodeAddresses>;
-  /** Resolves with the reason when the process has ended. */
-  readonly ended: Promise<string>;
+  /** Resolves with the exit reason. */
+  readonly exited: Promise<string>;
   /** Lets the node finish its calls and leave. */
   drain(): void;
-  /** Ends the process soon, whatever it does. */
+  /** Terminates the process, by SIGKILL if it does not exit in time. */
   destroy(): void;
 }
 
@@ -40,24 +40,24 @@ export function forkNode(config: Config, clock: Clock): NodeProcess {
       else reason = report.reason;
     });
   });
-  const ended = new Promise<string>((resolve) => {
+  const exited = new Promise<string>((resolve) => {
     child.once("error", (error) => child.pid === undefined && resolve(error.message));
     child.once("exit", (code, signal) => resolve(reason ?? (signal === null ? `exit code ${code}` : `killed by ${signal}`)));
   });
-  order(child, { type: "start", config });
+  sendCommand(child, { type: "start", config });
   return {
     ready,
-    ended,
-    drain: () => order(child, { type: "drain" }),
+    exited,
+    drain: () => sendCommand(child, { type: "drain" }),
     destroy: () => {
       if (child.connected) child.disconnect();
       const timer = clock.timer(closeTimeoutMs, () => child.kill("SIGKILL"));
-      void ended.then(() => timer[Symbol.dispose]());
+      void exited.then(() => timer[Symbol.dispose]());
     },
   };
 }
 
-/** A process that has ended meanwhile takes no orders, and `ended` says so. */
-function order(child: ChildProcess, message: ProcessOrder): void {
+/** A process that has exited meanwhile gets no commands; `exited` reports that. */
+function sendCommand(child: ChildProcess, message: ProcessCommand): void {
   if (child.connected) child.send(message, () => {});
 }

@@ -2,10 +2,10 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { Config, JoinAddress, ListenAddress } from "../../config/index.ts";
 
-/** Leaves room for the number that follows in a name of at most 128 characters. */
+/** Leaves space for the number suffix in a name of at most 128 characters. */
 const maxNameLength = 125;
 
-/** The configuration of the first process. Compactions take processors, which the processes share. */
+/** The configuration of the first process. Compactions use CPUs, which the processes share. */
 export function firstProcessConfig(config: Config): Config {
   const { storage, processes } = config;
   const compactions = storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4 / processes));
@@ -13,20 +13,20 @@ export function firstProcessConfig(config: Config): Config {
 }
 
 /**
- * The configuration of a further process, which joins through the first one: its own place below the first one's directories, and ports after
- * those of the processes before it. Another program may have one of these, so the next free one will do, except for metrics, whose port is
- * written down elsewhere.
+ * The configuration of a child process, which joins through the first one: its own subdirectory below the first one's directories, and
+ * ports after those of the preceding processes. If one of these is in use, the next free one will do, except for metrics, whose port is
+ * configured elsewhere.
  */
-export function furtherProcessConfig(config: Config, number: number, first: { readonly dataDir: string; readonly port: number }): Config {
+export function childProcessConfig(config: Config, number: number, first: { readonly dataDir: string; readonly port: number }): Config {
   const before = number - 1;
-  const place = join("processes", String(number));
+  const subdir = join("processes", String(number));
   const { grpc, grpcOverTls, https, prometheus, nodeName, cache } = config;
   return {
     ...firstProcessConfig(config),
     processes: 1,
     readyFile: undefined,
     nodeName: nodeName && `${nodeName.slice(0, maxNameLength)}-${number}`,
-    dataDir: join(first.dataDir, place),
+    dataDir: join(first.dataDir, subdir),
     grpc: grpc && portAfter(grpc, 2 * before),
     grpcOverTls: grpcOverTls && portAfter(grpcOverTls, 2 * before),
     http: portAfter(config.http, 2 * before),
@@ -35,7 +35,7 @@ export function furtherProcessConfig(config: Config, number: number, first: { re
     prometheus: prometheus && { ...portAfter(prometheus, before), explicit: true },
     socketPath: undefined,
     joinAddrs: [firstAddress(config, first.port)],
-    cache: { ...cache, dir: cache.dir && join(cache.dir, place) },
+    cache: { ...cache, dir: cache.dir && join(cache.dir, subdir) },
   };
 }
 

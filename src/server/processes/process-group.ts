@@ -2,11 +2,11 @@ import { abortable, type Clock, CodedError, type Random, sharedAbortController }
 import type { Logger } from "../../observability/index.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
 import { writeReadyFile } from "../ready-file.ts";
-import { KeptProcess } from "./kept-process.ts";
+import { SupervisedProcess } from "./kept-process.ts";
 import type { NodeProcess } from "./node-process.ts";
 
 export interface ProcessGroupOptions {
-  /** How many processes there are, with the first one. */
+  /** Number of processes, including the first one. */
   readonly processes: number;
   readonly readyFile: string | undefined;
   readonly drainTimeoutMs: number;
@@ -20,7 +20,7 @@ export interface ProcessGroupDeps {
   readonly start: (number: number) => NodeProcess;
 }
 
-/** The node in this process, and further ones in processes of their own. They start, drain and end together. */
+/** The node in this process, and additional ones in child processes. They start, drain and stop together. */
 export class ProcessGroup implements GitalyServer {
   readonly closed: Promise<void>;
   readonly #first: GitalyServer;
@@ -28,7 +28,7 @@ export class ProcessGroup implements GitalyServer {
   readonly #deps: ProcessGroupDeps;
   readonly #stop = sharedAbortController();
   readonly #ready: Promise<void>;
-  #others: readonly KeptProcess[] = [];
+  #others: readonly SupervisedProcess[] = [];
   #failure: { readonly error: unknown } | undefined;
   #draining: Promise<unknown> | undefined;
   #othersDrained = false;
@@ -57,7 +57,7 @@ export class ProcessGroup implements GitalyServer {
     return this.#first.waitingFor() || (this.#others.find(({ waitingFor }) => waitingFor !== "")?.waitingFor ?? "");
   }
 
-  /** The other processes notice by themselves that a file was moved. */
+  /** The other processes detect a rotated file by themselves. */
   reopenLogs(): void {
     this.#first.reopenLogs();
   }
@@ -68,7 +68,7 @@ export class ProcessGroup implements GitalyServer {
     await this.#draining;
   }
 
-  /** Whether the further processes have finished their calls and ended. */
+  /** Whether the child processes have finished their calls and exited. */
   get othersDrained(): boolean {
     return this.#othersDrained;
   }
@@ -91,12 +91,12 @@ export class ProcessGroup implements GitalyServer {
   async #start(): Promise<void> {
     const { processes, readyFile, drainTimeoutMs } = this.#options;
     const { signal } = this.#stop;
-    // The others ask it for the cluster's stores, and it does not know them earlier.
+    // The others query it for the cluster's stores, which it does not know earlier.
     await this.#first.whenReady(signal);
     signal.throwIfAborted();
     this.#others = Array.from({ length: processes - 1 }, (_, i) => {
       const number = i + 2;
-      return new KeptProcess({ number, drainTimeoutMs }, { ...this.#deps, start: () => this.#deps.start(number) });
+      return new SupervisedProcess({ number, drainTimeoutMs }, { ...this.#deps, start: () => this.#deps.start(number) });
     });
     await abortable(Promise.all(this.#others.map(({ ready }) => ready)), signal);
     if (readyFile !== undefined) writeReadyFile(readyFile, this.#first.info);

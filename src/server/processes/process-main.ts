@@ -1,19 +1,19 @@
-// A further process of `gitaly serve --processes N`: runs one node for as long as the first process lives.
+// A child process of `gitaly serve --processes N`: runs one node for as long as the first process lives.
 import { CodedError, neverAborted, systemClock } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createServer } from "../create-server.ts";
 import { forgetPort } from "../data-dir/kept-addresses.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
-import type { ProcessOrder, ProcessReport } from "./node-process.ts";
+import type { ProcessCommand, ProcessReport } from "./node-process.ts";
 
 /** How long the node may take to close once the first process is gone. */
 const closeTimeoutMs = 2000;
 
 let server: Promise<GitalyServer> | undefined;
 
-process.on("message", (order: ProcessOrder) => {
-  if (order.type === "drain") drain();
-  else void run(order.config);
+process.on("message", (command: ProcessCommand) => {
+  if (command.type === "drain") drain();
+  else void run(command.config);
 });
 // A Ctrl-C in the terminal, and some service managers, signal all processes.
 process.on("SIGTERM", drain).on("SIGINT", drain);
@@ -27,7 +27,7 @@ process.stderr.on("error", () => {});
 async function run(config: Config): Promise<void> {
   try {
     const [first] = config.joinAddrs;
-    // If the first process now has a port that was this one's, the node would take the join address for its own.
+    // If the first process now has a port that was this one's, the node would mistake the join address for its own.
     if (config.dataDir !== undefined && first) forgetPort(config.dataDir, first.port);
     server = createServer(config);
     const node = await server;

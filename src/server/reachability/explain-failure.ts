@@ -11,7 +11,7 @@ const pathNames: Readonly<Record<Path, { readonly name: string; readonly protoco
 /** The remedy for a node whose listeners have their default addresses. */
 export const loopbackRemedy = 'nodes listen on loopback by default; for several hosts, give each the file that "gitaly config init" writes';
 
-/** Says how a request to `address` (HOST:PORT) failed, with the likely remedy. */
+/** Describes how a request to `address` (HOST:PORT) failed, with the likely remedy. */
 export function explainCause(address: string, { path, cause }: PathFailure): string {
   const { name, protocol, key } = pathNames[path];
   const port = `${protocol} port ${address.slice(address.lastIndexOf(":") + 1)}`;

@@ -19,14 +19,14 @@ export interface InboundTestDeps extends TestPathsDeps {
   readonly logger: Logger;
 }
 
-/** The peer's test, and the time for the request around it. */
+/** The duration of the peer's test, plus the request's overhead. */
 const dialBackTimeoutMs = pathTimeoutMs + 1500;
 
 /** Has peers test the paths to this node, and advertises another of the machine's addresses if only that one is reachable. */
 export class InboundTest {
   readonly #deps: InboundTestDeps;
   /** Another host has reached the advertised address, so a failure is an outage and not a wrong address. */
-  #isProven = false;
+  #isVerified = false;
 
   constructor(deps: InboundTestDeps) {
     this.#deps = deps;
@@ -37,9 +37,10 @@ export class InboundTest {
     const { own } = this.#deps;
     const tested = own.current;
     let results = await this.#dialBack(peer, tested, signal);
-    if (results && !this.#isProven && failuresOf(results).length > 0) results = (await this.#findAddress(peer, results, signal)) ?? results;
+    if (results && !this.#isVerified && failuresOf(results).length > 0)
+      results = (await this.#findAddress(peer, results, signal)) ?? results;
     else if (tested !== own.current) return undefined;
-    if (results && isReached(results) && !own.isLocal(peerHost)) this.#isProven = true;
+    if (results && isReached(results) && !own.isLocal(peerHost)) this.#isVerified = true;
     return results;
   }
 
@@ -54,7 +55,7 @@ export class InboundTest {
     const index = tests.findIndex((results) => results && isReached(results) && failuresOf(results).length < failuresOf(before).length);
     const found = candidates[index];
     // A test with another peer may have settled the address meanwhile.
-    if (!found || this.#isProven || current !== own.current) return undefined;
+    if (!found || this.#isVerified || current !== own.current) return undefined;
     found.advertise();
     const { grpcAddress: grpc, gossipAddress: gossip } = found.endpoints;
     logger.info("advertising another address, because a peer cannot reach the first", { grpc, gossip, unreachable: current.gossipAddress });

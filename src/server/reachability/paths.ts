@@ -4,7 +4,7 @@ import type { MemberInfo } from "../../routing/index.ts";
 export const paths = ["grpc", "http", "gossip_tcp", "gossip_udp"] as const;
 export type Path = (typeof paths)[number];
 
-/** The longest time of one test of all paths to a node. */
+/** The timeout for one test of all paths to a node. */
 export const pathTimeoutMs = 3000;
 
 /** Why a path does not work. `no_response`: the connection is accepted. `other_node`: the address leads to another node. */

@@ -44,12 +44,12 @@ export async function checkPeer(peer: Peer, deps: PeerCheckDeps, signal: AbortSi
   peer.isRumored = false;
   peer.report = report;
   peer.reportAtMs = startedMs;
-  if (peer.role !== "member" && report?.clusterId === deps.clusterId) peer.heardAtMs = nowMs;
+  if (peer.role !== "member" && report?.clusterId === deps.clusterId) peer.lastSeenAtMs = nowMs;
   await Promise.all([notify(peer, deps, signal), synchronize(peer, deps, signal)]);
 }
 
 /**
- * Tells a peer what it cannot find out by itself: that the store is up although it cannot reach it, or that this node tries to join
+ * Notifies a peer of what it cannot find out by itself: that the store is up although it cannot reach it, or that this node tries to join
  * although the peer's advertised address does not work.
  */
 async function notify(peer: Peer, deps: PeerCheckDeps, signal: AbortSignal): Promise<void> {
@@ -73,7 +73,7 @@ async function synchronize(peer: Peer, { clock, clusterId, pushPull }: PeerCheck
   await pushPull(to, deadline.signal).catch(() => {});
 }
 
-/** Whether the peer cannot gossip to this node at all. As a member, this node would fail and return again and again. */
+/** Whether the peer cannot gossip to this node at all. As a member, this node would flap between failed and alive. */
 export function isCutOff({ inbound }: Peer): boolean {
   return inbound?.failures.filter(({ path }) => path === "gossip_tcp" || path === "gossip_udp").length === 2;
 }

@@ -1,4 +1,4 @@
-import { type Random, Running } from "../../base/index.ts";
+import { type Random, TaskTracker } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { StoreWatch } from "../health/store-watch.ts";
 import type { MemberViews } from "../membership/member-view.ts";
@@ -23,7 +23,7 @@ const checkIntervalMs = 3000;
 /** The interval while a failure awaits confirmation. */
 const recheckIntervalMs = 1000;
 const maxConcurrentChecks = 8;
-/** The most names in a request or response. */
+/** Maximum number of suspects in a request or response. */
 const maxSuspects = 8;
 /** A new suspicion goes to this many peers at once, and the same one is followed up only this often. */
 const rumorFanOut = 4;
@@ -38,7 +38,7 @@ const joinTimeoutMs = 10_000;
 export class PeerMonitor implements Disposable {
   readonly #deps: PeerMonitorDeps;
   readonly #table: PeerTable;
-  readonly #checks = new Running();
+  readonly #checks = new TaskTracker();
   readonly #subscription: Disposable;
 
   constructor(deps: PeerMonitorDeps) {
@@ -52,8 +52,10 @@ export class PeerMonitor implements Disposable {
   get problems(): readonly string[] {
     const peers = this.#table.all;
     const isAlone = peers.every(({ role }) => role !== "member");
-    // A failed member is gossip's business, unless it still runs or this node may be the one that is cut off.
-    return peers.filter((peer) => peer.role === "member" || this.#table.isHeard(peer) || isAlone).flatMap((peer) => this.#problemsOf(peer));
+    // A failed member is left to gossip, unless it is still running or this node may be the one that is cut off.
+    return peers
+      .filter((peer) => peer.role === "member" || this.#table.wasSeenRecently(peer) || isAlone)
+      .flatMap((peer) => this.#problemsOf(peer));
   }
 
   /** The members that cannot test the paths to this node. */
@@ -86,7 +88,7 @@ export class PeerMonitor implements Disposable {
     return "";
   }
 
-  /** Whether the member said in its last response that it cannot serve. */
+  /** Whether the member reported in its last response that it cannot serve. */
   cannotServe(name: string): boolean {
     const { storeFailing = false, cacheFailing = false } = this.#table.get(name)?.report ?? {};
     return storeFailing || cacheFailing;
@@ -104,15 +106,15 @@ export class PeerMonitor implements Disposable {
     return (outbound?.failures.length ?? 0) + (inbound?.failures.length ?? 0) > 0;
   }
 
-  /** Notes a node of this cluster that has probed this one, and whom it suspects. */
+  /** Records a node of this cluster that has probed this one, and whom it suspects. */
   probedBy(caller: Endpoints, suspects: readonly string[]): void {
-    this.#table.heard(caller, "caller");
-    this.#noteSuspects(suspects);
+    this.#table.markSeen(caller, "caller");
+    this.#recordSuspects(suspects);
   }
 
   /** Verifies both directions with the node behind a join address. Returns false if that node cannot gossip to this one. */
   async verifySeed(endpoints: Endpoints, via: GrpcPeer, signal: AbortSignal): Promise<boolean> {
-    const peer = this.#table.heard(endpoints, "seed");
+    const peer = this.#table.markSeen(endpoints, "seed");
     if (!peer) return true;
     peer.via = via;
     await (peer.checking ?? this.#check(peer, signal));
@@ -140,13 +142,13 @@ export class PeerMonitor implements Disposable {
     return this.#table.all.filter(({ role }) => role === "member");
   }
 
-  /** During an outage of the store that this node shares, a peer's failure to reach the store is no news. */
+  /** During a store outage that also affects this node, a peer's failure to reach the store is expected. */
   #isSuspect({ outbound, report }: Peer): boolean {
     return outbound.isSuspect || (report?.storeFailing === true && this.#deps.store.failure === "");
   }
 
   /** Tests the members that another node suspects, and passes the rumor on without waiting for the result. */
-  #noteSuspects(names: readonly string[]): void {
+  #recordSuspects(names: readonly string[]): void {
     const nowMs = this.#deps.clock.monotonic();
     for (const name of names.slice(0, maxSuspects)) {
       const peer = this.#table.get(name);
@@ -158,16 +160,16 @@ export class PeerMonitor implements Disposable {
   }
 
   #checkRandomPeers(count: number): void {
-    for (const peer of this.#table.sample(count)) peer.isWanted = true;
+    for (const peer of this.#table.sample(count)) peer.isCheckRequested = true;
   }
 
   #due(): readonly Peer[] {
     const nowMs = this.#deps.clock.monotonic();
     const peers = this.#table.all;
     const due = peers.filter((peer) => !peer.checking && nowMs - peer.checkedAtMs >= this.#intervalOf(peer, nowMs));
-    const room = maxConcurrentChecks - peers.filter(({ checking }) => checking !== undefined).length;
+    const freeSlots = maxConcurrentChecks - peers.filter(({ checking }) => checking !== undefined).length;
     const rank = (peer: Peer) => (this.#table.isNeighbour(peer) ? Number.NEGATIVE_INFINITY : peer.checkedAtMs);
-    return due.sort((a, b) => (rank(a) < rank(b) ? -1 : Number(rank(a) > rank(b)))).slice(0, Math.max(0, room));
+    return due.sort((a, b) => (rank(a) < rank(b) ? -1 : Number(rank(a) > rank(b)))).slice(0, Math.max(0, freeSlots));
   }
 
   /** NaN if the peer is not watched now. */
@@ -177,19 +179,19 @@ export class PeerMonitor implements Disposable {
     if (outbound.isUndecided || inbound?.isUndecided || isNewlySuspected || peer.isRumored) return recheckIntervalMs;
     const isRecovering = outbound.isAvoided("grpc", nowMs) || outbound.isAvoided("http", nowMs);
     const isInDoubt = this.#isSuspect(peer) || report?.cacheFailing || inbound?.isSuspect || isRecovering || role !== "member";
-    return isInDoubt || peer.isWanted || this.#table.isNeighbour(peer) ? checkIntervalMs : Number.NaN;
+    return isInDoubt || peer.isCheckRequested || this.#table.isNeighbour(peer) ? checkIntervalMs : Number.NaN;
   }
 
   /** Never rejects. */
   #check(peer: Peer, signal: AbortSignal): Promise<void> {
     const check = async () => {
-      peer.isWanted = false;
+      peer.isCheckRequested = false;
       peer.checkedAtMs = this.#deps.clock.monotonic();
       const wasSuspected = peer.isRumored || this.#isSuspect(peer);
       await checkPeer(peer, { ...this.#deps, suspects: this.suspects }, signal);
       this.#table.forgetIfGone(peer);
       if (!wasSuspected && this.#isSuspect(peer)) this.#checkRandomPeers(rumorFanOut);
-      this.#noteSuspects(peer.report?.suspects ?? []);
+      this.#recordSuspects(peer.report?.suspects ?? []);
       this.#publish();
     };
     peer.checking = this.#checks.track(
@@ -218,7 +220,7 @@ export class PeerMonitor implements Disposable {
       ...(inbound?.failures ?? []).map((failure) => explainInbound(name, own.current, failure)),
       ...outbound.failures.map((failure) => explainOutbound(endpoints, failure)),
     ];
-    const isMissing = role !== "member" && this.#table.isHeard(peer) && clock.monotonic() - roleSinceMs > joinTimeoutMs;
+    const isMissing = role !== "member" && this.#table.wasSeenRecently(peer) && clock.monotonic() - roleSinceMs > joinTimeoutMs;
     if (problems.length > 0 || !isMissing) return problems;
     return [`${name} runs but is no member of this node's gossip at ${endpoints.gossipAddress}; see "gitaly status" on that node`];
   }

@@ -6,8 +6,8 @@ import { Peer } from "./peer.ts";
 const maxNonMembers = 16;
 /** A node that is no member is forgotten after this time without a sign of life. */
 const forgetAfterMs = 300_000;
-/** A node counts as running for this long after it was heard. A joiner retries more often. */
-const heardValidMs = 15_000;
+/** A node counts as running for this long after it was last seen. A joiner retries more often. */
+const seenValidMs = 15_000;
 
 /** The nodes whose paths are watched: the live members, and a few nodes that should be members. */
 export class PeerTable {
@@ -41,9 +41,9 @@ export class PeerTable {
     return shuffle(this.#random, [...this.#peers.values()]).slice(0, count);
   }
 
-  /** Whether a node that is no member is known to run. */
-  isHeard({ heardAtMs }: Peer): boolean {
-    return this.#clock.monotonic() - heardAtMs < heardValidMs;
+  /** Whether a non-member is known to be running. */
+  wasSeenRecently({ lastSeenAtMs }: Peer): boolean {
+    return this.#clock.monotonic() - lastSeenAtMs < seenValidMs;
   }
 
   /** Follows a new view. */
@@ -58,7 +58,7 @@ export class PeerTable {
     for (const peer of this.all) {
       if (watchedNames.has(peer.name)) continue;
       const hasFailed = peer.role === "member" && failed.has(peer.name) && peer.endpoints.supportsProbe === true;
-      if (hasFailed && this.#hasRoom()) peer.setRole("failed", nowMs);
+      if (hasFailed && this.#hasCapacity()) peer.setRole("failed", nowMs);
       else if (peer.role === "member" || this.#liveNames.has(peer.name)) this.#peers.delete(peer.name);
     }
     const peers = watched.map((member) => (member.name === self ? undefined : this.#member(member, nowMs)));
@@ -66,23 +66,23 @@ export class PeerTable {
     this.#neighbours = [peers.at(own - 1), peers[(own + 1) % peers.length]];
   }
 
-  /** Notes that a node runs. Returns its entry; undefined if its name is a live member's, or if there are too many such nodes. */
-  heard(endpoints: Endpoints, role: "caller" | "seed"): Peer | undefined {
+  /** Records that a node is running. Returns its entry; undefined if its name is a live member's, or if there are too many such nodes. */
+  markSeen(endpoints: Endpoints, role: "caller" | "seed"): Peer | undefined {
     const nowMs = this.#clock.monotonic();
     const known = this.#peers.get(endpoints.name);
-    if (this.#liveNames.has(endpoints.name) || (!known && !this.#hasRoom())) return undefined;
+    if (this.#liveNames.has(endpoints.name) || (!known && !this.#hasCapacity())) return undefined;
     const peer = known?.hasAddressesOf(endpoints) ? known : new Peer(endpoints, role, nowMs);
     this.#peers.set(peer.name, peer);
     if (peer.role !== "seed") peer.setRole(role, nowMs);
-    peer.heardAtMs = nowMs;
+    peer.lastSeenAtMs = nowMs;
     return peer;
   }
 
   /** Forgets a node that is no member if its process has ended, or if it has been silent for long. */
   forgetIfGone(peer: Peer): void {
-    if (peer.role === "member" || this.isHeard(peer) || this.#peers.get(peer.name) !== peer) return;
+    if (peer.role === "member" || this.wasSeenRecently(peer) || this.#peers.get(peer.name) !== peer) return;
     const hasEnded = peer.outbound.failures.some(({ path, cause }) => path === "grpc" && (cause === "refused" || cause === "other_node"));
-    const silentMs = this.#clock.monotonic() - Math.max(peer.heardAtMs, peer.roleSinceMs);
+    const silentMs = this.#clock.monotonic() - Math.max(peer.lastSeenAtMs, peer.roleSinceMs);
     if (hasEnded || peer.role !== "failed" || silentMs > forgetAfterMs) this.#peers.delete(peer.name);
   }
 
@@ -99,7 +99,7 @@ export class PeerTable {
     return peer;
   }
 
-  #hasRoom(): boolean {
+  #hasCapacity(): boolean {
     return this.all.filter(({ role }) => role !== "member").length < maxNonMembers;
   }
 }

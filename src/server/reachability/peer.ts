@@ -28,10 +28,10 @@ export class Peer {
   /** When that probe began. */
   reportAtMs = Number.NEGATIVE_INFINITY;
   /** When it was last known to run, while it was not a member. */
-  heardAtMs = Number.NEGATIVE_INFINITY;
+  lastSeenAtMs = Number.NEGATIVE_INFINITY;
   checkedAtMs = Number.NEGATIVE_INFINITY;
-  /** It is checked once, although it is no neighbour. */
-  isWanted = false;
+  /** It is due for one check, although it is not a neighbour. */
+  isCheckRequested = false;
   /** Another node suspects it, and this one has not tested it since. */
   isRumored = false;
   rumoredAtMs = Number.NEGATIVE_INFINITY;
@@ -57,7 +57,7 @@ export class Peer {
     if (role === this.role) return;
     if (role === "member" || this.role === "member") this.roleSinceMs = nowMs;
     this.role = role;
-    this.heardAtMs = Number.NEGATIVE_INFINITY;
+    this.lastSeenAtMs = Number.NEGATIVE_INFINITY;
   }
 
   hasAddressesOf({ grpcAddress, httpUrl, gossipAddress }: Endpoints): boolean {

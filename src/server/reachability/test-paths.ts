@@ -1,7 +1,7 @@
 import { abortable, type Clock, CodedError, startDeadline } from "../../base/index.ts";
 import type { ProbeRequest } from "../../proto/gen/gitaly_gossip/v1/ProbeRequest.ts";
 import type { ProbeResponse__Output } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
-import { isRefusal } from "../peer-client.ts";
+import { isAuthError } from "../peer-client.ts";
 import { addressOf } from "./path-address.ts";
 import { type Cause, type Endpoints, type Path, type PathResults, paths, pathTimeoutMs } from "./paths.ts";
 import type { PeerNetwork } from "./peer-network.ts";
@@ -59,13 +59,13 @@ export async function testPaths(peer: Endpoints, probe: ProbeRequest, deps: Test
   signal.throwIfAborted();
 
   const hasStalled = clock.monotonic() - startedMs > pathTimeoutMs + promptMs;
-  // Overload does not explain a lost datagram if the same address takes no connection either.
+  // Overload does not explain a lost datagram if the same address accepts no connection either.
   const gossipTcp = outcomes[paths.indexOf("gossip_tcp")];
-  const takesConnections = gossipTcp === "ok" || gossipTcp === "no_response";
+  const acceptsConnections = gossipTcp === "ok" || gossipTcp === "no_response";
   const results: PathResults = {};
   for (const [index, path] of paths.entries()) {
     const result = outcomes[index];
-    const isSilence = result === "no_response" || (result === "timeout" && path === "gossip_udp" && takesConnections);
+    const isSilence = result === "no_response" || (result === "timeout" && path === "gossip_udp" && acceptsConnections);
     const provesNothing = (hasStalled && result !== "ok") || (isSilence && !isResponsive);
     if (result !== undefined && !provesNothing) results[path] = result;
   }
@@ -83,8 +83,8 @@ async function testPath(peer: Endpoints, path: Path, test: Request, network: Pee
 function overTcp(request: Request, { clock, network }: TestPathsDeps): Request {
   return async (to, signal) => {
     const response = request(to, signal).catch(outcomeOfError);
-    using patience = startDeadline(clock, slowRequestMs, signal);
-    const early = await abortable(response, patience.signal).catch(() => undefined);
+    using slowDeadline = startDeadline(clock, slowRequestMs, signal);
+    const early = await abortable(response, slowDeadline.signal).catch(() => undefined);
     if (early !== undefined) return early;
     const connected = await network.connect(to.host, to.port, signal);
     return (await response) ?? (connected === "ok" ? "no_response" : connected);
@@ -92,7 +92,7 @@ function overTcp(request: Request, { clock, network }: TestPathsDeps): Request {
 }
 
 function outcomeOfError(error: unknown): "ok" | Cause | undefined {
-  if (isRefusal(error)) return "token";
+  if (isAuthError(error)) return "token";
   // A node has sent this error, for example because it is overloaded, so the path works.
   if (CodedError.is(error) && "node" in error.fields) return "ok";
   return CodedError.is(error) && "tls" in error.fields ? "tls" : undefined;

@@ -6,7 +6,7 @@ export interface HandOverDeps {
   readonly storageName: string;
   /** The weight that this node keeps. Default: 0, it leaves the ring. */
   readonly weight?: number;
-  /** The repositories that this node's calls use, the last used first. */
+  /** The repositories that this node's calls use, most recently used first. */
   readonly paths: readonly string[];
   readonly placementOf: (relativePath: string) => Placement;
   /** Has another node fetch repositories. Yields once for each. */
@@ -20,8 +20,8 @@ export interface HandOverDeps {
 }
 
 /**
- * Which node will own which repositories once the nodes `leaving` have left the ring, or this one has another weight. Only those count that this
- * node owns now.
+ * Which node will own which repositories once the nodes `leaving` have left the ring, or this one has another weight. Considers only those
+ * that this node owns now.
  */
 export function successors(
   view: MemberView,
@@ -55,13 +55,13 @@ export async function handOver(view: MemberView, deps: HandOverDeps, signal: Abo
   const leaving = new Set([view.self]);
   const warm = new Set<string>();
   /** Returns the repositories for which another node must be found. */
-  const give = async (member: MemberInfo, paths: readonly string[]): Promise<readonly string[]> => {
+  const transfer = async (member: MemberInfo, paths: readonly string[]): Promise<readonly string[]> => {
     try {
       for await (const { relativePath, problem } of warmOn(member, paths, signal)) if (problem === "") warm.add(relativePath);
     } catch (error) {
       if (signal.aborted) return [];
       logger.warn("the next owner does not fetch this node's repositories", { member: member.name, error });
-      // A node of an older version does not know the call, but will own them all the same.
+      // A node of an older version does not implement the RPC, but will still own them.
       if (!CodedError.is(error, "node_unavailable")) return [];
       leaving.add(member.name);
       return paths;
@@ -70,7 +70,7 @@ export async function handOver(view: MemberView, deps: HandOverDeps, signal: Abo
   };
   for (let { paths } = deps; paths.length > 0; ) {
     const next = successors(view, leaving, { ...deps, paths });
-    paths = (await Promise.all([...next].map(([member, given]) => give(member, given)))).flat();
+    paths = (await Promise.all([...next].map(([member, given]) => transfer(member, given)))).flat();
   }
   if (warm.size > 0) logger.info("handed over", { repositories: warm.size, ms: Math.round(clock.monotonic() - startedMs) });
 }

@@ -1,4 +1,4 @@
-import { abortable, type Clock, type Late, type Placement, type Random } from "../../base/index.ts";
+import { abortable, type Clock, type LateInit, type Placement, type Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog, RecentRepository } from "../../catalog/index.ts";
 import type { Config } from "../../config/index.ts";
@@ -30,8 +30,8 @@ export interface TakeoverDeps {
     readonly status: NodeStatus;
     readonly tls: Pick<NodeTls, "forCalls">;
     /** Set once the catalog's database is open. */
-    readonly database: Pick<Late<unknown>, "wait">;
-    readonly warmer: Pick<Late<Warmer>, "set">;
+    readonly database: Pick<LateInit<unknown>, "wait">;
+    readonly warmer: Pick<LateInit<Warmer>, "set">;
   };
   readonly cache: Pick<RepositoryCache, "fill">;
   readonly catalog: Pick<Catalog, "recentlyUsed" | "noteUses" | "placementOf">;
@@ -40,7 +40,7 @@ export interface TakeoverDeps {
 }
 
 /**
- * Lets repositories change their owner without anybody noticing: this node fetches what it will own before it joins the ring, and before it
+ * Moves repositories between owners without cold caches: this node prefetches what it will own before it joins the ring, and before it
  * leaves it has the next owners do the same.
  */
 export class Takeover {
@@ -64,27 +64,27 @@ export class Takeover {
     this.#uses = new UseLog({ ...parts, publish: (paths, signal) => catalog.noteUses(paths, signal) });
     this.#warmUp = new WarmUp(
       { maxBytes },
-      { ...parts, warmer, find: (signal) => this.#find(signal), onProgress: (percent) => this.#show(percent) },
+      { ...parts, warmer, find: (signal) => this.#find(signal), onProgress: (percent) => this.#reportProgress(percent) },
     );
   }
 
-  /** How far the warm-up is. */
+  /** The progress of the warm-up. */
   get check(): RepositoryCheck {
     return this.#warmUp.check;
   }
 
   /** Call this with each use of a repository. */
-  used(relativePath: string): void {
+  recordUse(relativePath: string): void {
     this.#uses.note(relativePath);
   }
 
-  /** Begins the warm-up and the notes about uses, which go on until `signal` aborts. Never rejects. */
+  /** Starts the warm-up and the usage log, which run until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     if (this.#options.cluster.warmUp.timeoutMs > 0 && othersServe(this.#deps.node.views.current)) this.#warm = this.#warmUp.run(signal);
     await Promise.all([this.#warm, this.#uses.run(signal)]);
   }
 
-  /** Resolves when this node may take its place in the ring. Rejects if `signal` aborts. */
+  /** Resolves when this node may enter the ring. Rejects if `signal` aborts. */
   async whenWarm(signal: AbortSignal): Promise<void> {
     await whenWarm(this.#options.cluster.warmUp.timeoutMs, { ...this.#deps.node, warm: this.#warm }, signal);
   }
@@ -97,13 +97,13 @@ export class Takeover {
 
   /** Has the next owners fetch what this node owns and uses. Returns when they have it, or when `signal` aborts. Never rejects. */
   async handOver(signal: AbortSignal): Promise<void> {
-    // Another node that leaves at the same time must not give this one anything.
+    // Another node that leaves at the same time must not hand anything over to this one.
     this.#warmer.close();
-    await this.giveAway(0, signal);
+    await this.shed(0, signal);
   }
 
   /** Has other nodes fetch what they will own once this one has a smaller weight. Returns when they have it, or when `signal` aborts. Never rejects. */
-  async giveAway(weight: number, signal: AbortSignal): Promise<void> {
+  async shed(weight: number, signal: AbortSignal): Promise<void> {
     const { node, catalog } = this.#deps;
     const { storageName } = this.#options;
     const calls = { storageName, token: this.#options.auth.token, tls: node.tls.forCalls };
@@ -128,7 +128,7 @@ export class Takeover {
     return findRecentlyUsed(isWanted, { maxScanMs: cluster.warmUp.timeoutMs / 2 }, deps, signal);
   }
 
-  #show(percent: number): void {
+  #reportProgress(percent: number): void {
     const { node, membership } = this.#deps;
     if (node.status.state !== "warming") return;
     node.status.waitingFor = `the repositories that it will own: ${percent} % fetched`;

@@ -18,10 +18,10 @@ export async function* warmOnMember(
   signal: AbortSignal,
 ): AsyncGenerator<Pick<WarmedRepository, "relativePath" | "problem">> {
   await using client = peerClient(grpcPeerOf(member), credentials);
-  let leftBytes = maxRequestBytes;
+  let remainingBytes = maxRequestBytes;
   const fitting = paths.filter((path) => {
-    leftBytes -= Buffer.byteLength(path) + entryBytes;
-    return leftBytes >= 0;
+    remainingBytes -= Buffer.byteLength(path) + entryBytes;
+    return remainingBytes >= 0;
   });
   const repositories = fitting.map((relativePath) => ({ storageName, relativePath }));
   yield* client.cluster.warmRepositories({ repositories }, { signal });

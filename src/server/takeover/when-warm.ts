@@ -12,8 +12,8 @@ export interface WhenWarmDeps {
 }
 
 /**
- * Resolves when a node may take its place in the ring: it is warm, its time is up, or no other node serves its repositories any more. In the
- * last two cases the warm-up goes on beside the calls. Rejects if `signal` aborts.
+ * Resolves when a node may enter the ring: it is warm, the timeout has passed, or no other node serves its repositories any more. In the
+ * last two cases the warm-up continues while it serves. Rejects if `signal` aborts.
  */
 export async function whenWarm(timeoutMs: number, deps: WhenWarmDeps, signal: AbortSignal): Promise<void> {
   const { warm, views, clock, logger } = deps;
@@ -22,9 +22,9 @@ export async function whenWarm(timeoutMs: number, deps: WhenWarmDeps, signal: Ab
     if (!othersServe(views.current)) alone.abort();
   });
   using deadline = startDeadline(clock, timeoutMs, signal);
-  using patience = linkSignals(deadline.signal, alone.signal);
+  using linked = linkSignals(deadline.signal, alone.signal);
   const ended = warm.then(() => true);
-  const isWarm = await abortable(ended, patience.signal).catch(() => false);
+  const isWarm = await abortable(ended, linked.signal).catch(() => false);
   signal.throwIfAborted();
   if (!isWarm) logger.warn("the node enters the ring before its warm-up is complete", { alone: alone.signal.aborted });
 }

@@ -6,12 +6,12 @@ import { checkRevision } from "../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 type Request = CheckBlobsGeneratedRequest__Output;
 
-/** CheckBlobsGenerated: which blobs a tool wrote. Each request gets its own responses. */
+/** CheckBlobsGenerated: which blobs are generated files. Each request gets its own responses. */
 export function checkBlobsGenerated(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (requests: AsyncIterable<Request>, call: CallContext): AsyncGenerator<CheckBlobsGeneratedResponse> {
     const messages = requests[Symbol.asyncIterator]();
@@ -19,10 +19,10 @@ export function checkBlobsGenerated(deps: Pick<ServicesDeps, "repositories" | "s
     await using version = await openForRead(deps, targetRepository(next.done ? null : next.value.repository, deps.storageNames), call);
     for (; !next.done; next = await messages.next()) {
       const request = next.value;
-      inStep("validating request", () => check(request));
+      withErrorPrefix("validating request", () => check(request));
       const results: { revision: Buffer; generated: boolean }[] = [];
       for (const { revision, path } of request.blobs) {
-        const head = await headOf(version, revision.toString("latin1"), call.signal);
+        const head = await readBlobHead(version, revision.toString("latin1"), call.signal);
         results.push({ revision, generated: isGenerated(path.toString("latin1"), head) });
       }
       for (const blobs of chunked(results, ({ revision }) => revision.length + 16)) yield { blobs };
@@ -39,7 +39,7 @@ function check({ blobs }: Request): void {
   }
 }
 
-async function headOf(version: RepositoryVersion, revision: ByteString, signal: AbortSignal): Promise<ByteString> {
+async function readBlobHead(version: RepositoryVersion, revision: ByteString, signal: AbortSignal): Promise<ByteString> {
   const colon = revision.indexOf(":");
   const found =
     colon === -1 ? undefined : await version.describeObject(revision.slice(0, colon), { path: revision.slice(colon + 1) }, signal);

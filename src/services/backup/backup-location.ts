@@ -3,7 +3,7 @@ import { CodedError, checkRelativePath } from "../../base/index.ts";
 import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** The node's sink. `action` begins the message, as in Gitaly. Errors: `failed_precondition`. */
+/** The node's backup sink. `action` prefixes the error message, as in Gitaly. Errors: `failed_precondition`. */
 export function sinkFor({ backupSink }: Pick<ServicesDeps, "backupSink">, action: string): Sink {
   if (backupSink && !(backupSink instanceof CodedError)) return backupSink;
   throw new CodedError(
@@ -12,7 +12,9 @@ export function sinkFor({ backupSink }: Pick<ServicesDeps, "backupSink">, action
   );
 }
 
-/** Where a request keeps a repository's backups. The storage of `vanityRepository` need not exist. Errors: `invalid_argument`, `invalid_path`. */
+/**
+ * The backup location that a request names. The storage of `vanityRepository` need not exist. Errors: `invalid_argument`, `invalid_path`.
+ */
 export function backupLocation(
   sink: Sink,
   { vanityRepository, pathPrefix }: { readonly vanityRepository: Repository__Output | null; readonly pathPrefix: string },

@@ -1,10 +1,10 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { ahead, openObject } from "../../content/index.ts";
+import { mapAhead, openObject } from "../../content/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 
-/** A blob, or a further part of the one before it, as the lists of blobs have it. */
+/** An item of a blob list: a blob, or a continuation of the previous one. */
 interface BlobItem {
   readonly oid?: string;
   readonly size?: string;
@@ -14,14 +14,14 @@ interface BlobItem {
 
 const overheadBytes = 96;
 
-/** The blobs in groups that fit into a message, each with its first `limitBytes`; all of them if that is negative. */
+/** The blobs in groups that fit into a message, each truncated to `limitBytes` unless that is negative. */
 export function blobItems(
   version: RepositoryVersion,
   blobs: AsyncIterable<{ readonly oid: string; readonly path?: ByteString }>,
   limitBytes: number,
   signal: AbortSignal,
 ): AsyncGenerator<BlobItem[]> {
-  const opened = ahead(blobs, async ({ oid, path }) => {
+  const opened = mapAhead(blobs, async ({ oid, path }) => {
     const object = await openObject(version, oid, limitBytes, signal);
     if (!object) throw new CodedError("corrupt", "git does not find an object that it listed", { oid });
     return { object, ...(path ? { path: Buffer.from(path, "latin1") } : {}) };
@@ -40,7 +40,7 @@ export function blobItems(
 }
 
 /** The first `limit` items, or all of them if that is 0. */
-export async function* first<T>(items: AsyncIterable<T>, limit: number): AsyncGenerator<T> {
+export async function* take<T>(items: AsyncIterable<T>, limit: number): AsyncGenerator<T> {
   let count = 0;
   for await (const item of items) {
     yield item;

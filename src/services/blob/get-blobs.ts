@@ -1,5 +1,5 @@
-import { CodedError, toByteString, withoutEnd } from "../../base/index.ts";
-import { ahead, openObject, TreeEntryFinder } from "../../content/index.ts";
+import { CodedError, toByteString, trimTrailing } from "../../base/index.ts";
+import { mapAhead, openObject, TreeEntryFinder } from "../../content/index.ts";
 import { typeOfMode } from "../../git/index.ts";
 import type { GetBlobsRequest__Output } from "../../proto/gen/gitaly/GetBlobsRequest.ts";
 import type { GetBlobsResponse } from "../../proto/gen/gitaly/GetBlobsResponse.ts";
@@ -9,14 +9,14 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { blobMessages } from "../blob-messages.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** GetBlobs: what each revision has at its path, in the order of the request. Where there is nothing, a message without an id. */
+/** GetBlobs: the object at each revision and path, in request order. A missing one gets a message without an id. */
 export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetBlobsRequest__Output, call: CallContext): AsyncGenerator<GetBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.revisionPaths.length === 0) throw new CodedError("invalid_argument", "empty RevisionPaths");
     const wanted = request.revisionPaths.map(({ revision, path }) => {
       const whole = path.toString("latin1");
-      const bytes = withoutEnd(whole, "/") || whole.slice(0, 1);
+      const bytes = trimTrailing(whole, "/") || whole.slice(0, 1);
       return { revision: toByteString(revision), path: bytes, asked: { revision, path: Buffer.from(bytes, "latin1") } };
     });
     for (const { revision } of wanted) checkRevision(revision);
@@ -27,7 +27,7 @@ export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const found = (async function* () {
       for (const { revision, path, asked } of wanted) yield { asked, entry: await finder.find(revision, path, call.signal) };
     })();
-    const opened = ahead(found, async ({ asked, entry }) => {
+    const opened = mapAhead(found, async ({ asked, entry }) => {
       if (!entry) return { head: asked, chunks: [] };
       const { oid, mode } = entry;
       if (typeOfMode(mode) === "commit") return { head: { ...asked, oid, mode, type: "COMMIT" as const, isSubmodule: true }, chunks: [] };

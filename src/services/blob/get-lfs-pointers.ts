@@ -7,7 +7,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
-/** GetLFSPointers: those of the given blobs that are pointers of git-lfs. */
+/** GetLFSPointers: the LFS pointers among the given blobs. */
 export function getLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetLFSPointersRequest__Output, call: CallContext): AsyncGenerator<GetLFSPointersResponse> {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -1,15 +1,15 @@
 import { CodedError } from "../../base/index.ts";
-import { ahead, maxLfsPointerBytes, parseLfsPointer } from "../../content/index.ts";
+import { mapAhead, maxLfsPointerBytes, parseLfsPointer } from "../../content/index.ts";
 import type { LFSPointer } from "../../proto/gen/gitaly/LFSPointer.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { first } from "./blob-items.ts";
+import { take } from "./blob-items.ts";
 
 const messageBytes = 400;
 
 /**
- * The pointers of git-lfs among blobs, in groups that fit into a message; at most `limit` unless that is 0. Errors: `not_found` if there is no
- * such object.
+ * The LFS pointers among `blobs`, in groups that fit into a message; at most `limit` unless that is 0. Errors: `not_found` for a missing
+ * object.
  */
 export function lfsPointers(
   version: RepositoryVersion,
@@ -17,7 +17,7 @@ export function lfsPointers(
   limit: number,
   signal: AbortSignal,
 ): AsyncGenerator<LFSPointer[]> {
-  const read = ahead(blobs, async ({ oid: name }): Promise<LFSPointer | undefined> => {
+  const read = mapAhead(blobs, async ({ oid: name }): Promise<LFSPointer | undefined> => {
     const info = await version.describeObject(name, {}, signal);
     if (!info) throw new CodedError("not_found", "object not found", { oid: name });
     if (info.type !== "blob" || info.sizeBytes > maxLfsPointerBytes) return undefined;
@@ -30,5 +30,5 @@ export function lfsPointers(
   const pointers = (async function* () {
     for await (const pointer of read) if (pointer) yield pointer;
   })();
-  return chunkedAsync(first(pointers, limit), () => messageBytes);
+  return chunkedAsync(take(pointers, limit), () => messageBytes);
 }

@@ -4,14 +4,14 @@ import type { ListAllBlobsResponse } from "../../proto/gen/gitaly/ListAllBlobsRe
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { blobItems, first } from "./blob-items.ts";
+import { blobItems, take } from "./blob-items.ts";
 
-/** ListAllBlobs: every blob of the repository, also those that no ref reaches, with the first `bytes_limit` of its content. */
+/** ListAllBlobs: every blob of the repository, including unreachable ones, with the first `bytes_limit` bytes of its content. */
 export function listAllBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListAllBlobsRequest__Output, call: CallContext): AsyncGenerator<ListAllBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
-    const listed = first(listAll(version, { type: "blob", isSorted: false }, call.signal), request.limit);
+    const listed = take(listAll(version, { type: "blob", isSorted: false }, call.signal), request.limit);
     for await (const blobs of blobItems(version, listed, Number(request.bytesLimit), call.signal)) yield { blobs };
   };
 }

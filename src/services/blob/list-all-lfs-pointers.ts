@@ -6,7 +6,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
-/** ListAllLFSPointers: every pointer of git-lfs in the repository, also those that no ref reaches. */
+/** ListAllLFSPointers: every LFS pointer in the repository, including unreachable ones. */
 export function listAllLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListAllLFSPointersRequest__Output, call: CallContext): AsyncGenerator<ListAllLFSPointersResponse> {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -4,21 +4,21 @@ import type { ListBlobsResponse } from "../../proto/gen/gitaly/ListBlobsResponse
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { blobItems, first } from "./blob-items.ts";
-import { checkListed } from "./check-listed.ts";
+import { blobItems, take } from "./blob-items.ts";
+import { checkListRevisions } from "./check-listed.ts";
 
-/** ListBlobs: the blobs that a list of revisions reaches, each with its size and the first `bytes_limit` of its content. */
+/** ListBlobs: the blobs reachable from the revisions, each with its size and the first `bytes_limit` bytes of its content. */
 export function listBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListBlobsRequest__Output, call: CallContext): AsyncGenerator<ListBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListed(request.revisions);
+    const revisions = checkListRevisions(request.revisions);
     await using version = await openForRead(deps, name, call);
     const listed = (async function* () {
       for await (const { oid, path } of listReachable(version, revisions, { type: "blob" }, call.signal)) {
         yield request.withPaths ? { oid, path } : { oid };
       }
     })();
-    const items = blobItems(version, first(listed, request.limit), Number(request.bytesLimit), call.signal);
+    const items = blobItems(version, take(listed, request.limit), Number(request.bytesLimit), call.signal);
     for await (const blobs of items) yield { blobs };
   };
 }

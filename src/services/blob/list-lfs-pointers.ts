@@ -4,14 +4,14 @@ import type { ListLFSPointersResponse } from "../../proto/gen/gitaly/ListLFSPoin
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { checkListed } from "./check-listed.ts";
+import { checkListRevisions } from "./check-listed.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
-/** ListLFSPointers: the pointers of git-lfs that a list of revisions reaches. */
+/** ListLFSPointers: the LFS pointers reachable from the revisions. */
 export function listLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListLFSPointersRequest__Output, call: CallContext): AsyncGenerator<ListLFSPointersResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListed(request.revisions);
+    const revisions = checkListRevisions(request.revisions);
     await using version = await openForRead(deps, name, call);
     const small = listReachable(version, revisions, { type: "blob", belowBytes: maxLfsPointerBytes + 1 }, call.signal);
     for await (const pointers of lfsPointers(version, small, request.limit, call.signal)) yield { lfsPointers: pointers };

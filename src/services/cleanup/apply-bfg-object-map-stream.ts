@@ -58,7 +58,7 @@ export function applyBfgObjectMapStream(deps: Pick<ServicesDeps, "repositories" 
   };
 }
 
-/** The objects of a map that have changed. Errors: `invalid_argument`. */
+/** Parses an object map and yields the rewritten objects. Errors: `invalid_argument`. */
 async function* readMap(text: AsyncIterable<Uint8Array>, format: ObjectFormat): AsyncGenerator<Rewritten> {
   let number = -1;
   for await (const lines of readRequestLines(text)) {

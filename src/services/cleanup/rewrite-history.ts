@@ -5,8 +5,8 @@ import type { RewriteHistoryResponse } from "../../proto/gen/gitaly/RewriteHisto
 import { rewriteHistory as rewrite } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerFor } from "../caller-of.ts";
-import { inStep } from "../named-step.ts";
+import { programCallerOf } from "../caller-of.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import { checkObjectId } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -27,8 +27,8 @@ export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock"
     if (version.objectFormat !== "sha1") {
       throw new CodedError("invalid_argument", "git-filter-repo does not support repositories using the SHA256 object format");
     }
-    for (const oid of filter.blobs) inStep("validating object ID", () => checkObjectId(oid, version.objectFormat));
-    const caller = callerFor(call, first?.repository ?? null);
+    for (const oid of filter.blobs) withErrorPrefix("validating object ID", () => checkObjectId(oid, version.objectFormat));
+    const caller = programCallerOf(call, first?.repository ?? null);
     await rewrite({ repositories, name, caller, filterHistory: deps.filterHistory }, version, filter, call.signal);
     await new CallerConsistency(deps, call).changed(name);
     return {};

@@ -10,8 +10,8 @@ const lifetimeMs = 3_600_000;
 type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clock" | "asksForPasswords" | "audit">;
 
 /**
- * AuthenticateLargeFiles: git-lfs moves files over HTTP, also for users whose git comes over SSH. The node decides about the user as for git, and
- * gives a token that opens this repository for an hour.
+ * AuthenticateLargeFiles: git-lfs transfers objects over HTTP, even for SSH users. Authorizes the user as for git, and issues a token for
+ * this repository that is valid for an hour.
  */
 export function authenticateLargeFiles(deps: Deps) {
   return async (request: AuthenticateLargeFilesRequest__Output, call: CallContext): Promise<AuthenticateLargeFilesResponse> => {
@@ -24,7 +24,7 @@ export function authenticateLargeFiles(deps: Deps) {
     const password = deps.asksForPasswords() ? tokenFor(deps, repoId, write) : "";
     deps.audit?.write({ access, caller, repository: { ...name, id: repoId }, ...(password && { details: { token_for: access } }) });
     const { user = "" } = caller;
-    // Without a password, the name still says whose locks are whose.
+    // Without a password, the user name still identifies the owner of LFS locks.
     const credentials = Buffer.from(`${user.replaceAll(":", "")}:${password}`).toString("base64");
     return { authorization: user === "" && password === "" ? "" : `Basic ${credentials}`, lifetimeMs: String(lifetimeMs) };
   };

@@ -6,7 +6,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 const maxProblems = 1000;
 
-/** CheckRepository: checks what the store and this node have of a repository. */
+/** CheckRepository: verifies a repository's data in the store and on this node. */
 export function checkRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CheckRepositoryRequest__Output, call: CallContext): Promise<CheckRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

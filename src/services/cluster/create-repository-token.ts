@@ -4,15 +4,18 @@ import type { CreateRepositoryTokenResponse } from "../../proto/gen/gitaly_gossi
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-const shortestMs = 60_000;
-const longestMs = 3650 * 24 * 3_600_000;
+const minLifetimeMs = 60_000;
+const maxLifetimeMs = 3650 * 24 * 3_600_000;
 
-/** CreateRepositoryToken: makes a token for git over HTTP. It opens the repository that has the name now, and no later one of that name. */
+/**
+ * CreateRepositoryToken: issues a token for git over HTTP. It is valid for the repository's current incarnation, not for a later one of the
+ * same name.
+ */
 export function createRepositoryToken(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "audit" | "clock">) {
   return async (request: CreateRepositoryTokenRequest__Output, call: CallContext): Promise<CreateRepositoryTokenResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const lifetimeMs = Number(request.lifetimeMs);
-    if (lifetimeMs < shortestMs || lifetimeMs > longestMs) {
+    if (lifetimeMs < minLifetimeMs || lifetimeMs > maxLifetimeMs) {
       throw new CodedError("invalid_argument", "a token must be valid for a minute to ten years", { lifetimeMs });
     }
     await using version = await deps.repositories.value.open(name, call.signal);

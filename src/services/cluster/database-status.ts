@@ -2,7 +2,7 @@ import { CodedError } from "../../base/index.ts";
 import type { DatabaseStatusResponse } from "../../proto/gen/gitaly_gossip/v1/DatabaseStatusResponse.ts";
 import type { DatabaseServerView, ServicesDeps } from "../services-deps.ts";
 
-/** DatabaseStatus: the database's servers and this node's last judgement of each. The call itself queries no server. */
+/** DatabaseStatus: the database's servers with this node's last health check of each. The call itself queries no server. */
 export function databaseStatus(deps: Pick<ServicesDeps, "database">) {
   return async (): Promise<DatabaseStatusResponse> => {
     const view = deps.database();

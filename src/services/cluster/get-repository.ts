@@ -5,7 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { repositoryInfo } from "./repository-info.ts";
 
-/** GetRepository: reads the store itself, so the answer is right even if the catalog lags behind. */
+/** GetRepository: reads the store directly, so the response is correct even if the catalog lags. */
 export function getRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "view">) {
   return async (request: GetRepositoryRequest__Output, call: CallContext): Promise<GetRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -18,8 +18,8 @@ export function listGenerations(deps: Pick<ServicesDeps, "repositories" | "stora
     if (limit > maxLimit) throw new CodedError("invalid_argument", `limit must be at most ${maxLimit}`, { limit });
     const generations = generationsOf(deps);
     let from = Number(request.from) || undefined;
-    for (let left = limit; left > 0; left -= pageSize) {
-      const wanted = Math.min(left, pageSize);
+    for (let remaining = limit; remaining > 0; remaining -= pageSize) {
+      const wanted = Math.min(remaining, pageSize);
       const changes = await generations.history(name, from, wanted, call.signal);
       yield { changes: changes.map(changeMessage) };
       const last = changes.at(-1);

@@ -46,7 +46,7 @@ export function listRepositories(deps: Pick<ServicesDeps, "repositories" | "view
         more && left === 0 ? after : "",
       );
     }
-    consistency.answer();
+    consistency.setTrailer();
   };
 }
 

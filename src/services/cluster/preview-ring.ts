@@ -10,12 +10,12 @@ import { type Move, RingMoves } from "./ring-moves.ts";
 type Ring = MemberView["ring"];
 
 const pageSize = 1000;
-/** How many repositories are named unless the caller wants all. */
-const largest = 20;
+/** How many of the largest moves are listed, unless the caller requests all. */
+const topMoves = 20;
 const maxChanges = 100;
 const namePattern = /^[A-Za-z0-9._:-]{1,128}$/;
 
-/** PreviewRing: compares the present ring with another one, for all repositories of the catalog. */
+/** PreviewRing: compares the current ring with a changed one, for all repositories of the catalog. */
 export function previewRing(deps: Pick<ServicesDeps, "repositories" | "view" | "placementOf" | "storageNames">) {
   return async function* (request: PreviewRingRequest__Output, { signal }: CallContext): AsyncGenerator<PreviewRingResponse> {
     const [storageName = ""] = deps.storageNames;
@@ -26,7 +26,7 @@ export function previewRing(deps: Pick<ServicesDeps, "repositories" | "view" | "
       const page = await deps.repositories.value.list({ storageName, prefix: "", after, limit: pageSize }, signal);
       const moved = page.map((repository) => moves.add(repository)).filter((move) => move !== undefined);
       if (request.listAll) yield* messages(moved);
-      else top = [...top, ...moved].sort((a, b) => b.sizeBytes - a.sizeBytes).slice(0, largest);
+      else top = [...top, ...moved].sort((a, b) => b.sizeBytes - a.sizeBytes).slice(0, topMoves);
       after = page.length < pageSize ? undefined : page.at(-1)?.path;
     }
     yield* messages(top);

@@ -2,7 +2,7 @@ import type { ProbeRequest__Output } from "../../proto/gen/gitaly_gossip/v1/Prob
 import type { ProbeResponse } from "../../proto/gen/gitaly_gossip/v1/ProbeResponse.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** Probe: says which node this is and whether it can serve. A node that does not gossip yet only says its name. */
+/** Probe: reports this node's name and whether it can serve. A node that does not gossip yet reports only its name. */
 export function probe(deps: Pick<ServicesDeps, "node" | "probes">) {
   return async (request: ProbeRequest__Output): Promise<ProbeResponse> => ({ ...deps.probes.ifSet?.probe(request), node: deps.node.name });
 }

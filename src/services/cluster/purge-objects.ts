@@ -7,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 const maxObjects = 1000;
 
-/** PurgeObjects: removes objects that no ref reaches from the store and from every node's cache. */
+/** PurgeObjects: removes unreachable objects from the store and from every node's cache. */
 export function purgeObjects(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: PurgeObjectsRequest__Output, call: CallContext): Promise<PurgeObjectsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -2,10 +2,7 @@ import { parseZoneText } from "../../base/index.ts";
 import type { RepositoryInfo } from "../../proto/gen/gitaly_gossip/v1/RepositoryInfo.ts";
 import type { RepositoryInfo as Facts } from "../../repository/index.ts";
 
-/**
- * Converts a repository's facts to their message. `clusterReplicas` is the k of repositories that have none of their
- * own.
- */
+/** Converts a repository's metadata to its message. `clusterReplicas` is the replica count of repositories that do not set their own. */
 export function repositoryInfo(entry: Facts, clusterReplicas: number): RepositoryInfo & { relativePath: string; defaultBranch: Buffer } {
   const { zone, pinned } = parseZoneText(entry.placement);
   return {

@@ -6,7 +6,7 @@ import { CallerConsistency } from "../caller-consistency.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** RestoreRepository: gives a repository the refs of an earlier generation. */
+/** RestoreRepository: resets a repository's refs to those of an earlier generation. */
 export function restoreRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: RestoreRepositoryRequest__Output, call: CallContext): Promise<RestoreRepositoryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

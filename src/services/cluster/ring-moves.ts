@@ -14,7 +14,7 @@ export interface Move {
   readonly to: readonly string[];
 }
 
-/** What a node has to do with a change of the ring. */
+/** The effect of a ring change on one node. */
 export interface NodeMoves {
   readonly name: string;
   /** 0 if it owns nothing after the change. */
@@ -27,25 +27,25 @@ export interface NodeMoves {
   lostBytes: number;
 }
 
-/** Counts what moves when one ring takes the place of another. */
+/** Counts the repositories and bytes that move when the ring changes. */
 export class RingMoves {
   readonly #storageName: string;
   readonly #placementOf: ServicesDeps["placementOf"];
-  readonly #now: Ring;
+  readonly #current: Ring;
   readonly #next: Ring;
   readonly #nodes: ReadonlyMap<string, NodeMoves>;
   repositories = 0;
   movedRepositories = 0;
   movedBytes = 0;
 
-  constructor(storageName: string, placementOf: ServicesDeps["placementOf"], now: Ring, next: Ring) {
+  constructor(storageName: string, placementOf: ServicesDeps["placementOf"], current: Ring, next: Ring) {
     this.#storageName = storageName;
     this.#placementOf = placementOf;
-    this.#now = now;
+    this.#current = current;
     this.#next = next;
     const weights = new Map(next.sites.map(({ name, weight }) => [name, weight]));
-    const names = [...new Set([...now.sites, ...next.sites].map(({ name }) => name))].sort();
-    this.#nodes = new Map(names.map((name) => [name, untouched(name, weights.get(name) ?? 0)]));
+    const names = [...new Set([...current.sites, ...next.sites].map(({ name }) => name))].sort();
+    this.#nodes = new Map(names.map((name) => [name, emptyNodeMoves(name, weights.get(name) ?? 0)]));
   }
 
   /** Sorted by name. */
@@ -56,7 +56,7 @@ export class RingMoves {
   /** Counts a repository. Returns how it moves; undefined if it stays where it is. */
   add(repository: RepositoryInfo): Move | undefined {
     const { path: relativePath, sizeBytes } = repository;
-    const before = this.#ownersIn(this.#now, repository);
+    const before = this.#ownersIn(this.#current, repository);
     const after = this.#ownersIn(this.#next, repository);
     const from = before.filter((name) => !after.includes(name));
     const to = after.filter((name) => !before.includes(name));
@@ -89,7 +89,7 @@ export class RingMoves {
   }
 }
 
-function untouched(name: string, weight: number): NodeMoves {
+function emptyNodeMoves(name: string, weight: number): NodeMoves {
   return {
     name,
     weight,

@@ -5,7 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** SetExpiry: changes when a repository is removed. */
+/** SetExpiry: changes when a repository expires. */
 export function setExpiry(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: SetExpiryRequest__Output, call: CallContext): Promise<SetExpiryResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -5,7 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { generationsOf } from "../generations-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** The configuration allows no more either. */
+/** The same limit as in the configuration. */
 const maxReplicas = 1000;
 const maxZoneLength = 64;
 

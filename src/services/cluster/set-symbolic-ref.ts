@@ -5,7 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** SetSymbolicRef: lets a symbolic ref lead to another ref, which need not exist, or removes it. */
+/** SetSymbolicRef: points a symbolic ref at another ref, which need not exist, or deletes it. */
 export function setSymbolicRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: SetSymbolicRefRequest__Output, call: CallContext): Promise<SetSymbolicRefResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

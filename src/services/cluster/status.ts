@@ -2,13 +2,13 @@ import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResp
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 import { drainMessage } from "./drain-message.ts";
 
-/** Status: this node's state. The call answers from memory and probes nothing. */
+/** Status: this node's state. The call responds from memory and probes nothing. */
 export function status(deps: Pick<ServicesDeps, "node" | "view" | "repositories" | "database" | "clock" | "standalone">) {
   return async (): Promise<StatusResponse> => {
     const { node } = deps;
     const { members, ring } = deps.view();
     const { state, checks } = node.state();
-    const places = node.places();
+    const locations = node.locations();
     const drain = node.drainProgress();
     const all = new Map<string, NodeCheck>([...ownChecks(deps), ...checks].map((check) => [check.name, check]));
     return {
@@ -22,8 +22,8 @@ export function status(deps: Pick<ServicesDeps, "node" | "view" | "repositories"
       memberCount: members.length,
       siteCount: ring.sites.length,
       checks: [...all.values()],
-      objectStorage: places.objectStorage,
-      database: places.database,
+      objectStorage: locations.objectStorage,
+      database: locations.database,
       cacheBytes: String(node.cacheBytes()),
       storages: [...node.storages()],
       standalone: deps.standalone,

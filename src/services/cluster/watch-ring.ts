@@ -6,12 +6,12 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { memberMessage } from "./member-message.ts";
 
 /**
- * WatchRing: sends the ring now, and again whenever it or a fact about its sites changes, until the call ends. A slow
- * reader may miss steps, but always gets the newest ring.
+ * WatchRing: sends the ring now, and again whenever it or its sites change, until the call ends. A slow reader may miss intermediate rings,
+ * but always gets the newest.
  */
 export function watchRing(deps: Pick<ServicesDeps, "routingView" | "onViewChange">) {
   let newest: { readonly view: MemberView; readonly message: WatchRingResponse; readonly text: string } | undefined;
-  /** Describes each view once for all watchers. */
+  /** Builds each view's message once for all watchers. */
   const describe = (view: MemberView) => {
     if (newest?.view !== view) {
       const message = ringMessage(view);

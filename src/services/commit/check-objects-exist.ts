@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import { ahead, checkRevisions, splitRevisionPath } from "../../content/index.ts";
+import { checkRevisions, mapAhead, splitRevisionPath } from "../../content/index.ts";
 import type { CheckObjectsExistRequest__Output } from "../../proto/gen/gitaly/CheckObjectsExistRequest.ts";
 import type {
   CheckObjectsExistResponse,
@@ -8,9 +8,9 @@ import type {
 import type { RepositoryVersion } from "../../repository/index.ts";
 import type { CallContext } from "../../rpc/index.ts";
 import { chunkedAsync } from "../chunked.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { requestsOn } from "./requests-on.ts";
+import { requestsWithVersion } from "./requests-on.ts";
 
 /** CheckObjectsExist: which revisions name an object. A revision can have a path after a colon. */
 export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -18,19 +18,19 @@ export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "sto
     requests: AsyncIterable<CheckObjectsExistRequest__Output>,
     call: CallContext,
   ): AsyncGenerator<CheckObjectsExistResponse> {
-    async function* answers(): AsyncGenerator<RevisionExistence> {
-      for await (const { request, version } of requestsOn(deps, requests, call)) {
+    async function* results(): AsyncGenerator<RevisionExistence> {
+      for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
         const revisions = request.revisions.map((revision) => revision.toString("latin1"));
-        inStep("invalid revision", () => checkRevisions(revisions, { withPaths: true }));
-        yield* ahead(request.revisions, async (name) => ({ name, exists: await exists(version, name.toString("latin1"), call.signal) }));
+        withErrorPrefix("invalid revision", () => checkRevisions(revisions, { withPaths: true }));
+        yield* mapAhead(request.revisions, async (name) => ({ name, exists: await exists(version, name.toString("latin1"), call.signal) }));
       }
     }
-    for await (const revisions of chunkedAsync(answers(), ({ name }) => (name?.length ?? 0) + 16)) yield { revisions };
+    for await (const revisions of chunkedAsync(results(), ({ name }) => (name?.length ?? 0) + 16)) yield { revisions };
   };
 }
 
 async function exists(version: RepositoryVersion, name: ByteString, signal: AbortSignal): Promise<boolean> {
   const { revision, path } = splitRevisionPath(name);
-  const wish = path === undefined ? {} : ({ as: "tree", path: path.replace(/\/$/, "") } as const);
-  return (await version.describeObject(revision, wish, signal)) !== undefined;
+  const options = path === undefined ? {} : ({ as: "tree", path: path.replace(/\/$/, "") } as const);
+  return (await version.describeObject(revision, options, signal)) !== undefined;
 }

@@ -1,23 +1,23 @@
-import { type RevisionParts, readCommits, readMailmap } from "../../content/index.ts";
+import { type RevisionBatches, readCommits, readMailmap } from "../../content/index.ts";
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { chunkedParts } from "../chunked.ts";
+import { chunkedBatches } from "../chunked.ts";
 import { type CommitOptions, parseCommit } from "./parse-commit.ts";
 
 /** Reads the commits with these ids as Gitaly's messages, in groups that fit into one response. Leaves out ids that name no commit. */
 export function commitGroups(
   version: RepositoryVersion,
-  oids: RevisionParts,
+  oids: RevisionBatches,
   signal: AbortSignal,
   options: CommitOptions = {},
 ): AsyncGenerator<GitCommit[]> {
-  return chunkedParts(readGitCommits(version, oids, signal, options), commitBytes);
+  return chunkedBatches(readGitCommits(version, oids, signal, options), commitBytes);
 }
 
-/** Reads the same commits in the parts in which they come. */
+/** Reads the same commits, in the batches in which they arrive. */
 export async function* readGitCommits(
   version: RepositoryVersion,
-  oids: RevisionParts,
+  oids: RevisionBatches,
   signal: AbortSignal,
   options: CommitOptions = {},
 ): AsyncGenerator<readonly GitCommit[]> {

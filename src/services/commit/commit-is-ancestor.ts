@@ -7,7 +7,7 @@ import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** CommitIsAncestor: whether one commit is another or in its history. An unknown commit is in none. */
+/** CommitIsAncestor: whether one commit is an ancestor of another, or equal to it. False for an unknown commit. */
 export function commitIsAncestor(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CommitIsAncestorRequest__Output, call: CallContext): Promise<CommitIsAncestorResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -17,10 +17,10 @@ export function commitLanguages(deps: Pick<ServicesDeps, "repositories" | "stora
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevision(revision);
     await using version = await openForRead(deps, name, call);
-    const start = revision === "" ? defaultBranch(version) : branchOr(version, revision);
+    const start = revision === "" ? defaultBranch(version) : preferBranch(version, revision);
     if (start === undefined) return {};
     const tree = await version.describeObject(start, { as: "tree" }, call.signal);
-    // Gitaly's clients know a missing commit by this code. NOT_FOUND would tell them that there is no repository.
+    // Gitaly's clients recognize a missing commit by this code. They would take NOT_FOUND for a missing repository.
     if (!tree) throw new CodedError("internal", "revision names no commit");
     const sizes = await trees.of(version, tree.oid, call.signal);
     const totalBytes = sizes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -36,12 +36,12 @@ export function commitLanguages(deps: Pick<ServicesDeps, "repositories" | "stora
 }
 
 /** In this call, a short name means a branch rather than a tag. */
-function branchOr({ refs }: RepositoryVersion, revision: string): string {
+function preferBranch({ refs }: RepositoryVersion, revision: string): string {
   const branch = `refs/heads/${revision}`;
   return !/^[0-9a-f]{40,64}$/.test(revision) && refs.get(branch) ? branch : revision;
 }
 
-/** A colour for a language that has none: always the same one. */
+/** A deterministic colour for a language that has none. */
 function colorOf(name: string): string {
   return `#${createHash("sha256").update(name).digest("hex").slice(0, 6)}`;
 }

@@ -12,11 +12,11 @@ export function commitStats(deps: Pick<ServicesDeps, "repositories" | "storageNa
   return async (request: CommitStatsRequest__Output, call: CallContext): Promise<CommitStatsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
-    // Clients want to know first that there is no repository.
+    // A missing repository takes precedence over other errors.
     await using version = await openForRead(deps, name, call);
     checkRevision(revision);
     const commit = await version.describeObject(revision, { as: "commit" }, call.signal);
-    // Gitaly's clients know a missing commit by this code. NOT_FOUND would tell them that there is no repository.
+    // Gitaly's clients recognize a missing commit by this code. They would take NOT_FOUND for a missing repository.
     if (!commit) throw new CodedError("internal", "object not found");
     const { changedFiles: files, additions, deletions } = await statsOf(version, commit.oid, call.signal);
     return { oid: commit.oid, additions, deletions, files };

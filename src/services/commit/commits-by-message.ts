@@ -9,7 +9,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 import { findRevisions } from "./find-revisions.ts";
 
-/** CommitsByMessage: the commits whose message matches a basic regular expression, without regard to case. */
+/** CommitsByMessage: the commits whose message matches a case-insensitive basic regular expression. */
 export function commitsByMessage(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: CommitsByMessageRequest__Output, call: CallContext): AsyncGenerator<CommitsByMessageResponse> {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -4,16 +4,16 @@ import type { CountCommitsRequest__Output } from "../../proto/gen/gitaly/CountCo
 import type { CountCommitsResponse } from "../../proto/gen/gitaly/CountCommitsResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { findRevisions, timeLimits } from "./find-revisions.ts";
 
-/** CountCommits: the length of a history. An unknown revision has none. */
+/** CountCommits: the number of commits in a history; 0 for an unknown revision. */
 export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = revisionsOf(request);
-    if (request.revisions.length > 0) inStep("invalid revision", () => checkRevisions(revisions));
+    if (request.revisions.length > 0) withErrorPrefix("invalid revision", () => checkRevisions(revisions));
     else checkRevisions(revisions);
     const path = request.path.toString("latin1");
     const filter = {

@@ -7,7 +7,7 @@ import { readGitCommits } from "./commit-groups.ts";
 /** Where the last commits are searched. */
 export interface History {
   readonly version: RepositoryVersion;
-  /** Tells the repository from others in the cache. */
+  /** The repository's cache key. */
   readonly repository: string;
   readonly commitOid: string;
 }
@@ -19,17 +19,17 @@ export async function lastCommitsOf(
   paths: readonly ByteString[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<ByteString, GitCommit | undefined>> {
-  const namesBelow = new Map<ByteString, ByteString[]>();
+  const namesByDir = new Map<ByteString, ByteString[]>();
   for (const path of paths) {
-    const below = path.slice(0, path.lastIndexOf("/") + 1);
-    const names = namesBelow.get(below) ?? [];
-    names.push(path.slice(below.length));
-    namesBelow.set(below, names);
+    const dir = path.slice(0, path.lastIndexOf("/") + 1);
+    const names = namesByDir.get(dir) ?? [];
+    names.push(path.slice(dir.length));
+    namesByDir.set(dir, names);
   }
   const oids = new Map<ByteString, string>();
-  for (const [below, names] of namesBelow) {
-    const found = await cache.find(version, repository, { commitOid, directory: below.slice(0, -1), names }, signal);
-    for (const name of names) if (found.has(name)) oids.set(below + name, found.get(name) as string);
+  for (const [dir, names] of namesByDir) {
+    const found = await cache.find(version, repository, { commitOid, directory: dir.slice(0, -1), names }, signal);
+    for (const name of names) if (found.has(name)) oids.set(dir + name, found.get(name) as string);
   }
   const commits = new Map<string | undefined, GitCommit>();
   for await (const part of readGitCommits(version, [[...new Set(oids.values())]], signal)) {

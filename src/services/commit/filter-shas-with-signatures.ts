@@ -5,15 +5,15 @@ import { checkRevision } from "../../refs/index.ts";
 import type { CallContext } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
-import { requestsOn } from "./requests-on.ts";
+import { requestsWithVersion } from "./requests-on.ts";
 
-/** FilterShasWithSignatures: answers each request with those of its commits that are signed. */
+/** FilterShasWithSignatures: responds to each request with those of its commits that are signed. */
 export function filterShasWithSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
     requests: AsyncIterable<FilterShasWithSignaturesRequest__Output>,
     call: CallContext,
   ): AsyncGenerator<FilterShasWithSignaturesResponse> {
-    for await (const { request, version } of requestsOn(deps, requests, call)) {
+    for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
       const revisions = request.shas.map((sha) => sha.toString("latin1"));
       for (const revision of revisions) checkRevision(revision);
       const shas: Buffer[] = [];

@@ -5,7 +5,7 @@ import type { FindCommitsResponse } from "../../proto/gen/gitaly/FindCommitsResp
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
-import { chunkedParts } from "../chunked.ts";
+import { chunkedBatches } from "../chunked.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes, readGitCommits } from "./commit-groups.ts";
@@ -17,19 +17,19 @@ export function findCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevisions([revision]);
-    const log = logOf(request);
+    const log = logOptionsOf(request);
     await using version = await openForRead(deps, name, call);
     const start = request.all ? [...(revision ? [revision] : []), "--all"] : [revision || defaultBranch(version)];
     const found = start[0] === undefined ? undefined : await findRevisions(version, start as string[], call.signal);
     if (!found) throw new DetailedError("not_found", "commits not found", { type: "gitaly.FindCommitsError", message: {} });
     if (request.limit === 0) return;
     const mapAuthors = log.author !== undefined && (await readMailmap(version, call.signal)) !== undefined;
-    const commits = describe(version, logCommits(version, found, { ...log, mapAuthors }, call.signal), request, call.signal);
-    for await (const group of chunkedParts(commits, commitBytes)) yield { commits: group };
+    const commits = annotateCommits(version, logCommits(version, found, { ...log, mapAuthors }, call.signal), request, call.signal);
+    for await (const group of chunkedBatches(commits, commitBytes)) yield { commits: group };
   };
 }
 
-function logOf(request: FindCommitsRequest__Output) {
+function logOptionsOf(request: FindCommitsRequest__Output) {
   const paths = request.paths.map((path) => path.toString("latin1"));
   if (paths.includes("")) throw new CodedError("invalid_argument", "path is empty string");
   if (request.follow && paths.length > 1) throw new CodedError("invalid_argument", "follow takes a single path");
@@ -51,8 +51,8 @@ function logOf(request: FindCommitsRequest__Output) {
   };
 }
 
-/** Reads the commits of a walk, and adds what the request wants to know about them. */
-async function* describe(
+/** Reads the commits of a walk, and adds the requested stats and referencing refs. */
+async function* annotateCommits(
   version: RepositoryVersion,
   walk: AsyncIterable<readonly WalkedCommit[]>,
   { trailers, includeReferencedBy }: FindCommitsRequest__Output,

@@ -3,7 +3,7 @@ import { resolveRevisions } from "../../content/index.ts";
 import type { Timestamp__Output } from "../../proto/gen/google/protobuf/Timestamp.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 
-/** What `resolveRevisions` returns; undefined if a revision names nothing. */
+/** Like `resolveRevisions`, but undefined if a revision does not resolve. */
 export async function findRevisions(
   version: RepositoryVersion,
   revisions: readonly ByteString[],
@@ -17,7 +17,7 @@ export async function findRevisions(
   }
 }
 
-/** The limits on the time of a commit, for a filter. */
+/** A request's commit time bounds, for a filter. */
 export function timeLimits({ before, after }: { readonly before: Timestamp__Output | null; readonly after: Timestamp__Output | null }): {
   readonly beforeSeconds: number | undefined;
   readonly afterSeconds: number | undefined;
@@ -25,5 +25,5 @@ export function timeLimits({ before, after }: { readonly before: Timestamp__Outp
   return { beforeSeconds: before ? Number(before.seconds) : undefined, afterSeconds: after ? Number(after.seconds) : undefined };
 }
 
-/** The names of orders in requests. */
+/** Maps the requests' order enum to walk orders. */
 export const walkOrders = { NONE: undefined, TOPO: "topo", DATE: "date" } as const;

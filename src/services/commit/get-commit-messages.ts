@@ -5,10 +5,10 @@ import type { GetCommitMessagesResponse } from "../../proto/gen/gitaly/GetCommit
 import { checkRevision } from "../../refs/index.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** GetCommitMessages: for each commit a message with its id as it was asked for, then the whole commit message in pieces. */
+/** GetCommitMessages: for each commit a message with its id as requested, then the full commit message in chunks. */
 export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetCommitMessagesRequest__Output, call: CallContext): AsyncGenerator<GetCommitMessagesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -20,7 +20,7 @@ export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "sto
       const commitId = request.commitIds[at++] as string;
       if (!object) throw new CodedError("failed_precondition", "a commit is missing", { commitId });
       yield { commitId };
-      for (const message of pieces(Buffer.from(objectHeaders(object.content).message, "latin1"))) yield { message };
+      for (const message of splitBytes(Buffer.from(objectHeaders(object.content).message, "latin1"))) yield { message };
     }
   };
 }

@@ -6,7 +6,7 @@ import type { GetCommitSignaturesResponse } from "../../proto/gen/gitaly/GetComm
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { checkObjectId } from "../object-id.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
 
@@ -19,8 +19,8 @@ const verifications = {
 } as const;
 
 /**
- * GetCommitSignatures: for each signed commit, a message with its signature, then the text that was signed, in pieces. People have the names
- * that stand in the commit, because those are signed.
+ * GetCommitSignatures: for each signed commit, a message with its signature, then the signed text in chunks. The mailmap is not applied,
+ * because the original names are signed.
  */
 export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "signer">) {
   return async function* (request: GetCommitSignaturesRequest__Output, call: CallContext): AsyncGenerator<GetCommitSignaturesResponse> {
@@ -39,7 +39,7 @@ export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "s
       const signer = (await deps.signer?.hasSigned(text, found.signature, call.signal)) ? "SIGNER_SYSTEM" : "SIGNER_USER";
       const pgp = signatureType === "PGP" ? await pgpFields(text, found.signature, verify, call.signal) : {};
       yield { commitId: object.oid, signature, signatureType, signer, author: author ?? null, committer: committer ?? null, ...pgp };
-      for (const signedText of pieces(text)) yield { signedText };
+      for (const signedText of splitBytes(text)) yield { signedText };
     }
   };
 }

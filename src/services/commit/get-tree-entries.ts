@@ -1,10 +1,10 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import {
-  ahead,
   allEntries,
   flatPath,
   LastCommitsCache,
   listTree,
+  mapAhead,
   type PathEntry,
   TreeEntryFinder,
   type TreeOrder,
@@ -34,8 +34,8 @@ const types = { blob: "BLOB", tree: "TREE", commit: "COMMIT" } as const;
 const overheadBytes = 32;
 
 /**
- * GetTreeEntries: what a directory has, or everything below it. Unless the request is recursive or declines it, each directory comes with the
- * path to which a person goes on directly, past directories that hold only one other.
+ * GetTreeEntries: the entries of a directory, optionally recursive. Unless the request is recursive or skips flat paths, each directory
+ * comes with its flat path, which descends through directories that contain only one directory.
  */
 export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const cache = new LastCommitsCache();
@@ -54,7 +54,7 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
     const listed = listTree(version, treeOid, { recursive, order: orders[request.sort] ?? "git" }, call.signal);
     const below = path === "" ? "" : `${path}/`;
     const { parts, nextCursor } = pagination
-      ? await cutPage(listed, { ...pagination, offset: request.offset }, token, { below, treeOid })
+      ? await paginate(listed, { ...pagination, offset: request.offset }, token, { below, treeOid })
       : { parts: listed, nextCursor: "" };
 
     const commitOid = request.revision.toString("utf8");
@@ -74,7 +74,7 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
           part.map((entry) => below + entry.path),
           call.signal,
         ));
-      const flatPaths = ahead(directories, (entry) => flatPath(version, entry, call.signal));
+      const flatPaths = mapAhead(directories, (entry) => flatPath(version, entry, call.signal));
       const messages: TreeEntry[] = [];
       for (const entry of part) {
         const flat = withFlatPaths && entry.type === "tree" ? (await flatPaths.next()).value : undefined;
@@ -118,7 +118,7 @@ async function findTree(
   throw new DetailedError(recursive ? "not_found" : "invalid_argument", "invalid revision or path", detail);
 }
 
-async function cutPage(
+async function paginate(
   listed: AsyncIterable<readonly PathEntry[]>,
   { limit, pageToken, offset }: PaginationParameter__Output & Pick<Request, "offset">,
   token: TreePageToken | undefined,
@@ -141,9 +141,9 @@ function messageOf(
   { path, mode, type, oid }: PathEntry,
   { below, commitOid, flat }: { readonly below: ByteString; readonly commitOid: string; readonly flat: ByteString | undefined },
 ): TreeEntry {
-  const whole = Buffer.from(below + path, "latin1");
-  const message: TreeEntry = { oid, path: whole, type: types[type], mode, commitOid };
-  if (flat !== undefined) message.flatPath = flat === path ? whole : Buffer.from(below + flat, "latin1");
+  const fullPath = Buffer.from(below + path, "latin1");
+  const message: TreeEntry = { oid, path: fullPath, type: types[type], mode, commitOid };
+  if (flat !== undefined) message.flatPath = flat === path ? fullPath : Buffer.from(below + flat, "latin1");
   return message;
 }
 

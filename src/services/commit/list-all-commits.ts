@@ -6,10 +6,10 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 
-/** How many commits are read together. */
-const partLength = 256;
+/** Commits per batched read. */
+const batchSize = 256;
 
-/** ListAllCommits: every commit of the repository, also those that no ref reaches, in the order of their ids. */
+/** ListAllCommits: every commit of the repository, including unreachable ones, sorted by id. */
 export function listAllCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListAllCommitsRequest__Output, call: CallContext): AsyncGenerator<ListAllCommitsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -27,14 +27,14 @@ async function* page(
   signal: AbortSignal,
 ): AsyncGenerator<readonly string[]> {
   let count = 0;
-  let part: string[] = [];
+  let batch: string[] = [];
   for await (const { oid } of listAll(version, { type: "commit", isSorted: true }, signal)) {
     if (oid <= after) continue;
-    part.push(oid);
+    batch.push(oid);
     if (++count === limit) break;
-    if (part.length < partLength) continue;
-    yield part;
-    part = [];
+    if (batch.length < batchSize) continue;
+    yield batch;
+    batch = [];
   }
-  yield part;
+  yield batch;
 }

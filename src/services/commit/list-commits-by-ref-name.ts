@@ -12,7 +12,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
 import { parseCommit } from "./parse-commit.ts";
 
-/** ListCommitsByRefName: the commits that refs lead to, each with the name as it was asked for. Those that are missing are left out. */
+/** ListCommitsByRefName: the commits that refs point at, each with the name as requested. Missing ones are skipped. */
 export function listCommitsByRefName(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListCommitsByRefNameRequest__Output, call: CallContext): AsyncGenerator<ListCommitsByRefNameResponse> {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -4,18 +4,18 @@ import type { ListCommitsRequest__Output } from "../../proto/gen/gitaly/ListComm
 import type { ListCommitsResponse } from "../../proto/gen/gitaly/ListCommitsResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 import { findRevisions, timeLimits, walkOrders } from "./find-revisions.ts";
 
-/** ListCommits: the commits that `git rev-list` finds. If more follow a page, its last message has the id after which they begin. */
+/** ListCommits: the commits that `git rev-list` finds. If there is a next page, the last message has its cursor. */
 export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListCommitsRequest__Output, call: CallContext): AsyncGenerator<ListCommitsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revisions = request.revisions.map(toByteString);
     if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
-    inStep("invalid revision", () => checkRevisions(revisions));
+    withErrorPrefix("invalid revision", () => checkRevisions(revisions));
     if (request.follow) checkFollow(request);
     const latin1 = (bytes: Buffer) => bytes.toString("latin1");
     const filter = {
@@ -40,12 +40,12 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
       logCommits(version, found, { ...filter, follow: request.follow, mapAuthors }, call.signal),
       request.paginationParams,
     );
-    let ready: ListCommitsResponse | undefined;
+    let pending: ListCommitsResponse | undefined;
     for await (const commits of commitGroups(version, page, call.signal, { trailers: request.trailers })) {
-      if (ready) yield ready;
-      ready = { commits };
+      if (pending) yield pending;
+      pending = { commits };
     }
-    if (ready) yield page.hasMore ? { ...ready, paginationCursor: { nextCursor: page.last } } : ready;
+    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: page.last } } : pending;
   };
 }
 
@@ -56,9 +56,9 @@ function checkFollow({ paths, reverse, skip }: ListCommitsRequest__Output): void
   if (skip > 0) throw new CodedError("invalid_argument", "follow is incompatible with skip");
 }
 
-/** The ids after a page token, up to a limit, many at a time. */
+/** The ids after a page token, up to a limit, in batches. */
 class Page implements AsyncIterable<readonly string[]> {
-  /** The last id, and whether others follow it. They are right once all ids were read. */
+  /** The last id, and whether more follow. Valid once iteration has finished. */
   last = "";
   hasMore = false;
   readonly #parts: AsyncIterable<readonly WalkedCommit[]>;
@@ -73,14 +73,14 @@ class Page implements AsyncIterable<readonly string[]> {
 
   async *[Symbol.asyncIterator](): AsyncGenerator<readonly string[]> {
     let isAfterToken = this.#token === "";
-    let left = this.#limit;
+    let remaining = this.#limit;
     for await (const commits of this.#parts) {
       const part = commits.map(({ oid }) => oid);
       const start = isAfterToken ? 0 : part.indexOf(this.#token) + 1;
       isAfterToken ||= start > 0;
       const rest = isAfterToken ? part.slice(start) : [];
-      const oids = rest.slice(0, left);
-      left -= oids.length;
+      const oids = rest.slice(0, remaining);
+      remaining -= oids.length;
       this.last = oids.at(-1) ?? this.last;
       if (oids.length > 0) yield oids;
       this.hasMore = oids.length < rest.length;

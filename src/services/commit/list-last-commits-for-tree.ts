@@ -15,8 +15,8 @@ import { localPath } from "./local-path.ts";
 import { parseCommit } from "./parse-commit.ts";
 
 /**
- * ListLastCommitsForTree: the entries of a directory, directories first, each with the last commit that changed it. A path without a slash at
- * its end stands for itself, not for what is below it.
+ * ListLastCommitsForTree: the entries of a directory, directories first, each with the last commit that changed it. A path without a
+ * trailing slash means the entry itself, not its contents.
  */
 export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   const cache = new LastCommitsCache();
@@ -30,13 +30,13 @@ export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" |
     const { offset, limit } = request;
     if (offset < 0) throw new CodedError("invalid_argument", "offset negative");
     if (limit < 0) throw new CodedError("invalid_argument", "limit negative");
-    const given = plainPath(request);
+    const given = stripPathspecMagic(request);
     const path = localPath(given);
     if (path === undefined) throw new CodedError("invalid_argument", "path escapes repository");
 
     await using version = await openForRead(deps, name, call);
     const commit = await version.describeObject(revision, { as: "commit" }, call.signal);
-    // Gitaly's clients know a missing commit by this code. NOT_FOUND would tell them that there is no repository.
+    // Gitaly's clients recognize a missing commit by this code. They would take NOT_FOUND for a missing repository.
     if (!commit) throw new CodedError("internal", "revision names no commit");
     const isDirectory = path === "" || given.endsWith("/");
     const directory = isDirectory ? path : path.slice(0, Math.max(0, path.lastIndexOf("/")));
@@ -51,8 +51,8 @@ export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" |
   };
 }
 
-/** Unless paths are literal, `:` begins what git calls magic. Of that, only "from the root" and "literal" make sense here. */
-function plainPath({ path, globalOptions, literalPathspec }: ListLastCommitsForTreeRequest__Output): ByteString {
+/** Strips pathspec magic, unless pathspecs are literal. Only `top` and `literal` are meaningful here. */
+function stripPathspecMagic({ path, globalOptions, literalPathspec }: ListLastCommitsForTreeRequest__Output): ByteString {
   const text = path.toString("latin1").replace(/^\/$/, "");
   return globalOptions?.literalPathspecs || literalPathspec ? text : text.replace(/^:(?:\([a-z,]*\)|\/)?/, "");
 }

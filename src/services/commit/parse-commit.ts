@@ -1,16 +1,16 @@
-import { type ByteString, withoutEnd } from "../../base/index.ts";
+import { type ByteString, trimTrailing } from "../../base/index.ts";
 import { type Mailmap, type Person, parseTrailers, toCommit } from "../../content/index.ts";
 import type { CommitAuthor } from "../../proto/gen/gitaly/CommitAuthor.ts";
 import type { CommitTrailer } from "../../proto/gen/gitaly/CommitTrailer.ts";
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
 import type { SignatureType } from "../../proto/gen/gitaly/SignatureType.ts";
 
-/** Responses have no more than this of a subject or a body. */
+/** Subjects and bodies in responses are truncated to this size. */
 const maxTextBytes = 10 * 1024;
 const maxTrailers = 64;
 const maxTrailerKeyBytes = 128;
 const maxTrailerValueBytes = 512;
-/** Gitaly sends this for an invalid date: the last moment that Go's time type can represent. */
+/** Gitaly sends this for an invalid date: the latest time that Go can represent. */
 const brokenDateSeconds = "9223371974719179007";
 
 const signatureTypes: Readonly<Record<string, SignatureType>> = {
@@ -22,7 +22,7 @@ const signatureTypes: Readonly<Record<string, SignatureType>> = {
 
 export interface CommitOptions {
   readonly trailers?: boolean;
-  /** From `readMailmap`. Default: people have the names that stand in the commit. */
+  /** From `readMailmap`. Default: no mailmap is applied. */
   readonly mailmap?: Mailmap | undefined;
 }
 
@@ -57,7 +57,7 @@ function trailersOf(message: ByteString): CommitTrailer[] {
 
 /** The kind of a signature, by its first line. */
 export function signatureTypeOf(signature: ByteString | undefined): SignatureType {
-  return (signature !== undefined && signatureTypes[withoutEnd(signature.split("\n", 1)[0] ?? "", "\r")]) || "NONE";
+  return (signature !== undefined && signatureTypes[trimTrailing(signature.split("\n", 1)[0] ?? "", "\r")]) || "NONE";
 }
 
 /** Converts an author, committer or tagger to Gitaly's message. */

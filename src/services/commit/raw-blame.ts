@@ -6,15 +6,15 @@ import type { RawBlameResponse } from "../../proto/gen/gitaly/RawBlameResponse.t
 import { checkRevision, oidLength } from "../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { localPath } from "./local-path.ts";
 
-/** So many commits fit into the arguments of a command. */
+/** This many commit ids fit on a command line. */
 const maxIgnoredCommits = 16 * 1024;
 const maxListBytes = 4 * 1024 * 1024;
 
-/** RawBlame: which commit wrote each line of a file, as `git blame --porcelain` prints it. */
+/** RawBlame: the output of `git blame --porcelain` for a file. */
 export function rawBlame(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: RawBlameRequest__Output, call: CallContext): AsyncGenerator<RawBlameResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -32,14 +32,14 @@ export function rawBlame(deps: Pick<ServicesDeps, "repositories" | "storageNames
     if (!commit) throw new CodedError("failed_precondition", "revision names no commit");
     const ignored = list === "" ? [] : await readIgnored(version, list, call.signal);
     const file = await version.describeObject(commit.oid, { as: "tree", path }, call.signal);
-    if (file?.type !== "blob") throw failure("not_found", "path not found in revision", { pathNotFound: { path: request.path } });
+    if (file?.type !== "blob") throw blameError("not_found", "path not found in revision", { pathNotFound: { path: request.path } });
     if (range) {
       const actualLines = await countLines(version, file, call.signal);
       const isOutside = Math.min(...range) > actualLines;
-      if (isOutside) throw failure("invalid_argument", "range is outside of the file length", { outOfRange: { actualLines } });
+      if (isOutside) throw blameError("invalid_argument", "range is outside of the file length", { outOfRange: { actualLines } });
     }
     const output = blame(version, { commitOid: commit.oid, path, range, ignored }, call.signal);
-    for await (const chunk of output) for (const data of pieces(chunk)) yield { data };
+    for await (const chunk of output) for (const data of splitBytes(chunk)) yield { data };
   };
 }
 
@@ -51,13 +51,13 @@ function parseRange(text: string): readonly [number, number] | undefined {
   return [first, last];
 }
 
-/** Reads a list of commits to ignore, as `git blame --ignore-revs-file` does: an id a line, and comments. */
+/** Reads a list of commits to ignore, as `git blame --ignore-revs-file` does: one id per line, and comments. */
 async function readIgnored(version: RepositoryVersion, list: ByteString, signal: AbortSignal): Promise<readonly string[]> {
   const { revision, path } = splitRevisionPath(list);
   const blob = await version.describeObject(revision, path === undefined ? {} : { as: "tree", path }, signal);
   const detail = { resolveIgnoreRevs: { ignoreRevisionsBlob: Buffer.from(list, "latin1") } };
-  if (!blob) throw failure("not_found", "cannot resolve ignore-revs blob", detail);
-  if (blob.type !== "blob") throw failure("invalid_argument", "ignore revision is not a blob", detail);
+  if (!blob) throw blameError("not_found", "cannot resolve ignore-revs blob", detail);
+  if (blob.type !== "blob") throw blameError("invalid_argument", "ignore revision is not a blob", detail);
   if (blob.sizeBytes > maxListBytes) throw new CodedError("limit_exceeded", "list of commits to ignore is too large");
   const text = Buffer.from((await version.readObject(blob.oid, {}, signal))?.content ?? []).toString("latin1");
   const oids = new Set<string>();
@@ -66,9 +66,9 @@ async function readIgnored(version: RepositoryVersion, list: ByteString, signal:
     if (oid === "") continue;
     if (oid.length !== oidLength(version.objectFormat) || !/^[0-9a-f]+$/i.test(oid)) {
       const content = Buffer.from(`${oid}\n`, "latin1");
-      throw failure("not_found", "invalid object name", { invalidIgnoreRevsFormat: { content } });
+      throw blameError("not_found", "invalid object name", { invalidIgnoreRevsFormat: { content } });
     }
-    // Git refuses commits that it does not find, but only where they are given one by one.
+    // Git rejects unknown commits, but only if they are passed as arguments.
     const commit = await version.describeObject(oid, { as: "commit" }, signal);
     if (commit) oids.add(commit.oid);
   }
@@ -77,6 +77,6 @@ async function readIgnored(version: RepositoryVersion, list: ByteString, signal:
   return [...oids];
 }
 
-function failure(code: "not_found" | "invalid_argument", message: string, error: RawBlameError): DetailedError {
+function blameError(code: "not_found" | "invalid_argument", message: string, error: RawBlameError): DetailedError {
   return new DetailedError(code, message, { type: "gitaly.RawBlameError", message: error });
 }

@@ -4,7 +4,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** The requests of a call whose first request names the repository, each with the version that the whole call sees. */
-export async function* requestsOn<T extends { readonly repository: Repository__Output | null }>(
+export async function* requestsWithVersion<T extends { readonly repository: Repository__Output | null }>(
   deps: Pick<ServicesDeps, "repositories" | "storageNames">,
   requests: AsyncIterable<T>,
   call: CallContext,

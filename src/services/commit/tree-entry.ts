@@ -1,4 +1,4 @@
-import { CodedError, withoutEnd } from "../../base/index.ts";
+import { CodedError, trimTrailing } from "../../base/index.ts";
 import { TreeEntryFinder } from "../../content/index.ts";
 import { typeOfMode } from "../../git/index.ts";
 import type { TreeEntryRequest__Output } from "../../proto/gen/gitaly/TreeEntryRequest.ts";
@@ -10,13 +10,15 @@ import { blobMessages } from "../blob-messages.ts";
 import { lineRangeOf, openLines } from "../open-lines.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** TreeEntry: what a revision has at a path. Files come with their content, a symbolic link with its target, submodules without a size. */
+/**
+ * TreeEntry: the entry at a path of a revision. Files come with their content, a symbolic link with its target, submodules without a size.
+ */
 export function treeEntry(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: TreeEntryRequest__Output, call: CallContext): AsyncGenerator<TreeEntryResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     checkRevision(revision);
-    const path = withoutEnd(request.path.toString("latin1"), "/");
+    const path = trimTrailing(request.path.toString("latin1"), "/");
     if (request.path.length === 0) throw new CodedError("invalid_argument", "empty Path");
     const [limit, maxSize] = [Number(request.limit), Number(request.maxSize)];
     if (limit < 0) throw new CodedError("invalid_argument", "negative Limit");

@@ -7,7 +7,7 @@ const maxTokenLength = 512 * 1024;
 export interface TreePageToken {
   /** The entry before the page: its path, or its object in tokens of Gitaly before 17. */
   readonly after: { readonly path: ByteString } | { readonly oid: string };
-  /** The tree of the first page. Later pages list the same one, whatever is pushed meanwhile. */
+  /** The tree of the first page. Later pages list the same one, regardless of concurrent pushes. */
   readonly treeOid?: string;
 }
 
@@ -34,7 +34,7 @@ export function readTreePageToken(token: string): TreePageToken {
       };
     }
   } catch {
-    // An object id is no JSON.
+    // Not JSON, so an object id.
   }
   return { after: { oid: token } };
 }

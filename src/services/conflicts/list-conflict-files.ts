@@ -7,19 +7,19 @@ import type { ListConflictFilesRequest__Output } from "../../proto/gen/gitaly/Li
 import type { ListConflictFilesResponse } from "../../proto/gen/gitaly/ListConflictFilesResponse.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { checkFilled } from "../check-filled.ts";
+import { checkRequired } from "../check-filled.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { findCommit } from "../find-commit.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const maxMessageBytes = 128 * 1024;
 
-/** ListConflictFiles: the files that git cannot merge, with both sides between marks. */
+/** ListConflictFiles: the conflicted files of a merge, with conflict markers. */
 export function listConflictFiles(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListConflictFilesRequest__Output, call: CallContext): AsyncGenerator<ListConflictFilesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, { ourCommitOid: "empty OurCommitOid", theirCommitOid: "empty TheirCommitOid" });
+    checkRequired(request, { ourCommitOid: "empty OurCommitOid", theirCommitOid: "empty TheirCommitOid" });
     await using version = await openForRead(deps, name, call);
     const files = filesOf(version, request, call.signal);
     for await (const part of chunkedAsync(files, ({ content }) => content?.length ?? 0, maxMessageBytes)) yield { files: part };
@@ -44,19 +44,19 @@ async function* filesOf(
     }
     yield { header: headerOf(file, ourCommitOid) };
     if (skipContent) continue;
-    const { shown } = await readMarkedFile(draft, tree, file, sides, signal).catch((error: unknown) => {
+    const { formatted } = await readMarkedFile(draft, tree, file, sides, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "not_found")) throw error;
       throw new CodedError("failed_precondition", "getting objectreader: object not found", error.fields);
     });
-    const content = Buffer.from(shown, "latin1");
+    const content = Buffer.from(formatted, "latin1");
     if (!isUtf8(content)) throw new CodedError("failed_precondition", "unsupported encoding", { path: file.path });
-    for (const piece of pieces(content)) yield { content: piece };
+    for (const piece of splitBytes(content)) yield { content: piece };
   }
 }
 
-async function commitOf(version: RepositoryVersion, whose: "our" | "their", oid: string, signal: AbortSignal): Promise<string> {
+async function commitOf(version: RepositoryVersion, side: "our" | "their", oid: string, signal: AbortSignal): Promise<string> {
   const found = await findCommit(version, oid, signal);
-  if (found === undefined) throw new CodedError("failed_precondition", `could not lookup '${whose}' OID: reference not found`);
+  if (found === undefined) throw new CodedError("failed_precondition", `could not lookup '${side}' OID: reference not found`);
   return found;
 }
 

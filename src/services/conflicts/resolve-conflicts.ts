@@ -1,15 +1,15 @@
 import { CodedError, type MemoryReservation, outlineJson, parseJson, toByteString } from "../../base/index.ts";
-import { Draft, type Resolution, resolveConflicts as resolve, Unresolved } from "../../edits/index.ts";
+import { Draft, type Resolution, resolveConflicts as resolve, UnresolvedConflict } from "../../edits/index.ts";
 import type { ResolveConflictsRequest__Output } from "../../proto/gen/gitaly/ResolveConflictsRequest.ts";
 import type { ResolveConflictsRequestHeader__Output } from "../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
 import type { ResolveConflictsResponse } from "../../proto/gen/gitaly/ResolveConflictsResponse.ts";
 import { pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { objectIdProblem } from "../object-id.ts";
-import { explainRefusal } from "../operation/explain-refusal.ts";
+import { toRefusalError } from "../operation/explain-refusal.ts";
 import { fetchStart } from "../operation/fetch-start.ts";
 import { signatureOf } from "../operation/signature.ts";
 import { quoted } from "../quoted.ts";
@@ -23,7 +23,7 @@ const maxJsonValues = 100_000;
 /** What a part or a value takes in memory beside five copies of its bytes. */
 const overheadBytes = 200;
 
-/** ResolveConflicts: merges a branch into another one with what a person has chosen for each conflict. */
+/** ResolveConflicts: merges a branch into another one with the user's conflict resolutions. */
 export function resolveConflicts(deps: Deps) {
   return async (requests: AsyncIterable<ResolveConflictsRequest__Output>, call: CallContext): Promise<ResolveConflictsResponse> => {
     const { signal } = call;
@@ -31,16 +31,16 @@ export function resolveConflicts(deps: Deps) {
     const first = await messages.next();
     const header = first.done ? null : first.value.header;
     if (!header) throw new CodedError("invalid_argument", "empty ResolveConflictsRequestHeader");
-    checkFilled(header, { ourCommitOid: "empty OurCommitOid" });
+    checkRequired(header, { ourCommitOid: "empty OurCommitOid" });
     const name = targetRepository(header.repository, deps.storageNames);
-    checkFilled(header, { targetRepository: "empty TargetRepository", theirCommitOid: "empty TheirCommitOid" });
-    checkFilled(header, { sourceBranch: "empty SourceBranch", targetBranch: "empty TargetBranch" });
-    checkFilled(header, { commitMessage: "empty CommitMessage", user: "empty User" });
+    checkRequired(header, { targetRepository: "empty TargetRepository", theirCommitOid: "empty TheirCommitOid" });
+    checkRequired(header, { sourceBranch: "empty SourceBranch", targetBranch: "empty TargetBranch" });
+    checkRequired(header, { commitMessage: "empty CommitMessage", user: "empty User" });
     const { user, ourCommitOid: ours, theirCommitOid: theirs, commitMessage: message } = header;
     const committer = signatureOf(user, header.timestamp, deps.clock);
     using memory = deps.memory?.reserve();
     const resolutions = await readResolutions(messages, memory);
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, user));
     for (const oid of [ours, theirs]) {
       if (objectIdProblem(oid, write.base.objectFormat) === undefined) continue;
       throw new CodedError("internal", "Rugged::InvalidError: unable to parse OID - contains invalid characters");
@@ -52,19 +52,19 @@ export function resolveConflicts(deps: Deps) {
       const signer = header.sign ? deps.signer : undefined;
       newOid = await resolve(draft, { ours, theirs, resolutions, message, author: committer, committer, signer }, signal);
     } catch (error) {
-      if (error instanceof Unresolved) return { resolutionError: error.message };
-      throw explain(error);
+      if (error instanceof UnresolvedConflict) return { resolutionError: error.message };
+      throw toGitalyError(error);
     }
     const update = { ref: `refs/heads/${header.sourceBranch.toString("latin1")}`, oldOid: ours, newOid };
     await pushRef(write, update, [], signal, await draft.toPush(newOid, [ours, theirs], signal)).catch((error: unknown) => {
-      throw explainRefusal(error, {});
+      throw toRefusalError(error, {});
     });
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
 }
 
-/** Fetches the target branch from its repository, unless the draft's own has the commit. */
+/** Fetches the target branch from its repository, unless the draft's repository has the commit. */
 async function fetchTarget(
   deps: Deps,
   draft: Draft,
@@ -113,7 +113,7 @@ function resolutionOf(file: unknown): Resolution {
   return { path: toByteString(path), choices };
 }
 
-function explain(error: unknown): unknown {
+function toGitalyError(error: unknown): unknown {
   if (!CodedError.is(error)) return error;
   const { code, message, fields } = error;
   if (code === "not_found") return new CodedError("internal", "NoMethodError: undefined method `resolve_lines' for nil:NilClass", fields);

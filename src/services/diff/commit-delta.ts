@@ -1,4 +1,4 @@
-import { changedFiles, inParts } from "../../content/index.ts";
+import { changedFiles, splitTypeChange } from "../../content/index.ts";
 import type { CommitDeltaRequest__Output } from "../../proto/gen/gitaly/CommitDeltaRequest.ts";
 import type { CommitDeltaResponse } from "../../proto/gen/gitaly/CommitDeltaResponse.ts";
 import { openForRead } from "../../repository/index.ts";
@@ -18,7 +18,7 @@ export function commitDelta(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const paths = request.paths.map((path) => path.toString("latin1"));
     for await (const files of chunkedAsync(changedFiles(version, [trees], { renamedFrom: 50, paths }, call.signal), fileBytes)) {
       const deltas = files
-        .flatMap((file) => inParts(file, version.objectFormat))
+        .flatMap((file) => splitTypeChange(file, version.objectFormat))
         .map((file) => ({
           fromPath: Buffer.from(file.oldPath, "latin1"),
           toPath: Buffer.from(file.path, "latin1"),

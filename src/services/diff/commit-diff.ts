@@ -1,15 +1,15 @@
-import { type DifferenceLimits, type DifferenceSums, type FileDifference, fileDifferences } from "../../content/index.ts";
+import { type DiffLimits, type DiffTotals, type FileDiff, fileDiffs } from "../../content/index.ts";
 import type { CommitDiffRequest__Output } from "../../proto/gen/gitaly/CommitDiffRequest.ts";
 import type { CommitDiffResponse } from "../../proto/gen/gitaly/CommitDiffResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
-import { cutPatch } from "./cut-patch.ts";
+import { splitPatch } from "./cut-patch.ts";
 import { ignoredSpaces } from "./ignored-space.ts";
 
-/** No request gets more than this. */
-const highest = {
+/** Upper bounds on the limits in a request. */
+const maxLimits = {
   stopAt: { files: 5000, lines: 250_000, bytes: 25_600_000 },
   collapseAfter: { files: 500, lines: 25_000, bytes: 2_560_000 },
   patchBytes: 512_000,
@@ -28,31 +28,31 @@ export function commitDiff(deps: Pick<ServicesDeps, "repositories" | "storageNam
       limits: limitsOf(request),
     };
     const trees = await comparedTrees(request, version, call.signal);
-    for await (const difference of fileDifferences(version, trees, options, call.signal)) {
-      if (difference.isOverflow && !request.collectAllPaths) yield { overflowMarker: true, endOfPatch: true };
-      else yield* messagesOf(difference);
+    for await (const diff of fileDiffs(version, trees, options, call.signal)) {
+      if (diff.isOverflow && !request.collectAllPaths) yield { overflowMarker: true, endOfPatch: true };
+      else yield* messagesOf(diff);
     }
   };
 }
 
-function limitsOf(request: CommitDiffRequest__Output): DifferenceLimits {
+function limitsOf(request: CommitDiffRequest__Output): DiffLimits {
   const { enforceLimits, collapseDiffs } = request;
   const safe = { files: request.safeMaxFiles, lines: request.safeMaxLines, bytes: request.safeMaxBytes };
   const limits = { files: request.maxFiles, lines: request.maxLines, bytes: request.maxBytes };
   return {
     allPaths: request.collectAllPaths,
-    ...(collapseDiffs ? { collapseAfter: atMost(safe, highest.collapseAfter) } : {}),
+    ...(collapseDiffs ? { collapseAfter: clamp(safe, maxLimits.collapseAfter) } : {}),
     ...(enforceLimits
       ? {
-          stopAt: atMost(limits, highest.stopAt),
-          patchBytes: Math.min(request.maxPatchBytes, highest.patchBytes),
+          stopAt: clamp(limits, maxLimits.stopAt),
+          patchBytes: Math.min(request.maxPatchBytes, maxLimits.patchBytes),
           patchBytesOfExtension: request.maxPatchBytesForFileExtension,
         }
       : {}),
   };
 }
 
-function atMost(sums: DifferenceSums, limit: DifferenceSums): DifferenceSums {
+function clamp(sums: DiffTotals, limit: DiffTotals): DiffTotals {
   return {
     files: Math.min(sums.files, limit.files),
     lines: Math.min(sums.lines, limit.lines),
@@ -60,7 +60,7 @@ function atMost(sums: DifferenceSums, limit: DifferenceSums): DifferenceSums {
   };
 }
 
-function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileDifference): Generator<CommitDiffResponse> {
+function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileDiff): Generator<CommitDiffResponse> {
   let head: CommitDiffResponse = {
     fromPath: Buffer.from(file.oldPath, "latin1"),
     toPath: Buffer.from(file.path, "latin1"),
@@ -75,7 +75,7 @@ function* messagesOf({ file, patch, isCollapsed, isTooLarge, isOverflow }: FileD
     tooLarge: isTooLarge,
     overflowMarker: isOverflow,
   };
-  for (const { data, isLast } of cutPatch(patch.content)) {
+  for (const { data, isLast } of splitPatch(patch.content)) {
     yield { ...head, rawPatchData: data, endOfPatch: isLast };
     head = {};
   }

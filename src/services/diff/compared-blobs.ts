@@ -28,9 +28,9 @@ export function checkBlobs({ blobPairs, rawInfo, whitespaceChanges }: DiffBlobsR
 
 /** A pair of blobs as a binary file. */
 export interface BinaryPair {
-  /** Stands in place of a patch. */
+  /** The "Binary files differ" line that replaces a patch. */
   readonly line: ByteString;
-  /** Whether `.gitattributes` says that this is a binary file, whatever it has. */
+  /** Whether `.gitattributes` marks the file as binary, regardless of its content. */
   readonly isForced: boolean;
 }
 
@@ -40,7 +40,7 @@ export interface ComparedBlobs {
   readonly binary: readonly BinaryPair[];
 }
 
-/** The pairs of blobs that a checked request names, as files. Errors: `invalid_argument` if one of them is no blob. */
+/** The blob pairs of a validated request, as files. Errors: `invalid_argument` if an object is not a blob. */
 export async function comparedBlobs(
   { blobPairs, rawInfo }: DiffBlobsRequest__Output,
   version: RepositoryVersion,
@@ -61,7 +61,7 @@ export async function comparedBlobs(
     if (left.oid === right.oid) throw new CodedError("invalid_argument", "left and right blob revisions resolve to same OID");
     files.push({
       status: isZeroOid(left.oid) ? "A" : isZeroOid(right.oid) ? "D" : "M",
-      // Each file needs a name. Attributes count only for blobs that were named by a path.
+      // Each file needs a name. Attributes apply only to blobs that were named by a path.
       ...onePath(left.path ?? right.path ?? String(at).padStart(8, "0")),
       oldMode: fileMode,
       mode: fileMode,
@@ -103,7 +103,7 @@ interface FoundBlob {
   readonly path?: ByteString;
 }
 
-/** Finds a blob by its id or as `REVISION:PATH`. The id of zeros stands for no blob. */
+/** Finds a blob by its id or as `REVISION:PATH`. The all-zero id means no blob. */
 async function findBlob(text: ByteString, side: "left" | "right", version: RepositoryVersion, signal: AbortSignal): Promise<FoundBlob> {
   const refuse = (problem: string) => new CodedError("invalid_argument", `getting ${side} blob info: ${problem}`, { revision: text });
   const { revision, path } = splitRevisionPath(text);

@@ -1,10 +1,10 @@
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 
-/** Cuts a patch for its messages. An empty one has a message too. Default: 128 KiB in each message. */
-export function* cutPatch(patch: Uint8Array, maxBytes?: number): Generator<{ readonly data: Uint8Array; readonly isLast: boolean }> {
+/** Splits a patch into chunks, by default of 128 KiB. An empty patch yields one empty chunk. */
+export function* splitPatch(patch: Uint8Array, maxBytes?: number): Generator<{ readonly data: Uint8Array; readonly isLast: boolean }> {
   if (patch.length === 0) yield { data: patch, isLast: true };
   let end = 0;
-  for (const data of pieces(patch, maxBytes)) {
+  for (const data of splitBytes(patch, maxBytes)) {
     end += data.length;
     yield { data, isLast: end === patch.length };
   }

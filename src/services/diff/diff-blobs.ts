@@ -1,19 +1,19 @@
-import { type BlobDifference, blobDifferences } from "../../content/index.ts";
+import { type BlobDiff, blobDiffs } from "../../content/index.ts";
 import type { DiffBlobsRequest__Output } from "../../proto/gen/gitaly/DiffBlobsRequest.ts";
 import type { DiffBlobsResponse } from "../../proto/gen/gitaly/DiffBlobsResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { type BinaryPair, checkBlobs, comparedBlobs } from "./compared-blobs.ts";
-import { cutPatch } from "./cut-patch.ts";
+import { splitPatch } from "./cut-patch.ts";
 import { ignoredSpaces } from "./ignored-space.ts";
 
-type Patch = BlobDifference["patch"];
+type Patch = BlobDiff["patch"];
 
 /** Gitaly's clients get patches in messages of this size. */
 const maxPatchBytes = 5 * 1024;
 
-/** DiffBlobs: the differences between pairs of blobs, in the order of the request. */
+/** DiffBlobs: the diffs of pairs of blobs, in request order. */
 export function diffBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: DiffBlobsRequest__Output, call: CallContext): AsyncGenerator<DiffBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -23,21 +23,23 @@ export function diffBlobs(deps: Pick<ServicesDeps, "repositories" | "storageName
     const limitBytes = request.patchBytesLimit > 0 ? request.patchBytesLimit : Number.POSITIVE_INFINITY;
     const options = { ignoredSpace: ignoredSpaces[request.whitespaceChanges], words: request.diffMode === "DIFF_MODE_WORD", limitBytes };
     let at = 0;
-    for await (const { file, patch } of blobDifferences(version, files, options, call.signal)) {
+    for await (const { file, patch } of blobDiffs(version, files, options, call.signal)) {
       yield* messagesOf({ file, patch: namedPatch(patch, binary[at]) }, limitBytes);
       at++;
     }
   };
 }
 
-/** The patch with the names that the client gave to the blobs. Before 2.43, git does not read the attributes that forbid a comparison. */
+/**
+ * Replaces a binary patch with one that uses the client's names for the blobs. Before 2.43, git does not read the `-diff` attribute here.
+ */
 function namedPatch(patch: Patch, binary: BinaryPair | undefined): Patch {
   if (!binary || patch.sizeBytes === 0 || !(patch.isBinary || binary.isForced)) return patch;
   const content = Buffer.from(binary.line, "latin1");
   return { ...patch, content, sizeBytes: content.length, isBinary: true, linesAdded: 0, linesRemoved: 0 };
 }
 
-function* messagesOf({ file, patch }: BlobDifference, limitBytes: number): Generator<DiffBlobsResponse> {
+function* messagesOf({ file, patch }: BlobDiff, limitBytes: number): Generator<DiffBlobsResponse> {
   let head: DiffBlobsResponse = {
     leftBlobId: file.oldOid,
     rightBlobId: file.oid,
@@ -47,7 +49,7 @@ function* messagesOf({ file, patch }: BlobDifference, limitBytes: number): Gener
     linesRemoved: patch.linesRemoved,
     overPatchBytesLimit: patch.sizeBytes >= limitBytes,
   };
-  for (const { data, isLast } of cutPatch(patch.content, maxPatchBytes)) {
+  for (const { data, isLast } of splitPatch(patch.content, maxPatchBytes)) {
     yield { ...head, patch: data, status: isLast ? "STATUS_END_OF_PATCH" : "STATUS_INCOMPLETE" };
     head = {};
   }

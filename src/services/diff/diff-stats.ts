@@ -1,4 +1,4 @@
-import { differenceStats } from "../../content/index.ts";
+import { fileDiffStats } from "../../content/index.ts";
 import type { DiffStatsRequest__Output } from "../../proto/gen/gitaly/DiffStatsRequest.ts";
 import type { DiffStatsResponse } from "../../proto/gen/gitaly/DiffStatsResponse.ts";
 import { openForRead } from "../../repository/index.ts";
@@ -12,11 +12,11 @@ import { ignoredSpaces } from "./ignored-space.ts";
 export function diffStats(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: DiffStatsRequest__Output, call: CallContext): AsyncGenerator<DiffStatsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    // Clients want to know first that there is no repository.
+    // A missing repository takes precedence over other errors.
     await using version = await openForRead(deps, name, call);
     checkCompared(request);
     const trees = await comparedTrees(request, version, call.signal);
-    const files = differenceStats(version, { ...trees, ignoredSpace: ignoredSpaces[request.whitespaceChanges] }, call.signal);
+    const files = fileDiffStats(version, { ...trees, ignoredSpace: ignoredSpaces[request.whitespaceChanges] }, call.signal);
     for await (const group of chunkedAsync(files, ({ path, oldPath = "" }) => path.length + oldPath.length + 24)) {
       const stats = group.map(({ path, oldPath, linesAdded, linesRemoved }) => ({
         path: Buffer.from(path, "latin1"),

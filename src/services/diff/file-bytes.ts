@@ -1,6 +1,6 @@
 import type { ChangedFile } from "../../content/index.ts";
 
-/** About how much room a changed file takes in a message. */
+/** The approximate encoded size of a changed file. */
 export function fileBytes({ path, oldPath, oid, oldOid }: ChangedFile): number {
   return path.length + oldPath.length + oid.length + oldOid.length + 40;
 }

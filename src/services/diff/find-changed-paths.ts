@@ -1,5 +1,5 @@
 import { CodedError, toByteString } from "../../base/index.ts";
-import { ahead, type ChangeStatus, type Comparison, changedFiles, type FileOfComparison } from "../../content/index.ts";
+import { type ChangeStatus, type Comparison, changedFiles, type FileOfComparison, mapAhead } from "../../content/index.ts";
 import type { ChangedPaths } from "../../proto/gen/gitaly/ChangedPaths.ts";
 import type { FindChangedPathsRequest__Output } from "../../proto/gen/gitaly/FindChangedPathsRequest.ts";
 import type { FindChangedPathsResponse } from "../../proto/gen/gitaly/FindChangedPathsResponse.ts";
@@ -16,11 +16,11 @@ import { statusNames } from "./status-names.ts";
 export function findChangedPaths(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: FindChangedPathsRequest__Output, call: CallContext): AsyncGenerator<FindChangedPathsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const asked = askedComparisons(request);
+    const requested = requestedComparisons(request);
     const statuses = statusesOf(request);
     await using version = await openForRead(deps, name, call);
     const comparisons: Comparison[] = [];
-    for (const one of asked) comparisons.push(await found(one, version, call.signal));
+    for (const one of requested) comparisons.push(await resolveComparison(one, version, call.signal));
     const options = {
       renamedFrom: request.findRenames ? (30 as const) : undefined,
       statuses,
@@ -31,32 +31,34 @@ export function findChangedPaths(deps: Pick<ServicesDeps, "repositories" | "stor
   };
 }
 
-/** A revision of a request, with what it is called in errors. */
-interface AskedRevision {
+/** A revision of a request, with its role for error messages. */
+interface RequestedRevision {
   readonly revision: string;
   readonly role: "commit" | "commit parent" | "left tree" | "right tree";
 }
 
-type AskedComparison = { readonly trees: readonly [AskedRevision, AskedRevision] } | { readonly commits: readonly AskedRevision[] };
+type RequestedComparison =
+  | { readonly trees: readonly [RequestedRevision, RequestedRevision] }
+  | { readonly commits: readonly RequestedRevision[] };
 
 /** Errors: `invalid_argument`. */
-function askedComparisons({ commits, requests }: FindChangedPathsRequest__Output): readonly AskedComparison[] {
+function requestedComparisons({ commits, requests }: FindChangedPathsRequest__Output): readonly RequestedComparison[] {
   if (commits.length > 0 && requests.length > 0) throw new CodedError("invalid_argument", "cannot specify both commits and requests");
-  const asked: AskedComparison[] = commits.map((revision) => ({ commits: [{ revision, role: "commit" }] }));
+  const requested: RequestedComparison[] = commits.map((revision) => ({ commits: [{ revision, role: "commit" }] }));
   for (const { treeRequest, commitRequest } of requests) {
     if (commitRequest) {
       const parents = commitRequest.parentCommitRevisions.map((revision) => ({ revision, role: "commit parent" }) as const);
-      asked.push({ commits: [{ revision: commitRequest.commitRevision, role: "commit" }, ...parents] });
+      requested.push({ commits: [{ revision: commitRequest.commitRevision, role: "commit" }, ...parents] });
     } else if (treeRequest) {
       const left = { revision: treeRequest.leftTreeRevision, role: "left tree" } as const;
-      asked.push({ trees: [left, { revision: treeRequest.rightTreeRevision, role: "right tree" }] });
+      requested.push({ trees: [left, { revision: treeRequest.rightTreeRevision, role: "right tree" }] });
     } else throw new CodedError("invalid_argument", "a request has neither commits nor trees");
   }
-  for (const { revision, role } of asked.flatMap((one) => ("trees" in one ? one.trees : one.commits))) {
+  for (const { revision, role } of requested.flatMap((one) => ("trees" in one ? one.trees : one.commits))) {
     if (revision === "") throw new CodedError("invalid_argument", `resolving ${role}: revision cannot be empty`);
     checkRevision(revision);
   }
-  return asked;
+  return requested;
 }
 
 /** Errors: `invalid_argument`. */
@@ -68,16 +70,16 @@ function statusesOf({ diffFilters }: FindChangedPathsRequest__Output): readonly 
 }
 
 /** Errors: `not_found` if a revision names nothing of its type. */
-async function found(asked: AskedComparison, version: RepositoryVersion, signal: AbortSignal): Promise<Comparison> {
-  const oidOf = async ({ revision, role }: AskedRevision): Promise<string> => {
+async function resolveComparison(requested: RequestedComparison, version: RepositoryVersion, signal: AbortSignal): Promise<Comparison> {
+  const oidOf = async ({ revision, role }: RequestedRevision): Promise<string> => {
     const as = role.endsWith("tree") ? "tree" : "commit";
     const object = await version.describeObject(toByteString(revision), { as }, signal);
     if (!object) throw new CodedError("not_found", `resolving ${role}: revision can not be found: ${quoted(toByteString(revision))}`);
     return object.oid;
   };
-  if ("trees" in asked) return { oldTree: await oidOf(asked.trees[0]), newTree: await oidOf(asked.trees[1]) };
+  if ("trees" in requested) return { oldTree: await oidOf(requested.trees[0]), newTree: await oidOf(requested.trees[1]) };
   const oids: string[] = [];
-  for await (const oid of ahead(asked.commits, oidOf)) oids.push(oid);
+  for await (const oid of mapAhead(requested.commits, oidOf)) oids.push(oid);
   const [commit = "", ...parents] = oids;
   return { commit, parents };
 }

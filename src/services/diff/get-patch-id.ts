@@ -7,7 +7,7 @@ import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** GetPatchID: an id for the difference between two revisions, or between two files as `REVISION:PATH`. Equal changes have equal ids. */
+/** GetPatchID: the patch id of the diff between two revisions, or between two files as `REVISION:PATH`. Equal changes have equal ids. */
 export function getPatchId(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: GetPatchIDRequest__Output, call: CallContext): Promise<GetPatchIDResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

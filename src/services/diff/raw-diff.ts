@@ -1,4 +1,4 @@
-import { rawDifferences } from "../../content/index.ts";
+import { streamRawDiff } from "../../content/index.ts";
 import type { RawDiffRequest__Output } from "../../proto/gen/gitaly/RawDiffRequest.ts";
 import type { RawDiffResponse } from "../../proto/gen/gitaly/RawDiffResponse.ts";
 import { openForRead } from "../../repository/index.ts";
@@ -14,6 +14,6 @@ export function rawDiff(deps: Pick<ServicesDeps, "repositories" | "storageNames"
     checkCompared(request);
     await using version = await openForRead(deps, name, call);
     const trees = await comparedTrees(request, version, call.signal);
-    yield* dataMessages(rawDifferences(version, trees, call.signal));
+    yield* dataMessages(streamRawDiff(version, trees, call.signal));
   };
 }

@@ -1,4 +1,4 @@
-import { mailedPatches } from "../../content/index.ts";
+import { formatPatch } from "../../content/index.ts";
 import type { RawPatchRequest__Output } from "../../proto/gen/gitaly/RawPatchRequest.ts";
 import type { RawPatchResponse } from "../../proto/gen/gitaly/RawPatchResponse.ts";
 import { openForRead } from "../../repository/index.ts";
@@ -7,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
 import { checkCompared, comparedObject } from "./compared.ts";
 
-/** RawPatch: the commits that one commit has and another has not, as mails for `git am`. */
+/** RawPatch: the commits in `left..right`, as mails for `git am`. */
 export function rawPatch(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: RawPatchRequest__Output, call: CallContext): AsyncGenerator<RawPatchResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -17,6 +17,6 @@ export function rawPatch(deps: Pick<ServicesDeps, "repositories" | "storageNames
       oldCommit: await comparedObject(request.leftCommitId, "commit", version, call.signal),
       newCommit: await comparedObject(request.rightCommitId, "commit", version, call.signal),
     };
-    yield* dataMessages(mailedPatches(version, commits, call.signal));
+    yield* dataMessages(formatPatch(version, commits, call.signal));
   };
 }

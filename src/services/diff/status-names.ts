@@ -1,6 +1,6 @@
 import type { ChangeStatus } from "../../content/index.ts";
 
-/** The names of git's letters in `gitaly.ChangedPaths`. */
+/** Maps git's status letters to the enum of `gitaly.ChangedPaths`. */
 export const statusNames = {
   A: "ADDED",
   M: "MODIFIED",

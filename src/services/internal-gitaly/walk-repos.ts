@@ -21,6 +21,6 @@ export function walkRepos(deps: Pick<ServicesDeps, "repositories" | "clock" | "s
       }
       after = page[pageSize - 1]?.path;
     }
-    consistency.answer();
+    consistency.setTrailer();
   };
 }

@@ -4,7 +4,7 @@ import type { CreateObjectPoolResponse } from "../../proto/gen/gitaly/CreateObje
 import { defaultHead } from "../../refs/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { creating } from "../named-step.ts";
+import { awaitCreation } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { poolName } from "./pool-name.ts";
 
@@ -15,11 +15,12 @@ export function createObjectPool(deps: Pick<ServicesDeps, "repositories" | "stor
     const pool = poolName(request.objectPool, deps.storageNames);
     const origin = targetRepository(request.origin, deps.storageNames);
     const repositories = deps.repositories.value;
-    if (repositories.objectPools.holdObjects) await creating("object pool", repositories.fork(origin, pool, {}, call.signal, call.caller));
+    if (repositories.objectPools.holdObjects)
+      await awaitCreation("object pool", repositories.fork(origin, pool, {}, call.signal, call.caller));
     else {
       await using version = await repositories.open(origin, call.signal);
       const options = { objectFormat: version.objectFormat, head: defaultHead, headChosen: false };
-      await creating("object pool", repositories.create(pool, options, call.signal, call.caller));
+      await awaitCreation("object pool", repositories.create(pool, options, call.signal, call.caller));
     }
     await new CallerConsistency(deps, call).changed(pool);
     return {};

@@ -21,21 +21,21 @@ export function fetchIntoObjectPool(deps: Pick<ServicesDeps, "repositories" | "s
   };
 }
 
-const mirrored = "refs/remotes/origin/";
+const mirrorPrefix = "refs/remotes/origin/";
 
 async function mirror(repositories: Repositories, origin: RepositoryName, pool: RepositoryName, call: CallContext): Promise<void> {
   const { signal } = call;
   const caller = call.caller;
   await using source = await repositories.open(origin, signal);
-  const wanted = new Map(Array.from(source.refs.withPrefix("refs/"), ({ name, oid }) => [mirrored + name.slice("refs/".length), oid]));
+  const wanted = new Map(Array.from(source.refs.withPrefix("refs/"), ({ name, oid }) => [mirrorPrefix + name.slice("refs/".length), oid]));
   {
     await using write = await repositories.write(pool, signal, caller);
     const tips = [...wanted].filter(([ref, oid]) => write.base.refs.get(ref)?.oid !== oid).map(([, oid]) => oid);
     if (tips.length > 0) await write.keep(missingHistory(source, write.base, tips, new Set(), signal), signal);
   }
-  // Deletions come first, because a deleted ref may be in the way of a new one. Their objects stay: pools are never pruned.
+  // Deletions come first, because a deleted ref may conflict with a new one. Their objects stay: pools are never pruned.
   const deletions = ({ refs, objectFormat }: RepositoryVersion): WantedRef[] =>
-    [...refs.withPrefix(mirrored)]
+    [...refs.withPrefix(mirrorPrefix)]
       .filter(({ name }) => !wanted.has(name))
       .map(({ name }) => ({ ref: name, newOid: zeroOid(objectFormat), oldOid: undefined }));
   await writeRefs(repositories, pool, deletions, signal, caller);

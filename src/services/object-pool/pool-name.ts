@@ -23,9 +23,9 @@ export async function checkPoolFor(
     throw new CodedError("invalid_argument", "the repository and the pool are in different storages");
   if (isObjectPool(member)) throw new CodedError("invalid_argument", "a pool cannot be a member of a pool");
   if (!(await repositories.exists(pool, signal))) throw new CodedError("failed_precondition", "object pool is not a valid git repository");
-  await using ofPool = await repositories.open(pool, signal);
-  await using ofMember = await repositories.open(member, signal);
-  if (ofPool.objectFormat !== ofMember.objectFormat) {
+  await using poolVersion = await repositories.open(pool, signal);
+  await using memberVersion = await repositories.open(member, signal);
+  if (poolVersion.objectFormat !== memberVersion.objectFormat) {
     throw new CodedError("failed_precondition", "the repository and the pool have different object formats");
   }
 }

@@ -7,27 +7,27 @@ import { zeroOid } from "../../refs/index.ts";
 import { HooksRefused, pushRef } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { hasBranches } from "../has-branches.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { fetchStart } from "./fetch-start.ts";
 import { signatureOf } from "./signature.ts";
 
-/** How two calls differ that apply one commit to a branch. */
+/** What differs between UserCherryPick and UserRevert. */
 export interface ApplyRules {
-  /** The full name of the call's error message. */
+  /** The full name of the RPC's error detail type. */
   readonly type: string;
-  /** Begins the messages of errors. */
+  /** The prefix of error messages. */
   readonly name: "cherry-pick" | "revert";
-  /** The text for an unknown commit. */
+  /** The error message for an unknown commit. */
   missing(id: string): string;
   readonly conflict: string;
-  /** The fields of the error message for a conflict, and for a branch that has diverged. */
+  /** The error detail's fields for a conflict, and for a branch that has diverged. */
   readonly fields: { readonly conflict: string; readonly diverged: string };
-  /** Makes the new commit. Undefined if nothing changes. */
+  /** Creates the new commit. Undefined if it would be empty. */
   make(draft: Draft, pick: Omit<CommitToPick, "author">, signal: AbortSignal): Promise<string | undefined>;
   refusedByHook(error: HooksRefused): CodedError;
 }
@@ -35,7 +35,7 @@ export interface ApplyRules {
 /** The fields that both requests have. */
 type Request = UserRevertRequest__Output;
 
-/** Picks or reverts a commit on a branch, which is created if it does not exist. */
+/** Cherry-picks or reverts a commit on a branch, which is created if it does not exist. */
 export async function applyCommit(
   deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">,
   request: Request,
@@ -44,9 +44,9 @@ export async function applyCommit(
 ): Promise<OperationBranchUpdate> {
   const { signal } = call;
   const name = targetRepository(request.repository, deps.storageNames);
-  checkFilled(request, { user: "empty User", commit: "empty Commit", branchName: "empty BranchName", message: "empty Message" });
+  checkRequired(request, { user: "empty User", commit: "empty Commit", branchName: "empty BranchName", message: "empty Message" });
   const { user, branchName, startBranchName, message } = request;
-  await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+  await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
   const { base } = write;
   await using draft = await Draft.begin(base);
   const start = (startBranchName.length > 0 ? startBranchName : branchName).toString("latin1");
@@ -55,23 +55,24 @@ export async function applyCommit(
   const picked = await draft.readCommit(request.commit.id, signal);
   if (!picked) throw new CodedError("not_found", rules.missing(request.commit.id));
   const signer = request.sign ? deps.signer : undefined;
-  const made = await rules.make(draft, { picked, onto, committer, message, signer }, signal).catch((error: unknown) => {
-    throw explainChange(error, rules);
+  const created = await rules.make(draft, { picked, onto, committer, message, signer }, signal).catch((error: unknown) => {
+    throw toChangeError(error, rules);
   });
-  if (made === undefined) throw nothingLeft(rules);
-  const newOid = request.dryRun ? onto : made;
+  if (created === undefined) throw emptyResultError(rules);
+  const newOid = request.dryRun ? onto : created;
   const ref = `refs/heads/${branchName.toString("latin1")}`;
   const oldOid = (await expectedOldOid(base, request.expectedOldOid, signal)) ?? base.refs.get(ref)?.oid;
-  if (oldOid !== undefined && !(await isAncestor(draft, { older: oldOid, newer: newOid }, signal))) throw diverged(rules, oldOid, newOid);
+  if (oldOid !== undefined && !(await isAncestor(draft, { older: oldOid, newer: newOid }, signal)))
+    throw divergedError(rules, oldOid, newOid);
   const update = { ref, oldOid: oldOid ?? zeroOid(base.objectFormat), newOid };
   await pushRef(write, update, [], signal, await draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
-    throw explainPush(error, rules);
+    throw toPushError(error, rules);
   });
   await new CallerConsistency(deps, call).changed(name);
   return { commitId: newOid, branchCreated: oldOid === undefined, repoCreated: !hasBranches(base) };
 }
 
-function explainChange(error: unknown, { type, name, conflict, fields }: ApplyRules): unknown {
+function toChangeError(error: unknown, { type, name, conflict, fields }: ApplyRules): unknown {
   if (error instanceof MergeConflict) {
     const message = { [fields.conflict]: { conflictingFiles: error.files.map((file) => Buffer.from(file, "latin1")) } };
     return new DetailedError("failed_precondition", conflict, { type, message }, error.fields);
@@ -82,17 +83,17 @@ function explainChange(error: unknown, { type, name, conflict, fields }: ApplyRu
   return error;
 }
 
-function nothingLeft({ type, name }: ApplyRules): CodedError {
+function emptyResultError({ type, name }: ApplyRules): CodedError {
   const text = `${name}: could not apply because the result was empty`;
   return new DetailedError("failed_precondition", text, { type, message: { changesAlreadyApplied: {} } });
 }
 
-function diverged({ type, name, fields }: ApplyRules, parent: string, child: string): CodedError {
+function divergedError({ type, name, fields }: ApplyRules, parent: string, child: string): CodedError {
   const message = { [fields.diverged]: { parentRevision: Buffer.from(parent), childRevision: Buffer.from(child) } };
   return new DetailedError("failed_precondition", `${name}: branch diverged`, { type, message });
 }
 
-function explainPush(error: unknown, rules: ApplyRules): unknown {
+function toPushError(error: unknown, rules: ApplyRules): unknown {
   if (error instanceof HooksRefused && error.refusal.by === "hook") return rules.refusedByHook(error);
-  return explainRefusal(error, { ref: "update reference with hooks: ", others: "update reference with hooks: ", refCode: "internal" });
+  return toRefusalError(error, { ref: "update reference with hooks: ", others: "update reference with hooks: ", refCode: "internal" });
 }

@@ -1,15 +1,15 @@
 import { CodedError } from "../../base/index.ts";
 
-/** Decodes base64 that comes in pieces of any length. It has padding, and may have line ends. */
+/** A streaming decoder for padded base64, which may contain line breaks. */
 export class Base64Decoder {
   #rest = "";
   #ended = false;
 
-  /** Errors: `internal`, as with Gitaly, if this is no base64. */
-  add(piece: Uint8Array): Buffer {
+  /** Errors: `internal`, as in Gitaly, for invalid base64. */
+  add(chunk: Uint8Array): Buffer {
     const text =
       this.#rest +
-      Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength)
+      Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength)
         .toString("latin1")
         .replaceAll(/[\r\n]/g, "");
     const whole = text.slice(0, text.length - (text.length % 4));
@@ -20,7 +20,7 @@ export class Base64Decoder {
     return Buffer.from(whole, "base64");
   }
 
-  /** Errors: `internal` if the text was cut off. */
+  /** Errors: `internal` if the input was truncated. */
   finish(): void {
     if (this.#rest !== "") throw badContent();
   }

@@ -3,7 +3,7 @@ import { isZeroOid } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { objectIdProblem } from "../object-id.ts";
 
-/** The value that a ref must have according to a request. Undefined if that names none. Zeros may mean "no ref". Errors: `invalid_argument`. */
+/** A request's expected old object id. Undefined if it sets none. With `mayBeZero`, zeros mean "no ref". Errors: `invalid_argument`. */
 export async function expectedOldOid(
   version: RepositoryVersion,
   text: string,

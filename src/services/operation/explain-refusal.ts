@@ -5,34 +5,34 @@ import { HooksRefused, RefRefused } from "../../repository/index.ts";
 import { DetailedError } from "../../rpc/index.ts";
 import { refProblemTexts } from "../ref-problem-texts.ts";
 
-/** How a call explains to its client why a ref did not move. */
-interface RefusalWords {
-  /** The full name of the call's error message. */
+/** How an RPC formats the error for a rejected ref update. */
+interface RefusalFormat {
+  /** The full name of the RPC's error detail type. */
   readonly type?: string;
-  /** Beginnings of the message, by what refuses the change. Without `gitlab` or `hook`, such a refusal is an internal error, as with Gitaly. */
+  /** Message prefixes, by the source of the rejection. Without `gitlab` or `hook`, such a rejection is an internal error, as in Gitaly. */
   readonly gitlab?: string;
   readonly hook?: string;
   readonly ref?: string;
   readonly others?: string;
-  /** Whether the message leaves out which hooks ran. */
+  /** Whether the message omits the hook phase. */
   readonly isBare?: boolean;
-  /** Whether the error's details have a field for the ref that did not move. Some calls leave its name out. */
+  /** Whether the error detail has a field for the rejected update. Some RPCs omit the ref's name. */
   readonly hasUpdate?: boolean | "without name";
-  /** The code if a ref did not move. Default: `failed_precondition`. */
+  /** The code for a rejected ref update. Default: `failed_precondition`. */
   readonly refCode?: "failed_precondition" | "internal";
 }
 
-/** Clients refuse long trailers, so details have no more than this of what a hook writes to each stream. */
+/** Clients reject large trailers, so a hook's stdout and stderr are each truncated to this size in error details. */
 const maxStreamBytes = 1536;
 
-/** Turns an error of `pushRef` into the one that the client of a call gets. Any other error stays as it is. `userId` is GitLab's for the user. */
-export function explainRefusal(error: unknown, words: RefusalWords, userId = ""): unknown {
-  if (error instanceof RefRefused) return ofRef(error, words);
+/** Converts an error of `pushRef` to the RPC's error. Other errors pass unchanged. `userId` is the user's GitLab id. */
+export function toRefusalError(error: unknown, format: RefusalFormat, userId = ""): unknown {
+  if (error instanceof RefRefused) return refUpdateError(error, format);
   if (!(error instanceof HooksRefused)) return error;
   const { refusal, fields } = error;
   const text = hookText(error);
   const full = `running ${refusal.moment} hooks: ${text}`;
-  const { type = "", gitlab, hook, others = "", isBare } = words;
+  const { type = "", gitlab, hook, others = "", isBare } = format;
   const short = isBare ? text : full;
   if (refusal.by === "busy gitlab") return new CodedError("limit_exceeded", `${others}${full}`, fields);
   if (refusal.by === "gitlab" && gitlab !== undefined) {
@@ -54,15 +54,15 @@ export function refusedByHook(error: HooksRefused, { type, text }: { readonly ty
   return new DetailedError("permission_denied", text, { type, message: { customHook: customHookOf(error) } }, error.fields);
 }
 
-/** The message of a hook or of GitLab, in Gitaly's words. */
+/** The message of a hook or of GitLab, in Gitaly's wording. */
 export function hookText({ refusal, text }: HooksRefused): string {
   if (refusal.by === "busy gitlab") return "GitLab: rate limited";
   return refusal.by === "gitlab" ? `GitLab: ${text}` : text;
 }
 
-function ofRef(
+function refUpdateError(
   { problem, update, fields }: RefRefused,
-  { type = "", ref = "", hasUpdate, refCode = "failed_precondition" }: RefusalWords,
+  { type = "", ref = "", hasUpdate, refCode = "failed_precondition" }: RefusalFormat,
 ): CodedError {
   const text = `${ref}reference update: ${problem === "other" ? fields["reason"] : refProblemTexts[problem]}`;
   if (!hasUpdate) return new CodedError(refCode, text, fields);
@@ -77,7 +77,7 @@ function accessCheckOf({ refusal, update }: HooksRefused, userId: string): Acces
 }
 
 function customHookOf({ refusal }: HooksRefused): CustomHookError {
-  const cut = (bytes: Uint8Array) => Buffer.from(bytes.subarray(0, maxStreamBytes));
+  const truncate = (bytes: Uint8Array) => Buffer.from(bytes.subarray(0, maxStreamBytes));
   const hookType = refusal.moment === "update" ? "HOOK_TYPE_UPDATE" : "HOOK_TYPE_PRERECEIVE";
-  return { stdout: cut(refusal.stdout), stderr: cut(refusal.stderr), hookType };
+  return { stdout: truncate(refusal.stdout), stderr: truncate(refusal.stderr), hookType };
 }

@@ -4,16 +4,16 @@ import type { Repository__Output } from "../../proto/gen/gitaly/Repository.ts";
 import type { CallContext } from "../../rpc/index.ts";
 import { localStart, openStart, type StartDeps } from "./start-repository.ts";
 
-/** Where a call looks for the commit that it starts from. */
+/** Where an RPC looks up its start commit. */
 interface Start {
-  /** The repository that the request names for this, if it names one. Otherwise the draft's own has the commit. */
+  /** The request's start repository, if any. Otherwise the draft's repository has the commit. */
   readonly repository: Repository__Output | null;
   /** A branch, or else any revision. */
   readonly name: ByteString;
 }
 
 /**
- * Finds the commit that a call starts from, and adds it with its history to the draft if another repository has it. Errors: `invalid_argument`
+ * Resolves an RPC's start commit, and fetches it with its history into the draft if it is in another repository. Errors: `invalid_argument`
  * (with `isUnknownStart` if there is no such commit), `repository_not_found`, those of `Draft.fetch` and of the other server.
  */
 export async function fetchStart(deps: StartDeps, draft: Draft, { repository, name }: Start, call: CallContext): Promise<string> {

@@ -20,11 +20,11 @@ export async function readFileChanges(
 ): Promise<readonly FileChange[]> {
   const changes: FileChange[] = [];
   let pathBytes = 0;
-  let open: OpenAction | undefined;
+  let pending: PendingAction | undefined;
   for (let item = await requests.next(); !item.done; item = await requests.next()) {
     const { header, content } = item.value.action ?? {};
     if (header) {
-      if (open) changes.push(await open.finish());
+      if (pending) changes.push(await pending.finish());
       pathBytes += header.filePath.length + header.previousPath.length;
       if (changes.length === maxChanges || pathBytes > maxPathBytes) {
         throw new CodedError("limit_exceeded", `a commit may have at most ${maxChanges} changes, with ${maxPathBytes} bytes of paths`, {
@@ -33,21 +33,21 @@ export async function readFileChanges(
         });
       }
       memory?.grow(2 * (header.filePath.length + header.previousPath.length) + changeOverheadBytes);
-      open = new OpenAction(header, contents);
+      pending = new PendingAction(header, contents);
     } else if (!content) throw new CodedError("internal", "unhandled action payload type: <nil>");
-    else if (open) await open.add(content);
+    else if (pending) await pending.add(content);
     else throw new CodedError("internal", "content sent before action");
   }
-  if (open) changes.push(await open.finish());
+  if (pending) changes.push(await pending.finish());
   return changes;
 }
 
-/** An action whose content still comes. */
-class OpenAction {
+/** An action whose content is still arriving. */
+class PendingAction {
   readonly #action: Action;
   readonly #contents: NewContents;
   readonly #base64: Base64Decoder | undefined;
-  /** Whether the content that comes counts. */
+  /** Whether the action uses content. Otherwise it is discarded. */
   readonly #takesContent: boolean;
 
   constructor(action: Action, contents: NewContents) {
@@ -58,8 +58,8 @@ class OpenAction {
     this.#takesContent = kind === "CREATE" || kind === "UPDATE" || (kind === "MOVE" && !inferContent);
   }
 
-  async add(piece: Uint8Array): Promise<void> {
-    if (this.#takesContent) await this.#contents.add(this.#base64?.add(piece) ?? piece);
+  async add(chunk: Uint8Array): Promise<void> {
+    if (this.#takesContent) await this.#contents.add(this.#base64?.add(chunk) ?? chunk);
   }
 
   async finish(): Promise<FileChange> {

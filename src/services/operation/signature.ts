@@ -3,22 +3,22 @@ import type { Signature } from "../../edits/index.ts";
 import type { User__Output } from "../../proto/gen/gitaly/User.ts";
 import type { Timestamp__Output } from "../../proto/gen/google/protobuf/Timestamp.ts";
 
-/** The last moment that a date can name, in seconds. */
+/** The largest time that a `Date` can represent, in seconds. */
 const maxSeconds = 8.64e12;
 
-/** The user with a time in the user's zone. Errors: `invalid_argument` for an unknown time zone. */
+/** The user's signature, dated in the user's time zone. Errors: `invalid_argument` for an unknown time zone. */
 export function signatureOf(user: User__Output, timestamp: Timestamp__Output | null, clock: Clock): Signature {
   const seconds = timestamp ? Number(timestamp.seconds) : Math.floor(clock.now() / 1000);
   if (!(Math.abs(seconds) <= maxSeconds)) throw new CodedError("invalid_argument", "the timestamp is out of range");
-  const plain = (text: Buffer) => text.toString("latin1").replaceAll(/[\n<>]/g, "");
-  return { name: plain(user.name), email: plain(user.email), date: `${seconds} ${offsetIn(user.timezone || "UTC", seconds)}` };
+  const sanitize = (text: Buffer) => text.toString("latin1").replaceAll(/[\n<>]/g, "");
+  return { name: sanitize(user.name), email: sanitize(user.email), date: `${seconds} ${utcOffset(user.timezone || "UTC", seconds)}` };
 }
 
-/** The difference from UTC that holds in a zone at a moment, for example `+0800`. */
-function offsetIn(timeZone: string, seconds: number): string {
+/** A time zone's UTC offset at a given time, for example `+0800`. */
+function utcOffset(timeZone: string, seconds: number): string {
   let name: string | undefined;
   try {
-    // The platform also takes offsets, which are no names of zones.
+    // `Intl` also accepts offsets, which are not zone names.
     if (!/^[+-]/.test(timeZone)) {
       const format = new Intl.DateTimeFormat("en", { timeZone, timeZoneName: "longOffset" });
       name = format.formatToParts(seconds * 1000).find(({ type }) => type === "timeZoneName")?.value;

@@ -7,18 +7,18 @@ import { localStart, type StartRepository } from "./start-repository.ts";
 
 type Header = Pick<UserCommitFilesRequestHeader__Output, "branchName" | "force" | "startBranchName" | "startSha">;
 
-/** Where a new commit begins. */
+/** The parent of a new commit, and the branch's expected old value. */
 export interface StartOfCommit {
-  /** Undefined for the first commit of a history. */
+  /** Undefined for a root commit. */
   readonly parent: string | undefined;
   /** The value that the branch must have. */
   readonly oldOid: string;
   /** False if only the other repository has the parent. */
-  readonly isHere: boolean;
+  readonly isLocal: boolean;
 }
 
 /**
- * Finds the parent of a commit in `start`, the repository that the request names for it, or in `base`, which gets the commit. Errors:
+ * Resolves the parent of a new commit in `start`, the request's start repository, or in `base`, the target repository. Errors:
  * `invalid_argument`, `internal` if there is no such commit.
  */
 export async function startOfCommit(
@@ -30,8 +30,8 @@ export async function startOfCommit(
   const parent = await findParent(header, base, start, signal);
   const tip = base.refs.get(refOf(header.branchName))?.oid;
   const zero = zeroOid(base.objectFormat);
-  const isHere = !start || parent === undefined || (await base.describeObject(parent, {}, signal)) !== undefined;
-  return { parent, oldOid: tip === undefined ? zero : header.force ? tip : (parent ?? zero), isHere };
+  const isLocal = !start || parent === undefined || (await base.describeObject(parent, {}, signal)) !== undefined;
+  return { parent, oldOid: tip === undefined ? zero : header.force ? tip : (parent ?? zero), isLocal };
 }
 
 async function findParent(
@@ -49,7 +49,7 @@ async function findParent(
   const repository = start ?? localStart(base, signal);
   if (!(await repository.hasBranches())) return undefined;
   const tip = await repository.branch((startBranchName.length > 0 ? startBranchName : branchName).toString("latin1"));
-  // Without another start, a branch that does not exist gets a history of its own.
+  // Without an explicit start, a branch that does not exist is created as an orphan branch.
   if (tip === undefined && (start || startBranchName.length > 0)) {
     throw new CodedError("internal", "resolve parent commit: reference not found");
   }

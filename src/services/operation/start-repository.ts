@@ -9,10 +9,9 @@ import { hasBranches } from "../has-branches.ts";
 import { foreignName, type RemoteRepository } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** What it takes to open the repository that a call starts from. */
 export type StartDeps = Pick<ServicesDeps, "repositories" | "storageNames" | "openStorage">;
 
-/** The repository that has the commit from which a call starts. Its methods end with the call. */
+/** The repository that has an RPC's start commit. Its methods are aborted with the call. */
 export interface StartRepository {
   hasBranches(): Promise<boolean>;
   /** The commit of a branch, by its short name. */
@@ -22,7 +21,7 @@ export interface StartRepository {
   /** Adds a commit with its history to a draft, unless the draft's repository has it. */
   fetch(oid: string, into: Draft): Promise<void>;
   /** Returns where a commit and its history can be read. Fetches them only from another server. */
-  sourceOf(oid: string, spare: Draft): Promise<CommitSource>;
+  sourceOf(oid: string, scratch: Draft): Promise<CommitSource>;
 }
 
 /**
@@ -43,7 +42,7 @@ export async function openStart(
   return { ...localStart(version, call.signal), [Symbol.asyncDispose]: async () => await version[Symbol.asyncDispose]() };
 }
 
-/** Starts from an open version. */
+/** An open version as the start repository. */
 export function localStart(version: RepositoryVersion, signal: AbortSignal): StartRepository {
   return {
     hasBranches: async () => hasBranches(version),
@@ -72,9 +71,9 @@ function remoteStart(remote: RemoteRepository, signal: AbortSignal): StartReposi
     branch: async (name) => (isRefName(`refs/heads/${name}`) ? await remote.findCommit(`refs/heads/${name}`, signal) : undefined),
     findCommit: (revision) => remote.findCommit(revision, signal),
     fetch,
-    sourceOf: async (oid, spare) => {
-      await fetch(oid, spare);
-      return spare;
+    sourceOf: async (oid, scratch) => {
+      await fetch(oid, scratch);
+      return scratch;
     },
   };
 }

@@ -13,13 +13,16 @@ export async function findSource(base: RepositoryVersion, revision: ByteString, 
   return oid;
 }
 
-/** The value from which a ref moves that need not exist: the one that the caller expects, else the present one. Errors: `invalid_argument`. */
-export async function valueOfTarget(base: RepositoryVersion, ref: ByteString, expected: string, signal: AbortSignal): Promise<string> {
+/**
+ * The old value for an update of a ref that need not exist: the one that the caller expects, else the current one. Errors:
+ * `invalid_argument`.
+ */
+export async function targetOldOid(base: RepositoryVersion, ref: ByteString, expected: string, signal: AbortSignal): Promise<string> {
   const expectedOid = await expectedOldOid(base, expected, signal, { mayBeZero: true });
   return expectedOid ?? base.refs.get(ref)?.oid ?? zeroOid(base.objectFormat);
 }
 
-/** Errors: `failed_precondition` if `ref` is symbolic, `invalid_argument` if it stands for another ref, as a pattern or as its directory. */
+/** Errors: `failed_precondition` if `ref` is symbolic, `invalid_argument` if it matches another ref, as a glob or as a directory prefix. */
 export async function checkTargetRef(base: RepositoryVersion, ref: ByteString, clock: Clock, signal: AbortSignal): Promise<void> {
   if (base.symbolicRefs.has(ref)) {
     throw new CodedError("failed_precondition", `target reference is symbolic: ${quoted(ref)}`);
@@ -31,7 +34,10 @@ export async function checkTargetRef(base: RepositoryVersion, ref: ByteString, c
   throw new CodedError("invalid_argument", `target reference is ambiguous: reference is ambiguous: ${conflict}`);
 }
 
-/** Moves a ref that only programs use, so no hooks run. Errors: `failed_precondition` if it cannot move; `could` begins that sentence. */
+/**
+ * Updates an internal ref, without running hooks. Errors: `failed_precondition` if the update is rejected; `could` is the message's first
+ * word.
+ */
 export async function moveTargetRef(
   write: RepositoryWrite,
   update: RefUpdate,

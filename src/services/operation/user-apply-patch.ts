@@ -6,19 +6,19 @@ import { isZeroOid, zeroOid } from "../../refs/index.ts";
 import { HooksRefused, pushRef, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { objectIdProblem } from "../object-id.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import { bodyAfterFirst } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { explainRefusal, refusedByHook } from "./explain-refusal.ts";
+import { refusedByHook, toRefusalError } from "./explain-refusal.ts";
 import { signatureOf } from "./signature.ts";
 
 const type = "gitaly.UserApplyPatchError";
 const noBytes = Buffer.alloc(0);
 
-/** UserApplyPatch: commits mailed patches to a branch, which begins at the default branch if it does not exist. */
+/** UserApplyPatch: commits mailed patches to a branch, which is created from the default branch if it does not exist. */
 export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (requests: AsyncIterable<UserApplyPatchRequest__Output>, call: CallContext): Promise<UserApplyPatchResponse> => {
     const { signal } = call;
@@ -27,9 +27,9 @@ export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock"
     const header = first.done ? undefined : first.value.header;
     if (!header) throw new CodedError("invalid_argument", "empty UserApplyPatch_Header");
     const name = targetRepository(header.repository, deps.storageNames);
-    checkFilled(header, { user: "missing User", targetBranch: "missing Branch" });
+    checkRequired(header, { user: "missing User", targetBranch: "missing Branch" });
     const committer = signatureOf(header.user, header.timestamp, deps.clock);
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, header.user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
     const { base } = write;
     const ref = `refs/heads/${header.targetBranch.toString("latin1")}`;
     const tip = base.refs.get(ref)?.oid;
@@ -39,17 +39,17 @@ export function userApplyPatch(deps: Pick<ServicesDeps, "repositories" | "clock"
     await using draft = await Draft.begin(base);
     const mails = bodyAfterFirst(messages, ({ patches }) => patches ?? noBytes);
     const newOid = await applyPatches(draft, { onto, committer, mails }, signal).catch((error: unknown) => {
-      throw explainPatch(error);
+      throw toPatchError(error);
     });
     await pushRef(write, { ref, oldOid, newOid }, [], signal, await draft.toPush(newOid, [onto], signal)).catch((error: unknown) => {
-      throw explainPush(error);
+      throw toPushError(error);
     });
     await new CallerConsistency(deps, call).changed(name);
     return { branchUpdate: { commitId: newOid, branchCreated: tip === undefined } };
   };
 }
 
-/** The value that the branch must have, with the errors of this call. */
+/** Like `expectedOldOid`, with this RPC's errors. */
 async function expectedValue(base: RepositoryVersion, text: string, signal: AbortSignal): Promise<string | undefined> {
   if (text === "") return undefined;
   const problem = objectIdProblem(toByteString(text), base.objectFormat);
@@ -58,7 +58,7 @@ async function expectedValue(base: RepositoryVersion, text: string, signal: Abor
   throw new CodedError("internal", "expected old object cannot be resolved: reference not found");
 }
 
-function explainPatch(error: unknown): unknown {
+function toPatchError(error: unknown): unknown {
   if (error instanceof PatchRefused) {
     const text = `Patch failed at ${String(error.at).padStart(4, "0")} ${error.subject}`;
     return new CodedError("failed_precondition", text, error.fields);
@@ -67,7 +67,7 @@ function explainPatch(error: unknown): unknown {
   return new CodedError("internal", `apply patch: ${error.message}`, error.fields);
 }
 
-function explainPush(error: unknown): unknown {
+function toPushError(error: unknown): unknown {
   if (error instanceof HooksRefused && error.refusal.by === "hook") return refusedByHook(error, { type, text: "denied by custom hooks" });
-  return explainRefusal(error, { ref: "update reference: ", others: "update reference: ", refCode: "internal" });
+  return toRefusalError(error, { ref: "update reference: ", others: "update reference: ", refCode: "internal" });
 }

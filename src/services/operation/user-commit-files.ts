@@ -7,13 +7,13 @@ import type { UserCommitFilesResponse } from "../../proto/gen/gitaly/UserCommitF
 import { isZeroOid } from "../../refs/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { hasBranches } from "../has-branches.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { readFileChanges } from "./read-file-changes.ts";
 import { signatureOf } from "./signature.ts";
 import { startOfCommit } from "./start-of-commit.ts";
@@ -23,7 +23,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "sign
 type Header = UserCommitFilesRequestHeader__Output;
 
 const type = "gitaly.UserCommitFilesError";
-const words = {
+const refusalFormat = {
   type,
   gitlab: "denied by access checks: update reference: ",
   hook: "denied by custom hooks: update reference: ",
@@ -40,7 +40,7 @@ const fileProblems: Readonly<Record<Exclude<FileProblem, OtherProblem>, readonly
   "file missing": ["ERROR_TYPE_FILE_NOT_FOUND", "A file with this name doesn't exist"],
 };
 
-/** UserCommitFiles: commits changes of files to a branch, which it creates if need be. */
+/** UserCommitFiles: commits file changes to a branch, which is created if needed. */
 export function userCommitFiles(deps: Deps) {
   return async (requests: AsyncIterable<UserCommitFilesRequest__Output>, call: CallContext): Promise<UserCommitFilesResponse> => {
     const { signal } = call;
@@ -48,15 +48,15 @@ export function userCommitFiles(deps: Deps) {
     const first = await messages.next();
     const header = first.done ? null : first.value.header;
     if (!header) throw new CodedError("invalid_argument", "empty UserCommitFilesRequestHeader");
-    checkFilled(header, { repository: "repository not set", user: "empty User" });
-    checkFilled(header, { commitMessage: "empty CommitMessage", branchName: "empty BranchName" });
+    checkRequired(header, { repository: "repository not set", user: "empty User" });
+    checkRequired(header, { commitMessage: "empty CommitMessage", branchName: "empty BranchName" });
     const name = targetRepository(header.repository, deps.storageNames);
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, header.user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
     const { base } = write;
-    await using start = startsElsewhere(header) ? await openStart(deps, header.startRepository, call) : undefined;
-    const { parent, oldOid: tip, isHere } = await startOfCommit(header, base, start, signal);
-    await using spare = isHere ? undefined : await Draft.begin(base);
-    const source = spare && parent !== undefined ? await start?.sourceOf(parent, spare) : undefined;
+    await using start = startsInOtherRepository(header) ? await openStart(deps, header.startRepository, call) : undefined;
+    const { parent, oldOid: tip, isLocal } = await startOfCommit(header, base, start, signal);
+    await using scratch = isLocal ? undefined : await Draft.begin(base);
+    const source = scratch && parent !== undefined ? await start?.sourceOf(parent, scratch) : undefined;
     using memory = deps.memory?.reserve();
     await using contents = new NewContents(write, { memory });
     const changes = await readFileChanges(messages, contents, memory);
@@ -71,19 +71,19 @@ export function userCommitFiles(deps: Deps) {
     const signer = header.sign ? deps.signer : undefined;
     const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer, memory };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
-      throw error instanceof FileRefused ? ofFile(error) : explainRefusal(error, words, header.user.glId);
+      throw error instanceof FileRefused ? toFileError(error) : toRefusalError(error, refusalFormat, header.user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     return { branchUpdate: { commitId, repoCreated: !hasBranches(base), branchCreated: isZeroOid(oldOid) } };
   };
 }
 
-function startsElsewhere(header: Header): header is Header & { readonly startRepository: NonNullable<Header["startRepository"]> } {
+function startsInOtherRepository(header: Header): header is Header & { readonly startRepository: NonNullable<Header["startRepository"]> } {
   const { repository, startRepository: start } = header;
   return !!start && (start.storageName !== repository?.storageName || start.relativePath !== repository.relativePath);
 }
 
-function ofFile({ code, problem, path, fields }: FileRefused): CodedError {
+function toFileError({ code, problem, path, fields }: FileRefused): CodedError {
   if (!(problem in fileProblems)) return new CodedError("internal", `invalid path: '${displayText(path)}'`, fields);
   const [errorType, text] = fileProblems[problem as keyof typeof fileProblems];
   const message = problem === "invalid path" ? `${text}${quoted(path)}` : text;

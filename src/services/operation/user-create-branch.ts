@@ -6,13 +6,13 @@ import { zeroOid } from "../../refs/index.ts";
 import { pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
+import { userCallerOf } from "../caller-of.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { findStart } from "./find-start.ts";
 
-const words = { type: "gitaly.UserCreateBranchError", hook: "creation denied by custom hooks: " };
+const refusalFormat = { type: "gitaly.UserCreateBranchError", hook: "creation denied by custom hooks: " };
 
 /** UserCreateBranch: creates a branch at the commit that a revision names. */
 export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
@@ -23,12 +23,12 @@ export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
     if (!user) throw new CodedError("invalid_argument", "empty user");
     if (startPoint.length === 0) throw new CodedError("invalid_argument", "empty start point");
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, repository, user));
     const { base } = write;
     const commit = await findStart(startPoint.toString("latin1"), (start) => base.readObject(start, { as: "commit" }, signal));
     const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: zeroOid(base.objectFormat), newOid: commit.oid };
     await pushRef(write, update, [], signal).catch((error: unknown) => {
-      throw explainRefusal(error, words);
+      throw toRefusalError(error, refusalFormat);
     });
     await new CallerConsistency(deps, call).changed(name);
     const mailmap = await readMailmap(base, signal);

@@ -8,27 +8,27 @@ import { checkRevision, isRefName, zeroOid } from "../../refs/index.ts";
 import { pushRef, RefRefused, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
+import { userCallerOf } from "../caller-of.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { findStart } from "./find-start.ts";
 import { signatureOf } from "./signature.ts";
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames">;
 
 const type = "gitaly.UserCreateTagError";
-const words = {
+const refusalFormat = {
   type,
   gitlab: "reference update denied by access checks: ",
   hook: "reference update denied by custom hooks: ",
   ref: "reference update failed: ",
   hasUpdate: true,
 };
-/** Responses have no more than this of a message. */
+/** Tag messages in responses are truncated to this size. */
 const maxMessageBytes = 10 * 1024;
 
-/** UserCreateTag: creates a tag at any object. It gets a tag object if there is a message. */
+/** UserCreateTag: creates a tag at any object. The tag is annotated if there is a message. */
 export function userCreateTag(deps: Deps) {
   return async (request: UserCreateTagRequest__Output, call: CallContext): Promise<UserCreateTagResponse> => {
     const { user, message } = request;
@@ -38,7 +38,7 @@ export function userCreateTag(deps: Deps) {
     const name = targetRepository(request.repository, deps.storageNames);
     const { name: person, email, date } = signatureOf(user, request.timestamp, deps.clock);
     const tagger = `${person} <${email}> ${date}`;
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const tagName = request.tagName.toString("latin1");
     const target = await findStart(request.targetRevision.toString("latin1"), (revision) => describe(base, revision, signal));
@@ -50,9 +50,11 @@ export function userCreateTag(deps: Deps) {
       newOid: tag ? objectIdOf(tag, base.objectFormat) : peeled.oid,
     };
     if (tag && !isRefName(update.ref)) throw badTag(update.ref);
-    checkFree(base, update.ref);
+    checkTagAbsent(base, update.ref);
     await pushRef(write, update, tag ? [tag] : [], signal).catch((error: unknown) => {
-      throw error instanceof RefRefused && error.problem === "bad object" ? badTag(update.ref) : explainRefusal(error, words, user.glId);
+      throw error instanceof RefRefused && error.problem === "bad object"
+        ? badTag(update.ref)
+        : toRefusalError(error, refusalFormat, user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     const annotation = tag && { message: message.subarray(0, maxMessageBytes), messageSize: String(message.length) };
@@ -92,7 +94,7 @@ function badTag(ref: ByteString): CodedError {
   return new CodedError("not_found", `Gitlab::Git::CommitError: Could not update ${displayText(ref)}. Please refresh and try again.`);
 }
 
-function checkFree({ refs }: RepositoryVersion, ref: ByteString): void {
+function checkTagAbsent({ refs }: RepositoryVersion, ref: ByteString): void {
   const existing = refs.get(ref);
   if (!existing) return;
   const referenceExists = { referenceName: Buffer.from(ref, "latin1"), oid: existing.oid };

@@ -5,13 +5,13 @@ import { zeroOid } from "../../refs/index.ts";
 import { pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
+import { userCallerOf } from "../caller-of.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 
-const words = {
+const refusalFormat = {
   type: "gitaly.UserDeleteBranchError",
   gitlab: "deletion denied by access checks: ",
   hook: "deletion denied by custom hooks: ",
@@ -20,7 +20,7 @@ const words = {
   hasUpdate: true,
 };
 
-/** UserDeleteBranch: deletes a branch, also the one that HEAD names. */
+/** UserDeleteBranch: deletes a branch, even the one that HEAD points at. */
 export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: UserDeleteBranchRequest__Output, call: CallContext): Promise<UserDeleteBranchResponse> => {
     const { repository, user } = request;
@@ -28,7 +28,7 @@ export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     const name = targetRepository(repository, deps.storageNames);
     if (branch === "") throw new CodedError("invalid_argument", "bad request: empty branch name");
     if (!user) throw new CodedError("invalid_argument", "bad request: empty user");
-    await using write = await deps.repositories.value.write(name, call.signal, callerAs(call, repository, user));
+    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
     const { refs, objectFormat } = write.base;
     const expected = await expectedOldOid(write.base, request.expectedOldOid, call.signal);
     const ref = `refs/heads/${branch}`;
@@ -36,7 +36,7 @@ export function userDeleteBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (!current) throw new CodedError("failed_precondition", `branch not found: ${quoted(branch)}`);
     const update = { ref, oldOid: expected ?? current.oid, newOid: zeroOid(objectFormat) };
     await pushRef(write, update, [], call.signal).catch((error: unknown) => {
-      throw explainRefusal(error, words, user.glId);
+      throw toRefusalError(error, refusalFormat, user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     return {};

@@ -5,10 +5,10 @@ import { zeroOid } from "../../refs/index.ts";
 import { HooksRefused, pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
+import { userCallerOf } from "../caller-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal, hookText } from "./explain-refusal.ts";
+import { hookText, toRefusalError } from "./explain-refusal.ts";
 
 /** UserDeleteTag: deletes a tag. */
 export function userDeleteTag(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
@@ -18,7 +18,7 @@ export function userDeleteTag(deps: Pick<ServicesDeps, "repositories" | "clock" 
     const name = targetRepository(repository, deps.storageNames);
     if (tagName === "") throw new CodedError("invalid_argument", "empty tag name");
     if (!user) throw new CodedError("invalid_argument", "empty user");
-    await using write = await deps.repositories.value.write(name, call.signal, callerAs(call, repository, user));
+    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
     const expected = await expectedOldOid(write.base, request.expectedOldOid, call.signal);
     const ref = `refs/tags/${tagName}`;
     const current = write.base.refs.get(ref);
@@ -28,7 +28,7 @@ export function userDeleteTag(deps: Pick<ServicesDeps, "repositories" | "clock" 
       await pushRef(write, update, [], call.signal);
     } catch (error) {
       if (error instanceof HooksRefused && error.refusal.by === "hook") return { preReceiveError: hookText(error) };
-      throw explainRefusal(error, {});
+      throw toRefusalError(error, {});
     }
     await new CallerConsistency(deps, call).changed(name);
     return {};

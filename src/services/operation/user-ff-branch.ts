@@ -5,14 +5,14 @@ import type { UserFFBranchResponse } from "../../proto/gen/gitaly/UserFFBranchRe
 import { pushRef } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { objectIdProblem } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 
-const words = {
+const refusalFormat = {
   type: "gitaly.UserFFBranchError",
   hook: "",
   ref: "update reference with hooks: ",
@@ -21,13 +21,13 @@ const words = {
   hasUpdate: "without name",
 } as const;
 
-/** UserFFBranch: moves a branch to a commit that has it in its history. */
+/** UserFFBranch: fast-forwards a branch to a commit. */
 export function userFFBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: UserFFBranchRequest__Output, call: CallContext): Promise<UserFFBranchResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, { branch: "empty branch name", user: "empty user", commitId: "empty commit id" });
+    checkRequired(request, { branch: "empty branch name", user: "empty user", commitId: "empty commit id" });
     const { user, commitId, expectedOldOid: expected } = request;
-    await using write = await deps.repositories.value.write(name, call.signal, callerAs(call, request.repository, user));
+    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const ref = `refs/heads/${request.branch.toString("latin1")}`;
     const expectedOid = await expectedOldOid(base, expected, call.signal);
@@ -43,7 +43,7 @@ export function userFFBranch(deps: Pick<ServicesDeps, "repositories" | "clock" |
       throw new CodedError("failed_precondition", "not fast forward");
     }
     await pushRef(write, { ref, oldOid, newOid: commitId }, [], call.signal).catch((error: unknown) => {
-      throw explainRefusal(error, words);
+      throw toRefusalError(error, refusalFormat);
     });
     await new CallerConsistency(deps, call).changed(name);
     return { branchUpdate: { commitId } };

@@ -5,20 +5,20 @@ import type { UserMergeBranchResponse } from "../../proto/gen/gitaly/UserMergeBr
 import { pushRef, type RepositoryWrite } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { nextMessage } from "./next-message.ts";
 import { signatureOf } from "./signature.ts";
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">;
 
 const type = "gitaly.UserMergeBranchError";
-const words = { type, gitlab: "", hook: "", others: "target update: ", isBare: true, hasUpdate: true };
+const refusalFormat = { type, gitlab: "", hook: "", others: "target update: ", isBare: true, hasUpdate: true };
 
-/** UserMergeBranch: merges a commit into a branch. The client sees the new commit before it lets the branch move. */
+/** UserMergeBranch: merges a commit into a branch. The client gets the merge commit's id, then confirms the branch update. */
 export function userMergeBranch(deps: Deps) {
   return async function* (
     requests: AsyncIterable<UserMergeBranchRequest__Output>,
@@ -28,11 +28,11 @@ export function userMergeBranch(deps: Deps) {
     const messages = requests[Symbol.asyncIterator]();
     const request = await nextMessage(messages);
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, { user: "empty user" });
+    checkRequired(request, { user: "empty user" });
     const { user, message, squash } = request;
-    checkFilled(user, { email: "empty user email", name: "empty user name" });
-    checkFilled(request, { branch: "empty branch name", commitId: "empty commit ID", message: "empty message" });
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+    checkRequired(user, { email: "empty user email", name: "empty user name" });
+    checkRequired(request, { branch: "empty branch name", commitId: "empty commit ID", message: "empty message" });
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
     const ref = `refs/heads/${request.branch.toString("latin1")}`;
     const ours = await tipOf(write, ref, request.expectedOldOid, signal);
     const committer = signatureOf(user, request.timestamp, deps.clock);
@@ -42,7 +42,7 @@ export function userMergeBranch(deps: Deps) {
     const signer = request.sign ? deps.signer : undefined;
     const merge = { ours, theirs: theirs.oid, message, author: committer, committer, squash, signer };
     const commitId = await mergeCommits(draft, merge, signal).catch((error: unknown) => {
-      throw explainMerge(error, [ours, theirs.oid]);
+      throw toMergeError(error, [ours, theirs.oid]);
     });
     yield { commitId };
     const { apply } = await nextMessage(messages);
@@ -54,14 +54,14 @@ export function userMergeBranch(deps: Deps) {
       signal,
       await draft.toPush(commitId, [ours, theirs.oid], signal),
     ).catch((error: unknown) => {
-      throw explainRefusal(error, words, user.glId);
+      throw toRefusalError(error, refusalFormat, user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     yield { branchUpdate: { commitId } };
   };
 }
 
-/** The commit that the branch has, or must have. */
+/** The branch's expected tip, or else its current one. */
 async function tipOf({ base }: RepositoryWrite, ref: string, expected: string, signal: AbortSignal): Promise<string> {
   const expectedOid = await expectedOldOid(base, expected, signal);
   const current = base.refs.get(ref);
@@ -69,7 +69,7 @@ async function tipOf({ base }: RepositoryWrite, ref: string, expected: string, s
   return expectedOid ?? current.oid;
 }
 
-function explainMerge(error: unknown, conflictingCommitIds: string[]): unknown {
+function toMergeError(error: unknown, conflictingCommitIds: string[]): unknown {
   if (CodedError.is(error, "git_failed")) return new CodedError("internal", "merge: git could not merge the commits", error.fields);
   if (!(error instanceof MergeConflict)) return error;
   const conflictingFiles = error.files.map((file) => Buffer.from(file, "latin1"));

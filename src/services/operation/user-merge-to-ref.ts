@@ -4,31 +4,31 @@ import type { UserMergeToRefRequest__Output } from "../../proto/gen/gitaly/UserM
 import type { UserMergeToRefResponse } from "../../proto/gen/gitaly/UserMergeToRefResponse.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { signatureOf } from "./signature.ts";
-import { checkTargetRef, findSource, moveTargetRef, valueOfTarget } from "./target-ref.ts";
+import { checkTargetRef, findSource, moveTargetRef, targetOldOid } from "./target-ref.ts";
 
 const problem = "Invalid merge source";
 
-/** UserMergeToRef: puts the merge of two commits at a ref below `refs/merge-requests`, whatever it had. No hooks run. */
+/** UserMergeToRef: merges two commits and force-updates a ref below `refs/merge-requests` to the result. No hooks run. */
 export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
   return async (request: UserMergeToRefRequest__Output, call: CallContext): Promise<UserMergeToRefResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
     const firstParent = request.firstParentRef.length > 0 ? request.firstParentRef : request.branch;
     if (firstParent.length === 0) throw new CodedError("invalid_argument", "empty first parent ref and branch name");
-    checkFilled(request, { user: "empty user", sourceSha: "empty source SHA", targetRef: "empty target ref" });
+    checkRequired(request, { user: "empty user", sourceSha: "empty source SHA", targetRef: "empty target ref" });
     const { user, message } = request;
     const ref = request.targetRef.toString("latin1");
     if (!ref.startsWith("refs/merge-requests")) throw new CodedError("invalid_argument", "invalid target ref");
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     const ours = await findSource(base, firstParent.toString("latin1"), problem, signal);
     const theirs = await findSource(base, request.sourceSha, problem, signal);
     const committer = signatureOf(user, request.timestamp, deps.clock);
-    const oldOid = await valueOfTarget(base, ref, request.expectedOldOid, signal);
+    const oldOid = await targetOldOid(base, ref, request.expectedOldOid, signal);
     await checkTargetRef(base, ref, deps.clock, signal);
     await using draft = await Draft.begin(base);
     const signer = request.sign ? deps.signer : undefined;

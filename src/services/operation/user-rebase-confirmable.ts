@@ -7,11 +7,11 @@ import { checkRevision } from "../../refs/index.ts";
 import { HooksRefused, pushRef } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { objectIdProblem } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
-import { explainRefusal, hookText } from "./explain-refusal.ts";
+import { hookText, toRefusalError } from "./explain-refusal.ts";
 import { fetchStart } from "./fetch-start.ts";
 import { nextMessage } from "./next-message.ts";
 import { signatureOf } from "./signature.ts";
@@ -20,7 +20,7 @@ type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "open
 
 const type = "gitaly.UserRebaseConfirmableError";
 
-/** UserRebaseConfirmable: rebases a branch onto another one. The client sees the last new commit before it lets the branch move. */
+/** UserRebaseConfirmable: rebases a branch onto another one. The client gets the new tip's id, then confirms the branch update. */
 export function userRebaseConfirmable(deps: Deps) {
   return async function* (
     requests: AsyncIterable<UserRebaseConfirmableRequest__Output>,
@@ -31,11 +31,11 @@ export function userRebaseConfirmable(deps: Deps) {
     const { header } = await nextMessage(messages);
     if (!header) throw new CodedError("invalid_argument", "empty UserRebaseConfirmableRequest.Header");
     const name = targetRepository(header.repository, deps.storageNames);
-    checkFilled(header, { user: "empty User", branch: "empty Branch", branchSha: "empty BranchSha" });
-    checkFilled(header, { remoteRepository: "empty RemoteRepository", remoteBranch: "empty RemoteBranch" });
+    checkRequired(header, { user: "empty User", branch: "empty Branch", branchSha: "empty BranchSha" });
+    checkRequired(header, { remoteRepository: "empty RemoteRepository", remoteBranch: "empty RemoteBranch" });
     const { user, branchSha } = header;
     const remoteBranch = branchName(header.remoteBranch);
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, header.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, user));
     const problem = objectIdProblem(branchSha, write.base.objectFormat);
     if (problem !== undefined) throw new CodedError("not_found", problem);
     await using draft = await Draft.begin(write.base);
@@ -45,7 +45,7 @@ export function userRebaseConfirmable(deps: Deps) {
     if (base !== undefined) await checkBase(draft, base, branchSha, signal);
     const committer = signatureOf(user, header.timestamp, deps.clock);
     const rebaseSha = await rebaseCommits(draft, { branch: branchSha, upstream, base, committer }, signal).catch((error: unknown) => {
-      throw explainRebase(error, [upstream, branchSha]);
+      throw toRebaseError(error, [upstream, branchSha]);
     });
     yield { rebaseSha };
     const { apply } = await nextMessage(messages, "recv: EOF");
@@ -56,7 +56,7 @@ export function userRebaseConfirmable(deps: Deps) {
       pushOptions: header.gitPushOptions.map(toByteString),
     };
     await pushRef(write, update, [], signal, options).catch((error: unknown) => {
-      throw explainPush(error);
+      throw toPushError(error);
     });
     await new CallerConsistency(deps, call).changed(name);
     yield { rebaseApplied: true };
@@ -84,7 +84,7 @@ function branchName(bytes: Buffer): string {
   return name;
 }
 
-function explainRebase(error: unknown, conflictingCommitIds: string[]): unknown {
+function toRebaseError(error: unknown, conflictingCommitIds: string[]): unknown {
   if (error instanceof RebaseConflict) {
     const text = `rebasing commits: rebase: commit "${error.commit}": there are conflicting files`;
     const message = { rebaseConflict: { conflictingFiles: error.files.map((file) => Buffer.from(file, "latin1")), conflictingCommitIds } };
@@ -94,11 +94,11 @@ function explainRebase(error: unknown, conflictingCommitIds: string[]): unknown 
   return new CodedError("internal", `rebasing commits: ${error.message}`, error.fields);
 }
 
-function explainPush(error: unknown): unknown {
+function toPushError(error: unknown): unknown {
   if (error instanceof HooksRefused && error.refusal.by === "hook") {
-    const said = hookText(error);
-    const text = `access check: ${JSON.stringify(`running ${error.refusal.moment} hooks: ${said}`)}`;
-    return new DetailedError("permission_denied", text, { type, message: { accessCheck: { errorMessage: said } } }, error.fields);
+    const hookMessage = hookText(error);
+    const text = `access check: ${JSON.stringify(`running ${error.refusal.moment} hooks: ${hookMessage}`)}`;
+    return new DetailedError("permission_denied", text, { type, message: { accessCheck: { errorMessage: hookMessage } } }, error.fields);
   }
-  return explainRefusal(error, { ref: "updating ref with hooks: ", others: "updating ref with hooks: ", refCode: "internal" });
+  return toRefusalError(error, { ref: "updating ref with hooks: ", others: "updating ref with hooks: ", refCode: "internal" });
 }

@@ -4,18 +4,18 @@ import type { UserRebaseToRefRequest__Output } from "../../proto/gen/gitaly/User
 import type { UserRebaseToRefResponse } from "../../proto/gen/gitaly/UserRebaseToRefResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { signatureOf } from "./signature.ts";
-import { checkTargetRef, findSource, moveTargetRef, valueOfTarget } from "./target-ref.ts";
+import { checkTargetRef, findSource, moveTargetRef, targetOldOid } from "./target-ref.ts";
 
-/** UserRebaseToRef: rebases commits onto another one, and puts the last new one at a ref below `refs/merge-requests`. No hooks run. */
+/** UserRebaseToRef: rebases commits onto another one, and points a ref below `refs/merge-requests` at the new tip. No hooks run. */
 export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: UserRebaseToRefRequest__Output, call: CallContext): Promise<UserRebaseToRefResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, {
+    checkRequired(request, {
       firstParentRef: "empty FirstParentRef",
       user: "empty User",
       sourceSha: "empty SourceSha",
@@ -23,11 +23,11 @@ export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock
     });
     const ref = request.targetRef.toString("latin1");
     if (!ref.startsWith("refs/merge-requests")) throw new CodedError("invalid_argument", "invalid TargetRef");
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, request.user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, request.user));
     const { base } = write;
     const upstream = await findSource(base, request.firstParentRef.toString("latin1"), "invalid FirstParentRef", signal);
     const branch = await findSource(base, request.sourceSha, "invalid SourceSha", signal);
-    const oldOid = await valueOfTarget(base, ref, request.expectedOldOid, signal);
+    const oldOid = await targetOldOid(base, ref, request.expectedOldOid, signal);
     await checkTargetRef(base, ref, deps.clock, signal);
     const committer = signatureOf(request.user, request.timestamp, deps.clock);
     await using draft = await Draft.begin(base);

@@ -18,7 +18,7 @@ const rules: ApplyRules = {
   refusedByHook: (error) => refusedByHook(error, { type, text: "revert: custom hook error" }),
 };
 
-/** UserRevert: undoes the changes of a commit on a branch. */
+/** UserRevert: reverts a commit on a branch. */
 export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">) {
   return async (request: UserRevertRequest__Output, call: CallContext): Promise<UserRevertResponse> => {
     return { branchUpdate: await applyCommit(deps, request, call, rules) };

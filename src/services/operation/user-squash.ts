@@ -5,8 +5,8 @@ import type { UserSquashResponse } from "../../proto/gen/gitaly/UserSquashRespon
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { findCommit } from "../find-commit.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { signatureOf } from "./signature.ts";
@@ -14,22 +14,22 @@ import { signatureOf } from "./signature.ts";
 const type = "gitaly.UserSquashError";
 const newline = 0x0a;
 
-/** UserSquash: makes one commit of all that others have changed. No ref leads to it, so it stays only until the repository is pruned. */
+/** UserSquash: squashes a range of commits into one. The commit is unreachable, so it lasts only until the repository is pruned. */
 export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer">) {
   return async (request: UserSquashRequest__Output, call: CallContext): Promise<UserSquashResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, { user: "empty User" });
-    checkFilled(request.user, { name: "empty user name", email: "empty user email" });
-    checkFilled(request, {
+    checkRequired(request, { user: "empty User" });
+    checkRequired(request.user, { name: "empty user name", email: "empty user email" });
+    checkRequired(request, {
       startSha: "empty StartSha",
       endSha: "empty EndSha",
       commitMessage: "empty CommitMessage",
       author: "empty Author",
     });
-    checkFilled(request.author, { name: "empty author name", email: "empty author email" });
+    checkRequired(request.author, { name: "empty author name", email: "empty author email" });
     const { user, author, commitMessage } = request;
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
     const ours = await resolve(write.base, "start", request.startSha, signal);
     const theirs = await resolve(write.base, "end", request.endSha, signal);
     // Author and committer get the same date.
@@ -45,7 +45,7 @@ export function userSquash(deps: Pick<ServicesDeps, "repositories" | "clock" | "
     };
     await using draft = await Draft.begin(write.base);
     const squashSha = await mergeCommits(draft, merge, signal).catch((error: unknown) => {
-      throw explain(error, [ours, theirs]);
+      throw toSquashError(error, [ours, theirs]);
     });
     await write.keep(draft.pack(squashSha, [ours, theirs], signal), signal);
     await new CallerConsistency(deps, call).changed(name);
@@ -60,7 +60,7 @@ async function resolve(base: RepositoryVersion, what: "start" | "end", revision:
   throw new DetailedError("invalid_argument", `resolving ${what} revision: reference not found`, { type, message });
 }
 
-function explain(error: unknown, conflictingCommitIds: string[]): unknown {
+function toSquashError(error: unknown, conflictingCommitIds: string[]): unknown {
   if (CodedError.is(error, "git_failed")) return new CodedError("internal", "squashing commits: git could not merge them", error.fields);
   if (!(error instanceof MergeConflict)) return error;
   const message = { rebaseConflict: { conflictingFiles: error.files.map((file) => Buffer.from(file, "latin1")), conflictingCommitIds } };

@@ -5,12 +5,12 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import { HooksRefused, pushRef, RefRefused } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
+import { userCallerOf } from "../caller-of.ts";
 import { objectIdProblem } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { hookText } from "./explain-refusal.ts";
 
-/** UserUpdateBranch: moves a branch from one commit to any other. Zeros stand for "no branch". */
+/** UserUpdateBranch: updates a branch from one commit to any other. The all-zero id means "no branch". */
 export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: UserUpdateBranchRequest__Output, call: CallContext): Promise<UserUpdateBranchResponse> => {
     const { repository, branchName, user, newrev, oldrev } = request;
@@ -19,10 +19,10 @@ export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
     if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
     if (oldrev.length === 0) throw new CodedError("invalid_argument", "empty oldrev");
     if (newrev.length === 0) throw new CodedError("invalid_argument", "empty newrev");
-    await using write = await deps.repositories.value.write(name, call.signal, callerAs(call, repository, user));
+    await using write = await deps.repositories.value.write(name, call.signal, userCallerOf(call, repository, user));
     const { objectFormat } = write.base;
-    const newOid = parsed("newrev", newrev, objectFormat);
-    const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: parsed("oldrev", oldrev, objectFormat), newOid };
+    const newOid = parseOid("newrev", newrev, objectFormat);
+    const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: parseOid("oldrev", oldrev, objectFormat), newOid };
     try {
       await pushRef(write, update, [], call.signal);
     } catch (error) {
@@ -36,7 +36,7 @@ export function userUpdateBranch(deps: Pick<ServicesDeps, "repositories" | "cloc
   };
 }
 
-function parsed(field: string, value: Buffer, format: ObjectFormat): string {
+function parseOid(field: string, value: Buffer, format: ObjectFormat): string {
   const oid = value.toString("latin1");
   const problem = objectIdProblem(oid, format);
   if (problem !== undefined) throw new CodedError("internal", `could not parse ${field}: ${problem}`);

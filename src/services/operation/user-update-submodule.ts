@@ -5,28 +5,28 @@ import type { UserUpdateSubmoduleRequest__Output } from "../../proto/gen/gitaly/
 import type { UserUpdateSubmoduleResponse } from "../../proto/gen/gitaly/UserUpdateSubmoduleResponse.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerAs } from "../caller-of.ts";
-import { checkFilled } from "../check-filled.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-filled.ts";
 import { hasBranches } from "../has-branches.ts";
 import { objectIdProblem } from "../object-id.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { expectedOldOid } from "./expected-old-oid.ts";
-import { explainRefusal } from "./explain-refusal.ts";
+import { toRefusalError } from "./explain-refusal.ts";
 import { signatureOf } from "./signature.ts";
 
 const type = "gitaly.UserUpdateSubmoduleError";
-const words = { type, hook: "", others: "updating ref with hooks: ", isBare: true, hasUpdate: true };
+const refusalFormat = { type, hook: "", others: "updating ref with hooks: ", isBare: true, hasUpdate: true };
 
-/** UserUpdateSubmodule: commits another version of a submodule. The submodule's own repository is not looked at. */
+/** UserUpdateSubmodule: commits a new commit id for a submodule. The submodule's own repository is not accessed. */
 export function userUpdateSubmodule(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: UserUpdateSubmoduleRequest__Output, call: CallContext): Promise<UserUpdateSubmoduleResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
-    checkFilled(request, { user: "empty User", commitSha: "empty CommitSha" });
+    checkRequired(request, { user: "empty User", commitSha: "empty CommitSha" });
     if (!/^(?:[0-9a-f]{40}|[0-9a-f]{64})$/.test(request.commitSha)) throw new CodedError("invalid_argument", "invalid CommitSha");
-    checkFilled(request, { branch: "empty Branch", submodule: "empty Submodule", commitMessage: "empty CommitMessage" });
+    checkRequired(request, { branch: "empty Branch", submodule: "empty Submodule", commitMessage: "empty CommitMessage" });
     const { user, commitSha, submodule, commitMessage: message } = request;
-    await using write = await deps.repositories.value.write(name, signal, callerAs(call, request.repository, user));
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, request.repository, user));
     const { base } = write;
     if (objectIdProblem(toByteString(commitSha), base.objectFormat) !== undefined) {
       throw new CodedError("invalid_argument", "invalid CommitSha");
@@ -40,14 +40,14 @@ export function userUpdateSubmodule(deps: Pick<ServicesDeps, "repositories" | "c
     const changes = [{ kind: "move submodule", path: submodule.toString("latin1"), commit: commitSha }] as const;
     const commit = { ref, oldOid: expected ?? tip, parent: tip, changes, author: committer, committer, message };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
-      throw error instanceof FileRefused ? ofSubmodule(error, submodule, commitSha) : explainRefusal(error, words, user.glId);
+      throw error instanceof FileRefused ? toSubmoduleError(error, submodule, commitSha) : toRefusalError(error, refusalFormat, user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     return { branchUpdate: { commitId } };
   };
 }
 
-function ofSubmodule({ problem, fields }: FileRefused, path: Buffer, commit: string): CodedError {
+function toSubmoduleError({ problem, fields }: FileRefused, path: Buffer, commit: string): CodedError {
   const isSame = problem === "same commit";
   const text = isSame ? `The submodule ${displayText(path.toString("latin1"))} is already at ${commit}` : "Invalid submodule path";
   const pathError: PathError = { path, errorType: isSame ? "ERROR_TYPE_PATH_EXISTS" : "ERROR_TYPE_INVALID_PATH" };

@@ -1,4 +1,4 @@
-import { ahead, readMailmap } from "../../content/index.ts";
+import { mapAhead, readMailmap } from "../../content/index.ts";
 import type { GitCommit } from "../../proto/gen/gitaly/GitCommit.ts";
 import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
@@ -13,7 +13,7 @@ interface BranchWithCommit {
   readonly commit: GitCommit;
 }
 
-/** Reads the commits of branches, in groups that fit into one response. Leaves out refs that lead to something else than a commit. */
+/** Reads the commits of branches, in groups that fit into one response. Skips refs that do not point at a commit. */
 export async function* branchGroups(
   version: RepositoryVersion,
   refs: readonly RefEntry[],
@@ -21,7 +21,7 @@ export async function* branchGroups(
 ): AsyncGenerator<BranchWithCommit[]> {
   if (refs.length === 0) return;
   const mailmap = await readMailmap(version, signal);
-  const commits = ahead(refs, async (ref) => ({ ref, commit: await readTarget(version, ref, signal) }));
+  const commits = mapAhead(refs, async (ref) => ({ ref, commit: await readTarget(version, ref, signal) }));
   const branches = (async function* (): AsyncGenerator<BranchWithCommit> {
     for await (const { ref, commit } of commits) {
       if (commit) yield { name: Buffer.from(ref.name, "latin1"), commit: parseCommit(commit.oid, commit.content, { mailmap }) };

@@ -2,8 +2,8 @@ import type { ByteString } from "../../base/index.ts";
 import type { RefSnapshot } from "../../refs/index.ts";
 
 /**
- * The branch that clients mean when they name none: HEAD's branch, else main, master, or the first branch. A detached
- * HEAD has no branch. Undefined if there is no branch.
+ * The default branch: HEAD's branch, else main, master, or the first branch. A detached HEAD has no branch. Undefined if there is no
+ * branch.
  */
 export function defaultBranch(view: Pick<RefSnapshot, "head" | "refs">): ByteString | undefined {
   for (const name of [view.head, "refs/heads/main", "refs/heads/master"]) {

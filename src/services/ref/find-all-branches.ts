@@ -19,8 +19,8 @@ export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "stora
 
     await using version = await openForRead(deps, name, call);
     const refs = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false }, deps.clock, call.signal);
-    const shown = request.mergedOnly ? await merged(version, refs, call.signal) : refs;
-    for await (const group of branchGroups(version, shown, call.signal)) {
+    const listed = request.mergedOnly ? await merged(version, refs, call.signal) : refs;
+    for await (const group of branchGroups(version, listed, call.signal)) {
       yield { branches: group.map((branch) => ({ name: branch.name, target: branch.commit })) };
     }
   };

@@ -10,7 +10,7 @@ import { chunkedAsync } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
-import { cutRefPage, takeRefPage } from "./ref-page.ts";
+import { paginateRefs, takeRefPage } from "./ref-page.ts";
 
 type SortKey = NonNullable<FindAllTagsRequest__Output["sortBy"]>["key"];
 const orders: Readonly<Record<SortKey, RefOrder["by"]>> = { REFNAME: "name", VERSION_REFNAME: "version", CREATORDATE: "creator" };
@@ -44,7 +44,7 @@ async function pageOf(
   const by = orders[sortBy?.key ?? "REFNAME"];
   if (by === "name" && !descending) return takeRefPage(refs, paginationParams);
   const sorted = await sortRefs([...refs], { by, descending }, version, signal);
-  return cutRefPage(sorted, paginationParams, by === "name" ? { descending } : undefined).page;
+  return paginateRefs(sorted, paginationParams, by === "name" ? { descending } : undefined).page;
 }
 
 function sizeOf({ name, message, targetCommit, tagger }: Tag): number {

@@ -27,7 +27,7 @@ export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNam
   };
 }
 
-/** Clients know by this error that they have asked for several branches. Errors: `invalid_argument` if `name` is a pattern that branches match. */
+/** This error tells clients that the name is ambiguous. Errors: `invalid_argument` if `name` is a glob that matches a branch. */
 async function refusePattern(
   { refs }: Pick<RepositoryVersion, "refs">,
   name: ByteString,

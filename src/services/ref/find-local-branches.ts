@@ -5,12 +5,12 @@ import type { FindLocalBranchesResponse } from "../../proto/gen/gitaly/FindLocal
 import type { RefEntry } from "../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkExcluded } from "./check-excluded.ts";
 import { checkPatternSizes } from "./check-pattern-sizes.ts";
-import { cutRefPage, pageStep, takeRefPage } from "./ref-page.ts";
+import { pageTokenErrorPrefix, paginateRefs, takeRefPage } from "./ref-page.ts";
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */
 export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
@@ -37,7 +37,7 @@ async function pageOf(
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {
   const isByName = sortBy === "NAME";
-  const take = (refs: Iterable<RefEntry>) => inStep(pageStep, () => takeRefPage(refs, paginationParams));
+  const take = (refs: Iterable<RefEntry>) => withErrorPrefix(pageTokenErrorPrefix, () => takeRefPage(refs, paginationParams));
   if (isByName && excluded.length === 0) return take(version.refs.withPrefix("refs/heads/"));
   const branches = compileRefPattern("refs/heads/");
   const selection = { patterns: [branches], excluded: excluded.map((pattern) => compileRefPattern(pattern)), ignoreCase: false };
@@ -45,5 +45,5 @@ async function pageOf(
   if (isByName) return take(selected);
   const byDate = { by: "committer", descending: sortBy === "UPDATED_DESC" } as const;
   const sorted = await sortRefs(selected, byDate, version, signal);
-  return inStep(pageStep, () => cutRefPage(sorted, paginationParams, undefined).page);
+  return withErrorPrefix(pageTokenErrorPrefix, () => paginateRefs(sorted, paginationParams, undefined).page);
 }

@@ -18,7 +18,7 @@ const orders: ReadonlyMap<string, RefOrder["by"]> = new Map([
   ["committerdate", "committer"],
 ]);
 
-/** FindRefsByOID: the full names of the refs that lead to an object, also by way of an annotated tag. */
+/** FindRefsByOID: the full names of the refs that point at an object, directly or through an annotated tag. */
 export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
   return async (request: FindRefsByOIDRequest__Output, call: CallContext): Promise<FindRefsByOIDResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -36,8 +36,8 @@ export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storage
     const wanted = (ref: RefEntry) => ref.oid === oid || ref.peeled === oid;
     const matching = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false, wanted }, deps.clock, call.signal);
     const sorted = await sortRefs(matching, { by, descending: request.sortField.startsWith("-") }, version, call.signal);
-    const shown = request.limit === 0 ? sorted : sorted.slice(0, request.limit);
-    return { refs: shown.map((ref) => displayText(ref.name)) };
+    const listed = request.limit === 0 ? sorted : sorted.slice(0, request.limit);
+    return { refs: listed.map((ref) => displayText(ref.name)) };
   };
 }
 

@@ -5,10 +5,10 @@ import type { GetTagMessagesResponse } from "../../proto/gen/gitaly/GetTagMessag
 import { checkRevision } from "../../refs/index.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** GetTagMessages: for each annotated tag a message with its id, followed by the whole text in parts. */
+/** GetTagMessages: for each annotated tag a message with its id, followed by the full text in chunks. */
 export function getTagMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetTagMessagesRequest__Output, call: CallContext): AsyncGenerator<GetTagMessagesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -18,7 +18,7 @@ export function getTagMessages(deps: Pick<ServicesDeps, "repositories" | "storag
     for await (const { revision: tagId, object } of readObjects(version, tagIds, {}, call.signal)) {
       if (object?.type !== "tag") throw new CodedError("not_found", "no annotated tag has this id", { tagId });
       yield { tagId };
-      for (const message of pieces(Buffer.from(objectHeaders(object.content).message, "latin1"))) yield { message };
+      for (const message of splitBytes(Buffer.from(objectHeaders(object.content).message, "latin1"))) yield { message };
     }
   };
 }

@@ -6,17 +6,17 @@ import type {
 } from "../../proto/gen/gitaly/GetTagSignaturesResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { checkListed } from "../blob/check-listed.ts";
+import { checkListRevisions } from "../blob/check-listed.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 const overheadBytes = 96;
 
-/** GetTagSignatures: the annotated tags among a list of revisions, each parted into its signature and what was signed. */
+/** GetTagSignatures: the annotated tags among a list of revisions, each split into its signature and the signed content. */
 export function getTagSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetTagSignaturesRequest__Output, call: CallContext): AsyncGenerator<GetTagSignaturesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListed(request.tagRevisions);
+    const revisions = checkListRevisions(request.tagRevisions);
     await using version = await openForRead(deps, name, call);
     const tagIds = (async function* () {
       for await (const { oid } of listReachable(version, revisions, { type: "tag" }, call.signal)) yield oid;

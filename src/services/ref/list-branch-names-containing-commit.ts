@@ -4,7 +4,7 @@ import type { CallContext } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { refsWithCommit } from "./refs-with-commit.ts";
 
-/** ListBranchNamesContainingCommit: the short names of the branches whose history has a commit. */
+/** ListBranchNamesContainingCommit: the short names of the branches that contain a commit. */
 export function listBranchNamesContainingCommit(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
     request: ListBranchNamesContainingCommitRequest__Output,

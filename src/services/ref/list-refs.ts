@@ -6,10 +6,10 @@ import { oidLength, type RefEntry } from "../../refs/index.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { chunked } from "../chunked.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkExcluded } from "./check-excluded.ts";
-import { cutRefPage, pageStep } from "./ref-page.ts";
+import { pageTokenErrorPrefix, paginateRefs } from "./ref-page.ts";
 
 const maxPatterns = 4096;
 const maxGlobs = 64;
@@ -38,14 +38,14 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const excluded = excludedPatterns(request.excludePatterns).map((pattern) => compileRefPattern(pattern, ignoreCase));
     await using version = await openForRead(deps, name, call);
     const pointingAt = checkOids(request.pointingAtOids, oidLength(version.objectFormat));
-    const pointsThere = ({ oid, peeled }: RefEntry) => pointingAt.has(oid) || (peeled !== undefined && pointingAt.has(peeled));
-    const selection = { patterns, excluded, ignoreCase, wanted: pointingAt.size === 0 ? undefined : pointsThere };
+    const pointsAtOid = ({ oid, peeled }: RefEntry) => pointingAt.has(oid) || (peeled !== undefined && pointingAt.has(peeled));
+    const selection = { patterns, excluded, ignoreCase, wanted: pointingAt.size === 0 ? undefined : pointsAtOid };
     const selected = await selectRefs(version.refs, selection, deps.clock, call.signal);
     const by = orders[request.sortBy?.key ?? "REFNAME"];
     const descending = request.sortBy?.direction === "DESCENDING";
     const sorted = await sortRefs(selected, { by, descending }, version, call.signal);
     const nameOrder = by === "name" ? { descending, ignoreCase } : undefined;
-    const { page, nextCursor } = inStep(pageStep, () => cutRefPage(sorted, request.paginationParams, nameOrder));
+    const { page, nextCursor } = withErrorPrefix(pageTokenErrorPrefix, () => paginateRefs(sorted, request.paginationParams, nameOrder));
     const head = request.head && (page.length > 0 || !request.paginationParams) ? version.refs.get(version.head) : undefined;
     const listed = head ? [{ ...head, name: "HEAD" }, ...page] : page;
 

@@ -4,7 +4,7 @@ import type { CallContext } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { refsWithCommit } from "./refs-with-commit.ts";
 
-/** ListTagNamesContainingCommit: the short names of the tags whose history has a commit. */
+/** ListTagNamesContainingCommit: the short names of the tags that contain a commit. */
 export function listTagNamesContainingCommit(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
     request: ListTagNamesContainingCommitRequest__Output,

@@ -1,12 +1,12 @@
-import { withoutEnd } from "../../base/index.ts";
-import { ahead, type Mailmap, mappedPerson, objectHeaders, readMailmap } from "../../content/index.ts";
+import { trimTrailing } from "../../base/index.ts";
+import { type Mailmap, mapAhead, mappedPerson, objectHeaders, readMailmap } from "../../content/index.ts";
 import type { Tag } from "../../proto/gen/gitaly/Tag.ts";
 import type { RefEntry } from "../../refs/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { commitAuthor, parseCommit, signatureTypeOf } from "../commit/parse-commit.ts";
 import { readTarget } from "./read-target.ts";
 
-/** Responses have no more than this of a message. */
+/** Tag messages in responses are truncated to this size. */
 const maxMessageBytes = 10 * 1024;
 const prefix = "refs/tags/";
 
@@ -14,11 +14,11 @@ const prefix = "refs/tags/";
 export async function* readTags(version: RepositoryVersion, refs: readonly RefEntry[], signal: AbortSignal): AsyncGenerator<Tag> {
   if (refs.length === 0) return;
   const mailmap = await readMailmap(version, signal);
-  yield* ahead(refs, (ref) => readTag(version, ref, mailmap, signal));
+  yield* mapAhead(refs, (ref) => readTag(version, ref, mailmap, signal));
 }
 
 async function readTag(version: RepositoryVersion, ref: RefEntry, mailmap: Mailmap | undefined, signal: AbortSignal): Promise<Tag> {
-  // A tag can stand for a file of any size, which is not read.
+  // A tag can point at a blob of any size, which is not read.
   const [commit, tag] = await Promise.all([
     readTarget(version, ref, signal),
     ref.peeled === undefined ? undefined : version.readObject(ref.oid, {}, signal),
@@ -33,7 +33,7 @@ async function readTag(version: RepositoryVersion, ref: RefEntry, mailmap: Mailm
 
 function annotationOf(content: Uint8Array, mailmap: Mailmap | undefined): Partial<Tag> {
   const headers = objectHeaders(content);
-  const message = withoutEnd(headers.message, "\n");
+  const message = trimTrailing(headers.message, "\n");
   const signature = message.indexOf("-----BEGIN");
   return {
     message: Buffer.from(message.slice(0, maxMessageBytes), "latin1"),

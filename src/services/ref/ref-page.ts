@@ -9,27 +9,27 @@ export interface NameOrder {
   readonly ignoreCase?: boolean;
 }
 
-/** A part of a listing, and the token for the part that follows; empty if that was the last. */
+/** A page of a listing, and the token for the next page; empty after the last. */
 export interface RefPage {
   readonly page: readonly RefEntry[];
   readonly nextCursor: string;
 }
 
-/** With these words, ListRefs and FindLocalBranches begin an error about a page token. */
-export const pageStep = "invalid page token: sending lines";
+/** The prefix of page token errors in ListRefs and FindLocalBranches. */
+export const pageTokenErrorPrefix = "invalid page token: sending lines";
 
 /**
- * Cuts a page from sorted refs: `limit` of them, or all if that is negative. `byName` says how they are sorted if that is by name. Then a page
- * can also follow a ref that was deleted since the last page. Errors: `invalid_argument` if the token names no place in the listing.
+ * Returns a page of sorted refs: `limit` of them, or all if that is negative. `byName` gives the order if they are sorted by name. Then the
+ * token may also name a ref that was deleted since the last page. Errors: `invalid_argument` if the token is not found in the listing.
  */
-export function cutRefPage(
+export function paginateRefs(
   refs: readonly RefEntry[],
   pagination: PaginationParameter__Output | null,
   byName: NameOrder | undefined,
 ): RefPage {
   if (!pagination) return { page: refs, nextCursor: "" };
   const { pageToken: token, limit } = pagination;
-  // Gitaly looks for the token only while it still wants refs.
+  // Gitaly stops looking for the token once the limit is reached.
   if (limit === 0 && token !== "") throw new CodedError("invalid_argument", "could not find page token");
   const start = token === "" ? 0 : startAfter(refs, pageTokenName(token), byName);
   const end = limit < 0 ? refs.length : Math.min(start + limit, refs.length);
@@ -38,11 +38,11 @@ export function cutRefPage(
 }
 
 /**
- * The same page of refs in ascending order by name. Looks at none that follow it, so that the first pages cost little however many refs there
- * are.
+ * Like `paginateRefs`, for refs in ascending name order. Stops iterating at the end of the page, so that the first pages are cheap however
+ * many refs there are.
  */
 export function takeRefPage(refs: Iterable<RefEntry>, pagination: PaginationParameter__Output | null): readonly RefEntry[] {
-  if (!pagination || pagination.limit <= 0) return cutRefPage([...refs], pagination, { descending: false }).page;
+  if (!pagination || pagination.limit <= 0) return paginateRefs([...refs], pagination, { descending: false }).page;
   const after = pagination.pageToken === "" ? "" : pageTokenName(pagination.pageToken);
   const page: RefEntry[] = [];
   for (const ref of refs) {

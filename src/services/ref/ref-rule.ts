@@ -1,7 +1,7 @@
 import type { ByteString } from "../../base/index.ts";
 import { isRefName } from "../../refs/index.ts";
 
-/** The first rule that a name breaks is told to the client, in Gitaly's words. */
+/** The first rule that a name breaks is reported to the client, in Gitaly's wording. */
 const rules: readonly (readonly [RegExp, string])[] = [
   [/^HEAD$/, "HEAD reference not allowed"],
   [/^(?!refs\/)/, "reference is not fully qualified"],
@@ -19,7 +19,7 @@ const rules: readonly (readonly [RegExp, string])[] = [
   [/\.lock(?:\/|$)/, "component must not end with .lock"],
 ];
 
-/** The rule that keeps `name` from being the full name of a ref. Undefined if it can be one. */
+/** The rule that `name` breaks as a full ref name. Undefined if it is valid. */
 export function brokenRefRule(name: ByteString): string | undefined {
   const broken = rules.find(([pattern]) => pattern.test(name));
   if (broken) return broken[1];

@@ -14,7 +14,7 @@ interface Request {
   readonly limit: number;
 }
 
-/** The short names of the refs below `prefix` whose history has a commit, in groups that fit into one response. */
+/** The short names of the refs below `prefix` that contain a commit, in groups that fit into one response. */
 export async function* refsWithCommit(
   deps: Pick<ServicesDeps, "repositories" | "storageNames">,
   request: Request,

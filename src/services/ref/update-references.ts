@@ -6,26 +6,28 @@ import { RefRefused, type WantedRef, writeRefs } from "../../repository/index.ts
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { objectIdProblem } from "../object-id.ts";
-import { refProblemTexts, tryAgain } from "../ref-problem-texts.ts";
+import { refProblemTexts, tryAgainMessage } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { brokenRefRule } from "./ref-rule.ts";
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">;
 type Update = UpdateReferencesRequest__Output["updates"][number];
 
-/** As many as one push may change. */
+/** The same limit as for a push. */
 const maxUpdates = 100_000;
 const maxNameBytes = 32 * 1024 ** 2;
 /** What an update takes in memory until the call ends, beside three copies of its name. */
 const updateOverheadBytes = 700;
 const errorType = "gitaly.UpdateReferencesError";
 
-/** UpdateReferences: creates, moves and deletes refs, all of them or none. No hooks run. */
+/** UpdateReferences: atomically creates, updates and deletes refs. No hooks run. */
 export function updateReferences(deps: Deps) {
   return async (requests: AsyncIterable<UpdateReferencesRequest__Output>, call: CallContext): Promise<UpdateReferencesResponse> => {
     using memory = deps.memory?.reserve();
     const { name, wanted } = await readUpdates(deps, requests, memory, call.signal);
-    await writeRefs(deps.repositories.value, name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(explain);
+    await writeRefs(deps.repositories.value, name, (base) => withCheckedNames(base, wanted), call.signal, call.caller).catch(
+      throwGitalyError,
+    );
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
@@ -49,7 +51,7 @@ async function readUpdates(
     if (updates.length === 0) throw new CodedError("invalid_argument", "no updates specified");
     const { format } = target;
     await forEachInSlices(updates, (update) => {
-      const { ref, ...values } = checked(update, format);
+      const { ref, ...values } = parseUpdate(update, format);
       if (wanted.has(ref)) throw new CodedError("invalid_argument", "multiple updates for one reference", { ref });
       nameBytes += ref.length;
       if (wanted.size === maxUpdates || nameBytes > maxNameBytes) {
@@ -74,7 +76,7 @@ function* withCheckedNames({ refs }: Pick<RefSnapshot, "refs">, wanted: readonly
   }
 }
 
-function checked(update: Update, format: ObjectFormat): WantedRef {
+function parseUpdate(update: Update, format: ObjectFormat): WantedRef {
   const [ref, oldOid, newOid] = [update.reference, update.oldObjectId, update.newObjectId].map((bytes) => bytes.toString("latin1")) as [
     ByteString,
     string,
@@ -92,18 +94,18 @@ function checked(update: Update, format: ObjectFormat): WantedRef {
   return { ref, newOid, oldOid: oldOid === "" ? undefined : oldOid };
 }
 
-function explain(error: unknown): never {
+function throwGitalyError(error: unknown): never {
   if (!(error instanceof RefRefused)) throw error;
   const { problem, update, actualOid, fields } = error;
   const referenceName = Buffer.from(update.ref, "latin1");
-  const aborted = (message: object) => new DetailedError("conflict", tryAgain, { type: errorType, message }, fields);
+  const aborted = (message: object) => new DetailedError("conflict", tryAgainMessage, { type: errorType, message }, fields);
   if (problem === "locked") throw aborted({ referencesLocked: { refs: [referenceName] } });
   if (actualOid !== undefined) {
     const ids = { expectedObjectId: Buffer.from(update.oldOid), actualObjectId: Buffer.from(actualOid) };
     throw aborted({ referenceStateMismatch: { referenceName, ...ids } });
   }
   if (problem === "missing object") throw new CodedError("not_found", refProblemTexts[problem], fields);
-  // Others kept on moving the ref.
-  if (problem === "elsewhere" || problem === "exists") throw new CodedError("conflict", tryAgain, fields);
+  // Concurrent writers kept changing the ref.
+  if (problem === "elsewhere" || problem === "exists") throw new CodedError("conflict", tryAgainMessage, fields);
   throw new CodedError("failed_precondition", refProblemTexts[problem], fields);
 }

@@ -4,7 +4,7 @@ import type { FindRemoteRepositoryResponse } from "../../proto/gen/gitaly/FindRe
 import type { CallContext } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** FindRemoteRepository: whether a URL leads to a repository with a HEAD. */
+/** FindRemoteRepository: whether a URL points at a repository with a HEAD. */
 export function findRemoteRepository(deps: Pick<ServicesDeps, "openRemote">) {
   return async (
     { remote: url, resolvedAddress }: FindRemoteRepositoryRequest__Output,

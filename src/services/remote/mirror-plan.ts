@@ -6,7 +6,7 @@ import type { RepositoryVersion } from "../../repository/index.ts";
 export interface MirrorRules {
   /** Branch names in which `*` matches anything. Empty: all branches. Tags are always mirrored. */
   readonly branches: readonly ByteString[];
-  /** Whether refs of the remote stay if they have commits that the repository's refs lack. Then nothing is deleted either. */
+  /** Whether divergent refs of the remote, which have commits that the local refs lack, are kept. Then nothing is deleted either. */
   readonly keepsDivergent: boolean;
 }
 
@@ -49,7 +49,7 @@ export async function planMirror(
     if (head && !version.refs.get(name) && isMirrored(name) && (await contains(head.oid, oid))) deletions.push({ name });
   }
   const isDefault = ({ name }: { readonly name: ByteString }) => name === version.head;
-  // A deleted ref may be in the way of a new one.
+  // A deleted ref may conflict with a new one.
   return { pushes: [...updates.filter(isDefault), ...deletions, ...updates.filter((update) => !isDefault(update))], divergent };
 }
 

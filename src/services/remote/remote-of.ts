@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { Remote } from "../../git/index.ts";
 
-/** The remote that a request names in two of its parts. */
+/** Builds a remote from a request's remote parameters and SSH fields. */
 export function remoteOf(
   {
     url,
@@ -13,7 +13,7 @@ export function remoteOf(
   return { url, authorization: httpAuthorizationHeader, resolvedAddress, sshKey, knownHosts };
 }
 
-/** Waits for work with a remote. NOT_FOUND for a missing remote would tell GitLab that the local repository is missing. */
+/** Maps a remote's `not_found` to `failed_precondition`: GitLab would take NOT_FOUND to mean that the local repository is missing. */
 export async function withoutNotFound<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;

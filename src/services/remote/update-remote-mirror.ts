@@ -9,7 +9,7 @@ import { remoteOf, withoutNotFound } from "./remote-of.ts";
 
 type Request = UpdateRemoteMirrorRequest__Output;
 
-/** Hosts limit the refs of one push. */
+/** Git hosts limit the number of refs per push. */
 const refsPerPush = 10;
 const maxDivergentRefs = 100;
 const maxPatternBytes = 4 * 1024 ** 2;
@@ -23,7 +23,7 @@ export function updateRemoteMirror(deps: Pick<ServicesDeps, "repositories" | "op
     if (!first.remote) throw new CodedError("invalid_argument", "missing Remote");
     if (first.remote.url === "") throw new CodedError("invalid_argument", "remote is missing URL");
     const rules = { branches: await branchPatterns(first, messages), keepsDivergent: first.keepDivergentRefs };
-    // A stale version would force the mirror back.
+    // A stale version would roll the mirror back.
     await using version = await deps.repositories.value.open(name, signal, { maxStaleMs: 0 });
     await using session = await deps.openRemote(remoteOf(first.remote, first), await version.read(async (view) => view, signal), signal);
     const { pushes, divergent } = await planMirror(

@@ -23,7 +23,7 @@ export async function* bundleMessages(
     const { code, message } = callStatusOf(error, "");
     const fields = CodedError.is(error) ? error.fields : {};
     if (code !== status.FAILED_PRECONDITION || fields["isEmpty"] === true) throw error;
-    // A cause would decide the status.
+    // No `cause`, because it would determine the status.
     throw new CodedError("internal", `create bundle: ${message}`, fields);
   }
 }

@@ -6,8 +6,8 @@ import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** As in Gitaly, a match anywhere in the name counts. */
-const counted = /HEAD|refs\/(?:heads|tags|keep-around|merge-requests|environments|notes)\//;
+/** As in Gitaly, the pattern is not anchored. */
+const checksumRefs = /HEAD|refs\/(?:heads|tags|keep-around|merge-requests|environments|notes)\//;
 
 /** CalculateChecksum: Gitaly's checksum of the refs, the XOR of the SHA-1 digests of `git show-ref --head` lines. */
 export function calculateChecksum(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -21,7 +21,7 @@ export function calculateChecksum(deps: Pick<ServicesDeps, "repositories" | "sto
     });
     let sum = 0n;
     const add = (oid: string, ref: string) => {
-      if (counted.test(ref)) sum ^= BigInt(`0x${createHash("sha1").update(`${oid} ${ref}`, "latin1").digest("hex")}`);
+      if (checksumRefs.test(ref)) sum ^= BigInt(`0x${createHash("sha1").update(`${oid} ${ref}`, "latin1").digest("hex")}`);
     };
     const head = version.refs.get(version.head);
     if (head) add(head.oid, "HEAD");

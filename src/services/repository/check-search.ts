@@ -1,7 +1,7 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { checkRevision } from "../../refs/index.ts";
 
-/** Checks what requests that search files have in common, and returns the revision. Errors: `invalid_argument`. */
+/** Validates the common fields of search requests, and returns the revision. Errors: `invalid_argument`. */
 export function checkSearch({ query, ref }: { readonly query: string; readonly ref: Buffer }): ByteString {
   if (query === "") throw new CodedError("invalid_argument", "no query given");
   if (query.includes("\0")) throw new CodedError("invalid_argument", "the query contains NUL");

@@ -5,7 +5,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { bundleMessages } from "./bundle-messages.ts";
 
-/** CreateBundleFromRefList: a git bundle of the refs that the messages name, without the history below those with `^`. */
+/** CreateBundleFromRefList: a git bundle of the refs that the messages name, excluding the history of those that start with `^`. */
 export function createBundleFromRefList(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (
     requests: AsyncIterable<CreateBundleFromRefListRequest__Output>,

@@ -5,7 +5,7 @@ import { contentOf, createReplica, type ForkOptions } from "../../repository/ind
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { expiryOf } from "../expiry.ts";
-import { creating } from "../named-step.ts";
+import { awaitCreation } from "../named-step.ts";
 import { foreignName, type RemoteName } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -28,7 +28,7 @@ export function createFork(deps: Deps) {
     const forking = foreign
       ? forkRemote(deps, { source: foreign, target, options }, call)
       : deps.repositories.value.fork(source, target, options, call.signal, call.caller);
-    await creating("fork", forking).catch((error: unknown) => {
+    await awaitCreation("fork", forking).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
       // The caller named two repositories.
       throw new CodedError("repository_not_found", "the repository to fork was not found", { relativePath: source.relativePath });
@@ -46,8 +46,8 @@ async function forkRemote(
   const { signal } = call;
   const { branch, ...lifetime } = options;
   await using other = deps.openStorage(source);
-  const facts = await other.describe(signal);
-  if (!facts) throw new CodedError("repository_not_found", "repository not found");
+  const info = await other.describe(signal);
+  if (!info) throw new CodedError("repository_not_found", "repository not found");
   const refs = (await other.branchesAndTags(signal)).filter((ref) => branch === undefined || ref === branch);
   if (branch !== undefined && refs.length === 0)
     throw new CodedError("not_found", "the repository to fork has no such branch", { ref: branch });
@@ -55,6 +55,6 @@ async function forkRemote(
   if (refs.length > 0 && !bundle) throw new CodedError("conflict", "the branches and tags of the source changed during the fork");
   const wanted = new Set(refs);
   const content = contentOf(bundle && { ...bundle, refs: new Map([...bundle.refs].filter(([ref]) => wanted.has(ref))) });
-  const replica = { ...facts, ...content, ...lifetime, head: branch ?? facts.head, hooks: [] };
+  const replica = { ...info, ...content, ...lifetime, head: branch ?? info.head, hooks: [] };
   await createReplica({ repositories: deps.repositories.value, name: target, caller: call.caller }, replica, signal);
 }

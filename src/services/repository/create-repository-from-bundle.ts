@@ -3,9 +3,9 @@ import type { CreateRepositoryFromBundleResponse } from "../../proto/gen/gitaly/
 import { createFromBundle } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerFor } from "../caller-of.ts";
+import { programCallerOf } from "../caller-of.ts";
 import { expiryOf } from "../expiry.ts";
-import { creating } from "../named-step.ts";
+import { awaitCreation } from "../named-step.ts";
 import { openBody } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -19,7 +19,10 @@ export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositorie
     const name = targetRepository(first.repository, deps.storageNames);
     using memory = deps.memory?.reserve();
     const options = { bundle: body, memory, ...expiryOf(call, deps.clock) };
-    await creating("repository", createFromBundle(deps.repositories.value, name, options, call.signal, callerFor(call, first.repository)));
+    await awaitCreation(
+      "repository",
+      createFromBundle(deps.repositories.value, name, options, call.signal, programCallerOf(call, first.repository)),
+    );
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

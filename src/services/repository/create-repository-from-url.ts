@@ -4,8 +4,8 @@ import type { CreateRepositoryFromURLResponse } from "../../proto/gen/gitaly/Cre
 import { createFromRemote } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerFor } from "../caller-of.ts";
-import { creating } from "../named-step.ts";
+import { programCallerOf } from "../caller-of.ts";
+import { awaitCreation } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** CreateRepositoryFromURL: creates a repository as a clone of a remote one. */
@@ -18,9 +18,9 @@ export function createRepositoryFromUrl(deps: Pick<ServicesDeps, "repositories" 
       repositories: deps.repositories.value,
       openRemote: deps.openRemote,
       name,
-      caller: callerFor(call, request.repository),
+      caller: programCallerOf(call, request.repository),
     };
-    await creating("repository", createFromRemote(target, { url, authorization, resolvedAddress }, request, call.signal)).catch(
+    await awaitCreation("repository", createFromRemote(target, { url, authorization, resolvedAddress }, request, call.signal)).catch(
       (error: unknown) => {
         if (!CodedError.is(error, "not_found")) throw error;
         const detail = { type: "gitaly.CreateRepositoryFromURLError", message: { remoteNotFound: {} } };

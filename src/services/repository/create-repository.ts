@@ -7,7 +7,7 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { branchHead } from "../branch-head.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { expiryOf } from "../expiry.ts";
-import { creating } from "../named-step.ts";
+import { awaitCreation } from "../named-step.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkReferenceBackend } from "./reference-backend.ts";
 
@@ -31,7 +31,7 @@ export function createRepository(deps: Pick<ServicesDeps, "repositories" | "cloc
     checkReferenceBackend(request.referenceBackend);
     const headChosen = request.defaultBranch.length > 0;
     const options = { objectFormat, head, headChosen, ...expiryOf(call, deps.clock) };
-    await creating("repository", deps.repositories.value.create(name, options, call.signal, call.caller));
+    await awaitCreation("repository", deps.repositories.value.create(name, options, call.signal, call.caller));
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

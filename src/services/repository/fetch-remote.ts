@@ -5,7 +5,7 @@ import { isZeroOid } from "../../refs/index.ts";
 import { fetchRemote as fetchInto } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerFor } from "../caller-of.ts";
+import { programCallerOf } from "../caller-of.ts";
 import { remoteOf, withoutNotFound } from "../remote/remote-of.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -29,7 +29,7 @@ export function fetchRemote(deps: Pick<ServicesDeps, "repositories" | "openRemot
       repositories: deps.repositories.value,
       openRemote: deps.openRemote,
       name,
-      caller: callerFor(call, request.repository),
+      caller: programCallerOf(call, request.repository),
     };
     const updates = await withoutNotFound(fetchInto(target, remoteOf(remoteParams, request), options, deadline?.signal ?? call.signal));
     await new CallerConsistency(deps, call).changed(name);

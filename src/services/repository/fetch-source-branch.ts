@@ -13,7 +13,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage" | "logger">;
 
-/** FetchSourceBranch: gives a ref the commit that a branch has in another repository. No hooks run. */
+/** FetchSourceBranch: fetches a branch of another repository into a ref. No hooks run. */
 export function fetchSourceBranch(deps: Deps) {
   return async (request: FetchSourceBranchRequest__Output, call: CallContext): Promise<FetchSourceBranchResponse> => {
     const { signal } = call;
@@ -49,7 +49,7 @@ export function fetchSourceBranch(deps: Deps) {
 
 /** Whether Gitaly reports this failure as a result of false. */
 function isMissing(error: unknown): boolean {
-  // A refusal by another server says nothing about the branch.
+  // An error from another server does not mean that the branch is missing.
   if (!CodedError.is(error) || "grpcCode" in error.fields) return false;
   return "isUnknownStart" in error.fields || error.code === "repository_not_found" || error.code === "git_failed";
 }

@@ -6,7 +6,7 @@ import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** What people call these licenses, by their identifiers. */
+/** License nicknames by SPDX id. */
 const nicknames: Readonly<Partial<Record<string, string>>> = {
   "agpl-3.0": "GNU AGPLv3",
   "bsd-3-clause-clear": "Clear BSD",

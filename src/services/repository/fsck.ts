@@ -4,11 +4,11 @@ import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** Fsck: what `git fsck` says of a repository's objects and references; nothing if they are sound. */
+/** Fsck: the findings of `git fsck` for a repository's objects and refs; empty if there are none. */
 export function fsck(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: FsckRequest__Output, call: CallContext): Promise<FsckResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
-    return { error: Buffer.from(await version.complaints(call.signal), "latin1") };
+    return { error: Buffer.from(await version.fsck(call.signal), "latin1") };
   };
 }

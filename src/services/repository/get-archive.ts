@@ -6,7 +6,7 @@ import type { GetArchiveResponse } from "../../proto/gen/gitaly/GetArchiveRespon
 import { checkRevision } from "../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../rpc/index.ts";
-import { inStep } from "../named-step.ts";
+import { withErrorPrefix } from "../named-step.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { dataMessages } from "../smart-http/byte-messages.ts";
@@ -27,10 +27,10 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     const path = cleanPath(request.path.toString("latin1"));
     const exclude = request.exclude.map((one) => cleanPath(one.toString("latin1")));
     const revision = toByteString(request.commitId);
-    inStep("invalid commitId", () => checkRevision(revision));
+    withErrorPrefix("invalid commitId", () => checkRevision(revision));
     if (!format) throw new CodedError("invalid_argument", "invalid format");
     await using version = await openForRead(deps, name, call);
-    const chosen = await choose(version, revision, { path, exclude, request }, call.signal);
+    const chosen = await resolveSelection(version, revision, { path, exclude, request }, call.signal);
     const project = { ...name, glRepository: request.repository?.glRepository ?? "" };
     const options = {
       format,
@@ -45,21 +45,21 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
   };
 }
 
-interface Choice {
+interface PathSelection {
   /** Undefined means everything. */
   readonly path: ByteString | undefined;
   readonly exclude: readonly ByteString[];
 }
 
-/** Removes what does not change the meaning of a path. Undefined for the root. Errors: `invalid_argument` if it is outside of the root. */
+/** Normalizes a path; "." is the root. Errors: `invalid_argument` if it escapes the root. */
 function cleanPath(path: ByteString): ByteString {
   const clean = posix.normalize(`./${path}`).replace(/\/$/, "");
   if (clean === ".." || clean.startsWith("../")) throw new CodedError("invalid_argument", "relative path escapes root directory");
   return clean;
 }
 
-/** Finds the commit or tree to archive, and the paths as seen from it. Errors: `failed_precondition` if a path does not exist. */
-async function choose(
+/** Resolves the commit or tree to archive, and the paths relative to it. Errors: `failed_precondition` if a path does not exist. */
+async function resolveSelection(
   version: RepositoryVersion,
   revision: ByteString,
   {
@@ -68,7 +68,7 @@ async function choose(
     request,
   }: { readonly path: ByteString; readonly exclude: readonly ByteString[]; readonly request: GetArchiveRequest__Output },
   signal: AbortSignal,
-): Promise<Choice & { readonly oid: string }> {
+): Promise<PathSelection & { readonly oid: string }> {
   const isRoot = path === ".";
   const root =
     (await version.describeObject(revision, { as: "commit" }, signal)) ?? (await version.describeObject(revision, { as: "tree" }, signal));

@@ -2,7 +2,7 @@ import type { GetConfigRequest__Output } from "../../proto/gen/gitaly/GetConfigR
 import type { GetConfigResponse } from "../../proto/gen/gitaly/GetConfigResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetConfig: the repository's `config` file. In a cluster, that of a new repository. */
@@ -10,6 +10,6 @@ export function getConfig(deps: Pick<ServicesDeps, "repositories" | "storageName
   return async function* (request: GetConfigRequest__Output, call: CallContext): AsyncGenerator<GetConfigResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call);
-    for (const data of pieces(Buffer.from(await version.config(call.signal), "latin1"))) yield { data };
+    for (const data of splitBytes(Buffer.from(await version.config(call.signal), "latin1"))) yield { data };
   };
 }

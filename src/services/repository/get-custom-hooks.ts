@@ -2,7 +2,7 @@ import { hookArchive } from "../../content/index.ts";
 import type { GetCustomHooksRequest__Output } from "../../proto/gen/gitaly/GetCustomHooksRequest.ts";
 import type { GetCustomHooksResponse } from "../../proto/gen/gitaly/GetCustomHooksResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetCustomHooks: a tar archive of the repository's hooks, or no message if it has none. */
@@ -11,6 +11,6 @@ export function getCustomHooks(deps: Pick<ServicesDeps, "repositories" | "storag
     const name = targetRepository(request.repository, deps.storageNames);
     const files = await deps.repositories.value.customHooks.get(name, call.signal);
     if (files.length === 0) return;
-    for await (const chunk of hookArchive(files, deps.clock.now() / 1000)) for (const data of pieces(chunk)) yield { data };
+    for await (const chunk of hookArchive(files, deps.clock.now() / 1000)) for (const data of splitBytes(chunk)) yield { data };
   };
 }

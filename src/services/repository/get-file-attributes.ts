@@ -10,7 +10,7 @@ import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** GetFileAttributes: what the `.gitattributes` files of a revision say about paths. Leaves out what they do not specify. */
+/** GetFileAttributes: the git attributes of paths at a revision. Unspecified attributes are omitted. */
 export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: GetFileAttributesRequest__Output, call: CallContext): Promise<GetFileAttributesResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -3,7 +3,7 @@ import type { GetInfoAttributesRequest__Output } from "../../proto/gen/gitaly/Ge
 import type { GetInfoAttributesResponse } from "../../proto/gen/gitaly/GetInfoAttributesResponse.ts";
 import { openForRead } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { pieces } from "../pieces.ts";
+import { splitBytes } from "../pieces.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /** GetInfoAttributes: the `.gitattributes` file of HEAD, or one empty message. */
@@ -14,7 +14,7 @@ export function getInfoAttributes(deps: Pick<ServicesDeps, "repositories" | "sto
     const file = await version.describeObject("HEAD", { path: ".gitattributes" }, call.signal);
     if (file?.type !== "blob" || file.sizeBytes === 0) return yield {};
     for await (const chunk of readBlob(version, file, file.sizeBytes, call.signal)) {
-      for (const attributes of pieces(chunk)) yield { attributes };
+      for (const attributes of splitBytes(chunk)) yield { attributes };
     }
   };
 }

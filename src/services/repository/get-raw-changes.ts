@@ -23,7 +23,7 @@ const operations = {
   T: "TYPE_CHANGED",
 } as const satisfies Readonly<Record<ChangeStatus, string>>;
 
-/** GetRawChanges: the files that a push changed, with their sizes. The id of zeros stands for a ref that was not there. */
+/** GetRawChanges: the files that a push changed, with their sizes. The all-zero id means that the ref does not exist. */
 export function getRawChanges(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetRawChangesRequest__Output, call: CallContext): AsyncGenerator<GetRawChangesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);

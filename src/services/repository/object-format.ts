@@ -13,7 +13,7 @@ export function objectFormat(deps: Pick<ServicesDeps, "repositories" | "storageN
   return async (request: ObjectFormatRequest__Output, call: CallContext): Promise<ObjectFormatResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     await using version = await openForRead(deps, name, call).catch((error: unknown) => {
-      // Other calls say FAILED_PRECONDITION, and this one what Gitaly says.
+      // Other RPCs return FAILED_PRECONDITION here. This one returns the same error as Gitaly.
       if (!CodedError.is(error, "failed_precondition") || error.fields["objectFormat"] === undefined) throw error;
       throw new CodedError("internal", `detecting object hash: unknown object format: ${quoted(String(error.fields["objectFormat"]))}`);
     });

@@ -8,8 +8,8 @@ import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
 /**
- * OptimizeRepository: packs what is worth packing, or with the eager strategy everything. In a cluster, the node's maintenance decides when to do
- * what is worth it.
+ * OptimizeRepository: repacks heuristically, or everything with the eager strategy. In a cluster, the node's housekeeping schedules the
+ * heuristic work.
  */
 export function optimizeRepository(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: OptimizeRepositoryRequest__Output, call: CallContext): Promise<OptimizeRepositoryResponse> => {

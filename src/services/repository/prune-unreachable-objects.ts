@@ -5,7 +5,7 @@ import { isObjectPool } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** PruneUnreachableObjects: drops the objects that no ref reaches, except recent ones. */
+/** PruneUnreachableObjects: prunes unreachable objects, except recent ones. */
 export function pruneUnreachableObjects(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: PruneUnreachableObjectsRequest__Output, call: CallContext): Promise<PruneUnreachableObjectsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

@@ -5,7 +5,7 @@ import type { ReplicateRepositoryResponse } from "../../proto/gen/gitaly/Replica
 import { contentOf, replicate } from "../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
-import { callerFor } from "../caller-of.ts";
+import { programCallerOf } from "../caller-of.ts";
 import { remoteName } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
@@ -20,12 +20,12 @@ export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "o
     const source = remoteName(call, request.source);
     if (!source) throw new CodedError("invalid_argument", "metadata gitaly-servers does not name the source's storage");
     await using other = deps.openStorage(source);
-    const facts = await other.describe(signal);
-    if (!facts) throw new CodedError("not_found", "invalid source repository");
+    const info = await other.describe(signal);
+    if (!info) throw new CodedError("not_found", "invalid source repository");
     const hooks = await readHookArchive(other.customHooks(signal));
     const bundle = await other.bundle(undefined, signal);
-    const target = { repositories: deps.repositories.value, name, caller: callerFor(call, request.repository) };
-    await replicate(target, { ...facts, ...contentOf(bundle), hooks }, signal);
+    const target = { repositories: deps.repositories.value, name, caller: programCallerOf(call, request.repository) };
+    await replicate(target, { ...info, ...contentOf(bundle), hooks }, signal);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };

@@ -3,7 +3,7 @@ import type { RepositoryExistsResponse } from "../../proto/gen/gitaly/Repository
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** RepositoryExists: asks the store, so the answer is current. */
+/** RepositoryExists: queries the store, so the response is current. */
 export function repositoryExists(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: RepositoryExistsRequest__Output, call: CallContext): Promise<RepositoryExistsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);

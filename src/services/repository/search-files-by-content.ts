@@ -9,10 +9,10 @@ import { dataMessages } from "../smart-http/byte-messages.ts";
 import { checkPathspecs } from "./check-pathspecs.ts";
 import { checkSearch } from "./check-search.ts";
 
-/** A match with a limit is held in memory, so larger limits count as this one. */
-const maxHeldBytes = 64 * 1024 ** 2;
+/** A size-limited match is buffered in memory, so larger limits are capped at this. */
+const maxBufferedBytes = 64 * 1024 ** 2;
 
-/** SearchFilesByContent: the lines of a revision that match a regular expression, with two lines around them. */
+/** SearchFilesByContent: the lines of a revision that match a regular expression, with two lines of context. */
 export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: SearchFilesByContentRequest__Output, call: CallContext): AsyncGenerator<SearchFilesByContentResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
@@ -22,10 +22,10 @@ export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "
     await using version = await openForRead(deps, name, call);
     const tree = await version.describeObject(shownAs, { as: "tree" }, call.signal);
     if (!tree) return;
-    const parts = searchContent(version, { oid: tree.oid, shownAs, pattern, paths }, call.signal);
+    const parts = searchContent(version, { oid: tree.oid, displayName: shownAs, pattern, paths }, call.signal);
     for await (const part of limitMatches(parts, {
       maxMatches: request.limit,
-      maxMatchBytes: Math.min(request.maxMatchBytes, maxHeldBytes),
+      maxMatchBytes: Math.min(request.maxMatchBytes, maxBufferedBytes),
     })) {
       if (part === "end") yield { endOfMatch: true };
       else for await (const { data } of dataMessages([part.data])) yield { matchData: data };

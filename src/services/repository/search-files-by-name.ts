@@ -49,7 +49,7 @@ async function* matchingFiles(
   }
 }
 
-/** Compiles a regular expression that takes linear time, whatever it is. Errors: `invalid_argument`. */
+/** Compiles a regular expression with RE2, which always matches in linear time. Errors: `invalid_argument`. */
 function compileFilter(filter: string): RE2JS {
   if (Buffer.byteLength(filter) > maxFilterBytes) throw new CodedError("invalid_argument", "filter exceeds maximum length");
   try {

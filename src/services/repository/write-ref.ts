@@ -7,26 +7,26 @@ import { type CallContext, DetailedError, targetRepository } from "../../rpc/ind
 import { CallerConsistency } from "../caller-consistency.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-/** WriteRef: gives a ref another value, or HEAD another branch. No hooks run. Zeros as the new revision delete the ref. */
+/** WriteRef: updates a ref, or points HEAD at another branch. No hooks run. An all-zero new revision deletes the ref. */
 export function writeRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: WriteRefRequest__Output, call: CallContext): Promise<WriteRefResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const ref = checked("ref", request.ref);
-    const newRevision = checked("revision", request.revision);
-    const oldRevision = request.oldRevision.length === 0 ? undefined : checked("old_revision", request.oldRevision);
+    const ref = parseRevision("ref", request.ref);
+    const newRevision = parseRevision("revision", request.revision);
+    const oldRevision = request.oldRevision.length === 0 ? undefined : parseRevision("old_revision", request.oldRevision);
     const repositories = deps.repositories.value;
     if (ref === "HEAD") await repositories.setHead(name, newRevision, call.signal, call.caller);
     else {
       if (!ref.startsWith("refs/")) throw new CodedError("invalid_argument", "ref has to be a full reference");
       if (!isRefName(ref)) throw new CodedError("invalid_argument", "ref is not a valid reference name");
-      await write(repositories, name, { ref, newRevision, oldRevision }, call.signal, call.caller).catch(explain);
+      await write(repositories, name, { ref, newRevision, oldRevision }, call.signal, call.caller).catch(throwGitalyError);
     }
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
 }
 
-function checked(field: string, value: Buffer): ByteString {
+function parseRevision(field: string, value: Buffer): ByteString {
   const revision = value.toString("latin1");
   try {
     checkRevision(revision);
@@ -37,7 +37,7 @@ function checked(field: string, value: Buffer): ByteString {
   return revision;
 }
 
-function explain(error: unknown): never {
+function throwGitalyError(error: unknown): never {
   if (!CodedError.is(error, "not_found")) throw error;
   const referenceName = Buffer.from(String(error.fields["revision"]), "latin1");
   throw new DetailedError("not_found", error.message, { type: "gitaly.ReferenceNotFoundError", message: { referenceName } }, error.fields);

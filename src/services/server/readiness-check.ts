@@ -1,7 +1,7 @@
 import type { ReadinessCheckResponse } from "../../proto/gen/gitaly/ReadinessCheckResponse.ts";
 import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
 
-/** ReadinessCheck: whether this node can serve. It answers from memory, so it ignores the request's timeout. */
+/** ReadinessCheck: whether this node can serve. It responds from memory, so it ignores the request's timeout. */
 export function readinessCheck(deps: Pick<ServicesDeps, "node">) {
   return async (): Promise<ReadinessCheckResponse> => {
     const { state, checks } = deps.node.state();

@@ -22,13 +22,13 @@ const harmless: ReadonlySet<string> = new Set([
   "uploadpack.allowtipsha1inwant",
 ]);
 
-/** What a request's `git_config_options` ask for. */
-export interface WishedConfig {
+/** The settings requested by `git_config_options`. */
+export interface RequestedConfig {
   /** GitLab limits pushes by `receive.maxInputSize`. */
   readonly maxPackBytes?: number;
-  /** The values of `hideRefs`. GitLab asks for all refs with `!refs`. */
+  /** The values of `hideRefs`. GitLab unhides all refs with `!refs`. */
   readonly hideRefs?: readonly ByteString[];
-  /** Whether a client may fetch only what the refs reach that it sees: `uploadpack.allowAnySHA1InWant` is false. */
+  /** Whether a client may fetch only objects reachable from advertised refs: `uploadpack.allowAnySHA1InWant` is false. */
   readonly onlyListed?: boolean;
 }
 
@@ -41,8 +41,8 @@ const hidingKeys: ReadonlySet<string> = new Set(["transfer.hiderefs", "uploadpac
  *
  * Errors: `invalid_argument`, with the key.
  */
-export function checkGitConfigOptions(options: readonly string[]): WishedConfig {
-  let limit: Pick<WishedConfig, "maxPackBytes"> = {};
+export function checkGitConfigOptions(options: readonly string[]): RequestedConfig {
+  let limit: Pick<RequestedConfig, "maxPackBytes"> = {};
   const hideRefs: ByteString[] = [];
   let onlyListed = false;
   if (options.length > maxOptions) throw new CodedError("invalid_argument", "too many git_config_options", { limit: maxOptions });

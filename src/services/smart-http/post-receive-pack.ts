@@ -23,7 +23,7 @@ export function postReceivePack(deps: Pick<ServicesDeps, "storageNames" | "smart
     const name = targetRepository(repository, deps.storageNames);
     const config = checkGitConfigOptions(gitConfigOptions);
     const consistency = new CallerConsistency(deps, call);
-    const asked = {
+    const request = {
       ...call,
       name,
       gitProtocol,
@@ -38,7 +38,7 @@ export function postReceivePack(deps: Pick<ServicesDeps, "storageNames" | "smart
         protocol: "http" as const,
       },
     };
-    yield* dataMessages(await deps.smartHttp.receivePack(asked, bodyAfterFirst(messages, dataOf)));
+    yield* dataMessages(await deps.smartHttp.receivePack(request, bodyAfterFirst(messages, dataOf)));
     // git already has its complete response here, so waiting for the index does not delay it.
     await consistency.changed(name);
   };

@@ -1,7 +1,7 @@
 import type { PostUploadPackRequest__Output } from "../../proto/gen/gitaly/PostUploadPackRequest.ts";
 import type { PostUploadPackResponse } from "../../proto/gen/gitaly/PostUploadPackResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openToFetches } from "../hidden-refs.ts";
+import { fetchVisibility } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import { dataMessages } from "./byte-messages.ts";
 import type { InfoRefsDeps } from "./info-refs.ts";
@@ -17,8 +17,8 @@ export function postUploadPack(deps: InfoRefsDeps) {
     const messages = requests[Symbol.asyncIterator]();
     const { repository, gitConfigOptions, gitProtocol } = await firstMessage(messages, dataOf);
     const name = targetRepository(repository, deps.storageNames);
-    const open = openToFetches(repository, gitConfigOptions);
-    const request = { ...call, name, gitProtocol, ...open };
+    const visibility = fetchVisibility(repository, gitConfigOptions);
+    const request = { ...call, name, gitProtocol, ...visibility };
     yield* dataMessages(await deps.smartHttp.uploadPack(request, bodyAfterFirst(messages, dataOf)));
   };
 }

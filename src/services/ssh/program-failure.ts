@@ -1,19 +1,19 @@
 import { CodedError } from "../../base/index.ts";
 
-/** The exit status of a program of git whose client made a mistake or left. */
+/** Git's exit status for a fatal error, such as a client's protocol error or disconnect. */
 const fatalStatus = 128;
 const hungUp = "fatal: the remote end hung up unexpectedly";
 
-/** A program's end as its user and the caller of the RPC see it. */
+/** A git process's failure, as the SSH user and the RPC's caller see it. */
 export interface ProgramFailure {
   readonly exitStatus: number;
-  /** What the program would have written about it. Empty if it has written that. */
+  /** What git would have written to stderr. Empty if git has written it itself. */
   readonly stderr: string;
-  /** The error of the RPC, with Gitaly's words. */
+  /** The RPC's error, in Gitaly's wording. */
   readonly error: CodedError;
 }
 
-/** Undefined if `error` is not about what the client and git said to each other. `program` is for example `upload-pack`. */
+/** Undefined unless `error` is a protocol error or a git failure. `program` is for example `upload-pack`. */
 export function programFailure(program: string, error: unknown): ProgramFailure | undefined {
   if (CodedError.is(error, "protocol_error")) {
     const { clientText = error.message } = error.fields;

@@ -26,10 +26,10 @@ export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories"
     const config = checkGitConfigOptions(gitConfigOptions);
     const consistency = new CallerConsistency(deps, call);
     const { glProjectPath = "" } = repository ?? {};
-    const { maxPackBytes = Number.POSITIVE_INFINITY, ...known } = call.caller;
+    const { maxPackBytes = Number.POSITIVE_INFINITY, ...baseCaller } = call.caller;
     const caller = {
-      ...known,
-      user: glUsername || known.user || glId,
+      ...baseCaller,
+      user: glUsername || baseCaller.user || glId,
       glId,
       glRepository,
       glProjectPath,

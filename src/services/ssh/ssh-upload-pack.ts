@@ -1,7 +1,7 @@
 import type { SSHUploadPackRequest__Output } from "../../proto/gen/gitaly/SSHUploadPackRequest.ts";
 import type { SSHUploadPackResponse } from "../../proto/gen/gitaly/SSHUploadPackResponse.ts";
 import { type CallContext, targetRepository } from "../../rpc/index.ts";
-import { openToFetches } from "../hidden-refs.ts";
+import { fetchVisibility } from "../hidden-refs.ts";
 import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { programMessages } from "./program-messages.ts";
@@ -16,8 +16,8 @@ export function sshUploadPack(deps: SshDeps) {
     const messages = requests[Symbol.asyncIterator]();
     const { repository, gitConfigOptions, gitProtocol } = await firstMessage(messages, stdinOf, "non-empty stdin in first request");
     const name = targetRepository(repository, deps.storageNames);
-    const open = openToFetches(repository, gitConfigOptions);
-    const request = { ...call, name, gitProtocol, ...open };
+    const visibility = fetchVisibility(repository, gitConfigOptions);
+    const request = { ...call, name, gitProtocol, ...visibility };
     yield* programMessages("upload-pack", () => deps.conversations.uploadPack(request, bodyAfterFirst(messages, stdinOf)));
   };
 }

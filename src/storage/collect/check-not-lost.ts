@@ -6,8 +6,8 @@ export interface LostRecordsDeps {
 }
 
 /**
- * Call this before maintenance writes a record. The slot may be empty only because the store lost its record, which a node can upload again
- * until the slot is filled. Errors: `corrupt`.
+ * Call this before maintenance writes a record. The slot may be empty only because the store lost its record, which a node can re-upload as
+ * long as the slot is not filled. Errors: `corrupt`.
  */
 export async function checkNotLost(path: string, { lostRecords }: LostRecordsDeps, signal: AbortSignal): Promise<void> {
   if (!lostRecords) return;

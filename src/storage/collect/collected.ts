@@ -1,8 +1,8 @@
-/** What a run did. */
-export interface Collected {
+/** The result of a garbage collection run. */
+export interface CollectResult {
   readonly deleted: number;
   readonly deletedBytes: number;
-  /** Unnamed artifacts that may still become part of a push. A later run deletes them. */
+  /** Unreferenced artifacts that a running push may still commit. A later run deletes them. */
   readonly heldBack: number;
   /** Files that stay because nothing shows whether their repository exists or has ended. */
   readonly unaccounted: number;

@@ -8,8 +8,8 @@ import { inBatches } from "./in-batches.ts";
 import type { RetainedDeps } from "./retained-names.ts";
 
 /**
- * Gives every repository of the store its markers, once. Earlier versions wrote one marker for a fork, which may be lost, and no end marks.
- * So no collector may start before this has finished.
+ * Backfills the markers of every repository in the store, once. Earlier versions wrote one marker for a fork, which may be lost, and no end
+ * marks. So no collector may start before this has finished.
  */
 export class MarkerCheck {
   readonly #deps: ArtifactDeps & RetainedDeps;

@@ -17,7 +17,7 @@ import {
   purgeMarksPrefix,
 } from "../keys.ts";
 import { isExpired, removeRepository } from "../life.ts";
-import { lastOfLife } from "../life-span.ts";
+import { lastOfIncarnation } from "../life-span.ts";
 import { listAll } from "../list-all.ts";
 import { findMarker } from "../markers.ts";
 import type { CollectRequest } from "../repository-storage.ts";
@@ -28,27 +28,27 @@ import type { PoolFiles } from "./pool-files.ts";
 import { readRetained, restoreMarginMs } from "./retained-names.ts";
 
 export interface PoolMembersOptions extends ChangeOptions, Pick<CollectRequest, "purgedPath"> {
-  /** How long artifacts of a replaced generation stay for slow readers and for a restore, in milliseconds. */
+  /** How long artifacts of a superseded generation are retained for slow readers and for a restore, in milliseconds. */
   readonly keepMs: number;
-  /** After this time, a repository that was begun and never written is given up, in milliseconds. */
+  /** After this time, a repository whose creation began but never wrote a record is abandoned, in milliseconds. */
   readonly pendingMs: number;
 }
 
 export interface CollectDeps extends ChangeDeps, LostRecordsDeps {
   /** The time on the store's clock; see `readStoreTime`. */
   readonly storeTime: () => number;
-  /** Called for each life with the artifacts that its retained generations name. */
+  /** Called for each incarnation with the artifacts that its retained generations reference. */
   readonly onRetained?: (path: string, names: ReadonlySet<string>) => void;
 }
 
-/** A life and the keys of its markers. Without keys, it was found by its end mark. */
+/** An incarnation and the keys of its markers. Without keys, it was found by its end mark. */
 interface Marked {
   readonly marker: MarkerParts;
   readonly keys: readonly string[];
 }
 
-/** What the records say about a life. A pool may have many members, so their generations are not kept. */
-type Standing =
+/** The state of an incarnation according to the records. A pool may have many members, so their generations are not held in memory. */
+type MemberState =
   | ({ readonly state: "live" } & Pick<Generation, "path" | "repoId" | "n" | "gcEpoch" | "bumpGen" | "ancestors">)
   /** Removed, and still restorable. */
   | ({ readonly state: "retained" } & Pick<Generation, "path" | "ancestors">)
@@ -57,15 +57,17 @@ type Standing =
   /** There is no evidence for any other state. */
   | { readonly state: "unknown" };
 
-export type Member = Marked & Standing;
+export type Member = Marked & MemberState;
 
-/** Finds out which lives use a pool, and what they need. Markers and end marks only lead to the records, which decide. */
+/**
+ * Determines which incarnations use a pool, and what they need. Markers and end marks only point to the records, which are authoritative.
+ */
 export class PoolMembers {
   /** By repository id. */
-  readonly lives = new Map<string, Member>();
-  /** The artifacts that retained generations name. */
+  readonly incarnations = new Map<string, Member>();
+  /** The artifacts that retained generations reference. */
   readonly needed = new Set<string>();
-  /** When each life was purged last, by repository id. Only a purge reads this. */
+  /** When each incarnation was purged last, by repository id. Only a purge reads this. */
   readonly #purgedAtMs = new Map<string, number>();
   readonly #poolId: string;
   readonly #files: PoolFiles;
@@ -80,36 +82,36 @@ export class PoolMembers {
   }
 
   /**
-   * Reads the lives that have a marker, until no new one appears. Returns false, and stops, if one was begun so recently that its first
-   * generation may still be written.
+   * Reads the incarnations that have a marker, until no new one appears. Returns false, and stops, if one was begun so recently that its
+   * first generation may still be written.
    */
   async readMarked(signal: AbortSignal): Promise<boolean> {
     if (this.#options.purgedPath !== undefined) await this.#readPurgeMarks(signal);
     for (;;) {
-      const fresh = (await this.#listMarkers(signal)).filter(({ marker }) => !this.lives.has(marker.repoId));
+      const fresh = (await this.#listMarkers(signal)).filter(({ marker }) => !this.incarnations.has(marker.repoId));
       for (const { marker, keys, writtenAtMs } of fresh) {
         const mayBePending = writtenAtMs + this.#options.pendingMs > this.#deps.storeTime();
-        const standing = await this.#read({ marker, keys }, mayBePending, signal);
-        if (!standing) return false;
-        this.lives.set(marker.repoId, { marker, keys, ...standing });
+        const memberState = await this.#read({ marker, keys }, mayBePending, signal);
+        if (!memberState) return false;
+        this.incarnations.set(marker.repoId, { marker, keys, ...memberState });
       }
       if (fresh.length === 0) return true;
     }
   }
 
   /**
-   * Reads those of the lives that have an end mark. Returns whether one of them needs files after all: the store may have lost the record of
-   * its removal, or the retention may have been extended.
+   * Reads those of the incarnations that have an end mark. Returns whether one of them needs files after all: the store may have lost the
+   * record of its removal, or the retention may have been extended.
    */
   async readEnded(repoIds: ReadonlySet<string>, signal: AbortSignal): Promise<boolean> {
     let isAnyPresent = false;
     for (const repoId of repoIds) {
-      if (this.lives.has(repoId)) continue;
+      if (this.incarnations.has(repoId)) continue;
       const marker = await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal);
-      const standing = marker && (await this.#read({ marker, keys: [] }, false, signal));
-      if (!marker || !standing) continue;
-      this.lives.set(repoId, { marker, keys: [], ...standing });
-      isAnyPresent ||= "path" in standing;
+      const memberState = marker && (await this.#read({ marker, keys: [] }, false, signal));
+      if (!marker || !memberState) continue;
+      this.incarnations.set(repoId, { marker, keys: [], ...memberState });
+      isAnyPresent ||= "path" in memberState;
     }
     return isAnyPresent;
   }
@@ -123,29 +125,29 @@ export class PoolMembers {
   }
 
   async #listMarkers(signal: AbortSignal): Promise<readonly (Marked & { readonly writtenAtMs: number })[]> {
-    const lives = new Map<string, Marked & { readonly writtenAtMs: number }>();
+    const incarnations = new Map<string, Marked & { readonly writtenAtMs: number }>();
     for (const prefix of [markersPrefix(this.#poolId), forkMarkersPrefix(this.#poolId)]) {
       for (const { key, lastModifiedMs } of await listAll(this.#deps.store, prefix, signal)) {
         const marker = parseMarkerName(key.slice(prefix.length));
         if (!marker) throw new CodedError("corrupt", "a pool has an object that is no marker", { key });
-        const { keys = [], writtenAtMs = 0 } = lives.get(marker.repoId) ?? {};
-        lives.set(marker.repoId, { marker, keys: [...keys, key], writtenAtMs: Math.max(writtenAtMs, lastModifiedMs) });
+        const { keys = [], writtenAtMs = 0 } = incarnations.get(marker.repoId) ?? {};
+        incarnations.set(marker.repoId, { marker, keys: [...keys, key], writtenAtMs: Math.max(writtenAtMs, lastModifiedMs) });
       }
     }
-    return [...lives.values()];
+    return [...incarnations.values()];
   }
 
-  /** Undefined if the life is pending. */
-  async #read({ marker, keys }: Marked, mayBePending: boolean, signal: AbortSignal): Promise<Standing | undefined> {
+  /** Undefined if the incarnation is pending. */
+  async #read({ marker, keys }: Marked, mayBePending: boolean, signal: AbortSignal): Promise<MemberState | undefined> {
     const { reader, storeTime } = this.#deps;
-    // The files of a life that has lost all its records are the only way to recover it.
+    // The files of an incarnation that has lost all its records are the only way to recover it.
     const hadRecords = this.#files.written.has(marker.repoId);
     for (;;) {
       const newest = await reader.newestOfEncoded(marker.encodedPath, signal);
       if (!newest || newest.n < marker.n) {
         if (mayBePending) return undefined;
         if (hadRecords || (newest?.n ?? 0) < marker.n - 1) return { state: "unknown" };
-        // Its writer gave up, and wrote the end mark.
+        // Its writer aborted, and wrote the end mark.
         if (keys.length === 0) return { state: "ended" };
         const path = newest?.path ?? (await this.#pathOf({ marker, keys }, signal));
         if (path === undefined) return await this.#withoutPath(marker, signal);
@@ -155,20 +157,20 @@ export class PoolMembers {
         await checkNotLost(newest.path, this.#deps, signal);
         await removeRepository(newest.path, { expiredAtMs: storeTime() }, this.#options, this.#deps, signal).catch(ignoreRaces);
       } else {
-        const last = await lastOfLife(marker, newest, this.#deps, signal);
+        const last = await lastOfIncarnation(marker, newest, this.#deps, signal);
         if (last) return await this.#readBegun(last, newest, signal);
-        // Another writer got the slot, so this life never began and never will.
+        // Another writer got the slot, so this incarnation never began and never will.
         return { state: hadRecords ? "unknown" : "ended" };
       }
     }
   }
 
-  async #readBegun(last: Generation, newest: Generation, signal: AbortSignal): Promise<Standing> {
+  async #readBegun(last: Generation, newest: Generation, signal: AbortSignal): Promise<MemberState> {
     const { path, repoId, n, gcEpoch, bumpGen } = last;
     const isLive = last === newest && newest.state === "live";
-    const marginMs = !isLive && this.#files.withLargeFiles.has(repoId) ? restoreMarginMs : 0;
+    const marginMs = !isLive && this.#files.withLfsObjects.has(repoId) ? restoreMarginMs : 0;
     const purgedAtMs = path === this.#options.purgedPath ? Number.POSITIVE_INFINITY : this.#purgedAtMs.get(repoId);
-    // A prune and the mark that follows it may have the same date.
+    // A prune and the mark that follows it may have the same timestamp.
     const sinceMs = Math.max(this.#deps.storeTime() - this.#options.keepMs - marginMs, (purgedAtMs ?? Number.NEGATIVE_INFINITY) + 1);
     const { names, held, ancestors } = await readRetained(last, newest, sinceMs, this.#deps, signal);
     for (const name of names) this.needed.add(name);
@@ -200,19 +202,19 @@ export class PoolMembers {
     }
   }
 
-  /** Fills the slot of a repository that was begun and never written, so that it can no longer be written. */
+  /** Fills the slot of a repository whose creation began but never wrote a record, so that it no longer can. */
   async #fence(path: string, { n }: MarkerParts, before: Generation | undefined, signal: AbortSignal): Promise<void> {
     const transaction = newTransaction({ kind: "give up", actor: "" }, this.#options, this.#deps);
     const id = () => randomHex(this.#deps.random, idByteCount);
-    const life = { path, n, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
-    const draft = before ? successor(before, transaction) : { ...firstGeneration(life, transaction), state: "deleted" as const };
+    const incarnation = { path, n, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
+    const draft = before ? successor(before, transaction) : { ...firstGeneration(incarnation, transaction), state: "deleted" as const };
     const record = this.#deps.encode(draft);
     const outcome = await fillSlot(this.#deps, record, signal);
     if (outcome.outcome === "unresolved") throw outcome.error;
     settleSlot(outcome, record.generation, this.#deps);
   }
 
-  /** The path of a life, which the keys of its markers may have only as a digest. Undefined if no marker has it in its body. */
+  /** The path of an incarnation, of which its markers' keys may hold only a digest. Undefined if no marker has it in its body. */
   async #pathOf({ marker: { encodedPath }, keys }: Marked, signal: AbortSignal): Promise<string | undefined> {
     const known = decodeRepositoryPath(encodedPath);
     if (known !== undefined) return known;
@@ -221,15 +223,17 @@ export class PoolMembers {
   }
 
   /**
-   * A pending life whose slot cannot be filled. Either it was ended meanwhile, or a version that made no forks wrote its marker without a
-   * body, so that it names nothing of others.
+   * A pending incarnation whose slot cannot be filled. Either it has ended meanwhile, or a version without forks wrote its marker without a
+   * body, in which case it references no files of others.
    */
-  async #withoutPath({ repoId }: MarkerParts, signal: AbortSignal): Promise<Standing> {
+  async #withoutPath({ repoId }: MarkerParts, signal: AbortSignal): Promise<MemberState> {
     return { state: (await findMarker(this.#deps.store, endMarksPrefix(this.#poolId), repoId, signal)) ? "ended" : "unknown" };
   }
 }
 
-/** If the repository was removed, or others raised its epoch, or the outcome is unknown, then a further look finds out what is left to do. */
+/**
+ * If the repository was removed, or another collector bumped its epoch, or the outcome is unknown, the next read shows what is left to do.
+ */
 export function ignoreRaces(error: unknown): void {
   const isRace = (["repository_not_found", "conflict", "outcome_unknown"] as const).some((code) => CodedError.is(error, code));
   if (!isRace) throw error;

@@ -12,25 +12,25 @@ export interface RetainedDeps {
   readonly reader: GenerationReader;
 }
 
-/** What one life of a repository still needs. */
+/** What one incarnation of a repository still needs. */
 export interface Retained {
   readonly names: ReadonlySet<string>;
   /** Whether a live generation of it may still be read. */
   readonly held: boolean;
-  /** The lives whose LFS objects it may read. */
+  /** The incarnations whose LFS objects it may read. */
   readonly ancestors: readonly string[];
 }
 
 /**
- * How much longer than the retention a collector keeps a removed repository that has LFS objects. A restore takes them over without a copy,
- * so it must not succeed once a collector has given them up, and two readings of the store's time differ by less than this.
+ * How much longer than the retention a collector keeps a removed repository that has LFS objects. A restore inherits them without a copy,
+ * so it must not succeed once a collector has released them, and two readings of the store's time differ by less than this.
  */
 export const restoreMarginMs = 60_000;
 
 /**
- * Collects the artifacts that a life names in its `last` generation, and in those that another one replaced after `sinceMs` (on the store's
- * clock), since a slow reader may still use them. Reads one record for each generation that dropped something. Errors: `corrupt` if one of
- * those is lost or damaged.
+ * Gathers the artifacts that an incarnation references in its `last` generation, and in those that were superseded after `sinceMs` (by the
+ * store's clock), since a slow reader may still use them. Reads one record for each generation that dropped something. Errors: `corrupt` if
+ * one of those is lost or damaged.
  */
 export async function readRetained(
   last: Generation,
@@ -44,14 +44,14 @@ export async function readRetained(
   const retained = { names: new Set<string>(), held: false, ancestors: [] as readonly string[] };
   if (last.n < newest.n && !(await isRecent(last.n + 1))) return retained;
   for (let generation = last; generation.repoId === repoId; ) {
-    // A field that this version does not know may name artifacts.
+    // An unknown field may reference artifacts.
     if (generation.later) throw needsUpgrade(generation);
     for (const { name } of artifactsOf(generation)) retained.names.add(name);
     if (generation.state === "live") {
       retained.held = true;
       retained.ancestors = generation.ancestors;
     }
-    // Between two drops the lists only grow, so the record before a drop names all that those before it name.
+    // Between two drops the lists only grow, so the record before a drop references everything that its predecessors do.
     const dropped = generation.lastDrop ?? generation.n;
     if (dropped <= 1 || !(await isRecent(dropped))) break;
     const before = await deps.reader.slot(path, dropped - 1, signal).catch(ifDamaged(undefined));
@@ -61,7 +61,7 @@ export async function readRetained(
   return retained;
 }
 
-/** When the store took the record of slot `n`. If it is lost, the time of the next one, which is an upper bound. */
+/** When the record of slot `n` was stored. If it is lost, the time of the next one, which is an upper bound. */
 export async function writtenAtMs(
   path: string,
   n: number,

@@ -12,7 +12,7 @@ export async function digestOfObject(store: ObjectStore, key: string, signal: Ab
     hash.update(chunk);
     received += chunk.length;
   }
-  // A short answer must not look like a damaged object.
+  // A truncated response must not look like a damaged object.
   if (received < stream.sizeBytes) {
     throw new CodedError("store_unavailable", "the object store's response ended early", { key, transient: true });
   }

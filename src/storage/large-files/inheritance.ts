@@ -1,12 +1,12 @@
 import { damageError } from "../damage-error.ts";
 import { digestOfBytes } from "../digest-of-bytes.ts";
 import type { ObjectStore } from "../object-store.ts";
-import { inheritanceKey, type PoolLife } from "./large-file-keys.ts";
+import { inheritanceKey, type PoolIncarnation } from "./large-file-keys.ts";
 
-/** A life from which a repository was forked, directly or through other forks. */
+/** An incarnation from which a repository was forked, directly or through other forks. */
 export interface Ancestor {
   readonly repoId: string;
-  /** The number that the fork got. The fork reads what was accepted while there were fewer forks. */
+  /** The fork's sequence number. The fork reads what was accepted while there were fewer forks. */
   readonly fork: number;
 }
 
@@ -15,17 +15,17 @@ const maxInheritanceBytes = 1024 * 1024;
 /** Writes one line for each ancestor, then their SHA-256. Commit bdc00960 ignores what follows the last line. */
 export async function writeInheritance(
   store: ObjectStore,
-  life: PoolLife,
+  incarnation: PoolIncarnation,
   ancestors: readonly Ancestor[],
   signal: AbortSignal,
 ): Promise<void> {
   const lines = ancestors.map(({ repoId, fork }) => `${repoId} ${fork}\n`).join("");
-  await store.put(inheritanceKey(life), Buffer.from(lines + digestOfBytes(Buffer.from(lines))), signal);
+  await store.put(inheritanceKey(incarnation), Buffer.from(lines + digestOfBytes(Buffer.from(lines))), signal);
 }
 
-/** The lives whose LFS objects a repository reads, nearest first. Errors: `corrupt`, `store_unavailable`. */
-export async function readInheritance(store: ObjectStore, life: PoolLife, signal: AbortSignal): Promise<readonly Ancestor[]> {
-  const key = inheritanceKey(life);
+/** The incarnations whose LFS objects a repository reads, nearest first. Errors: `corrupt`, `store_unavailable`. */
+export async function readInheritance(store: ObjectStore, incarnation: PoolIncarnation, signal: AbortSignal): Promise<readonly Ancestor[]> {
+  const key = inheritanceKey(incarnation);
   const damaged = () => damageError("the list of a fork's inherited LFS objects is damaged", { key });
   const bytes = Buffer.from((await store.get(key, maxInheritanceBytes, signal)) ?? []);
   const lines = bytes.toString("latin1").split("\n");

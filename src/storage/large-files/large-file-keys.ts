@@ -1,43 +1,43 @@
 import { poolsPrefix } from "../keys.ts";
 
-/** A life of a repository: what lies between its creation and its removal. */
-export interface PoolLife {
+/** An incarnation of a repository: the span from its creation to its removal. */
+export interface PoolIncarnation {
   readonly poolId: string;
   readonly repoId: string;
 }
 
-/** What the key of an object for large files says. An upload is a file whose content no node has checked yet. */
-export interface LargeFileKeyParts {
+/** A parsed LFS key. An upload is content that no node has verified yet. */
+export interface LfsKeyParts {
   readonly repoId: string;
   readonly kind: "file" | "lock" | "upload";
 }
 
-/** The prefix of all objects of a pool that belong to large files. */
-export function largeFilesPrefix(poolId: string): string {
+/** The prefix of all LFS keys of a pool. */
+export function lfsPrefix(poolId: string): string {
   return `${poolsPrefix}${poolId}/l/`;
 }
 
-/** The prefix of what one life has there. */
-export function lifePrefix({ poolId, repoId }: PoolLife): string {
-  return `${largeFilesPrefix(poolId)}${repoId}/`;
+/** The prefix of one incarnation's LFS keys. */
+export function incarnationPrefix({ poolId, repoId }: PoolIncarnation): string {
+  return `${lfsPrefix(poolId)}${repoId}/`;
 }
 
-/** The prefix of the contents and marks of the files of one life. */
-export function contentsPrefix(life: PoolLife): string {
-  return `${lifePrefix(life)}files/`;
+/** The prefix of the contents and marks of one incarnation's LFS objects. */
+export function contentsPrefix(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}files/`;
 }
 
 /**
- * The key of a large file's content. `sha256` is its digest in hex. A directory of its first two digits keeps lists short where the store is
- * a file system.
+ * The key of an LFS object's content. `sha256` is its digest in hex. Fanning out by its first two digits keeps listings short if the store
+ * is a file system.
  */
-export function largeFileKey(life: PoolLife, sha256: string): string {
-  return `${contentsPrefix(life)}${sha256.slice(0, 2)}/${sha256}`;
+export function lfsObjectKey(incarnation: PoolIncarnation, sha256: string): string {
+  return `${contentsPrefix(incarnation)}${sha256.slice(0, 2)}/${sha256}`;
 }
 
-/** The key of the mark which says how many forks the repository had when the file was accepted. */
-export function acceptedKey(life: PoolLife, sha256: string, forks: number): string {
-  return `${largeFileKey(life, sha256)}.${forks.toString(16).padStart(14, "0")}`;
+/** The key of the mark which says how many forks the repository had when the LFS object was accepted. */
+export function acceptedKey(incarnation: PoolIncarnation, sha256: string, forks: number): string {
+  return `${lfsObjectKey(incarnation, sha256)}.${forks.toString(16).padStart(14, "0")}`;
 }
 
 /** Reads the number of forks from the key of a mark; undefined for another key. */
@@ -47,27 +47,27 @@ export function forksOfAcceptedKey(key: string): number | undefined {
 }
 
 /** The prefix of the records that number the forks of a repository. */
-export function forksPrefix(life: PoolLife): string {
-  return `${lifePrefix(life)}forks/`;
+export function forksPrefix(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}forks/`;
 }
 
-/** The key of the record which says whose large files a fork may read. */
-export function inheritanceKey(life: PoolLife): string {
-  return `${lifePrefix(life)}from`;
+/** The key of the record which says whose LFS objects a fork may read. */
+export function inheritanceKey(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}from`;
 }
 
 /** The prefix of the records with the locks of a repository. */
-export function largeFileLocksPrefix(life: PoolLife): string {
-  return `${lifePrefix(life)}locks/`;
+export function lfsLocksPrefix(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}locks/`;
 }
 
-/** The start of the keys to which clients upload a file. The id of the upload follows. */
-export function largeFileUploadsPrefix(life: PoolLife, sha256: string): string {
-  return `${lifePrefix(life)}uploads/${sha256}.`;
+/** The prefix of the keys to which clients upload an LFS object. The id of the upload follows. */
+export function lfsUploadsPrefix(incarnation: PoolIncarnation, sha256: string): string {
+  return `${incarnationPrefix(incarnation)}uploads/${sha256}.`;
 }
 
-/** Undefined if the key does not belong to a large file. */
-export function parseLargeFileKey(key: string): LargeFileKeyParts | undefined {
+/** Undefined if the key is not an LFS key. */
+export function parseLfsKey(key: string): LfsKeyParts | undefined {
   const [, repoId, directory] = /^pools\/[0-9a-f]{32}\/l\/([0-9a-f]{32})\/(?:(locks|uploads)\/)?/.exec(key) ?? [];
   if (repoId === undefined) return undefined;
   return { repoId, kind: directory === "locks" ? "lock" : directory === "uploads" ? "upload" : "file" };

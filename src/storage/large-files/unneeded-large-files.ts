@@ -1,29 +1,28 @@
 import type { ListedObject } from "../object-store.ts";
-import { parseLargeFileKey } from "./large-file-keys.ts";
+import { parseLfsKey } from "./large-file-keys.ts";
 
-/** A life of a repository in the pool that exists or can still be restored. */
+/** An incarnation of a repository in the pool that exists or can still be restored. */
 export interface PoolMember {
   readonly repoId: string;
-  /** The lives that this one was forked from, directly or through other forks. */
+  /** The incarnations that this one was forked from, directly or through other forks. */
   readonly ancestors: readonly string[];
 }
 
-/** The age at which an upload that no node has accepted is given up. Signed URLs expire long before. */
+/** The age at which an upload that no node has accepted is abandoned. Signed URLs expire long before. */
 const maxUploadAgeMs = 7 * 24 * 3_600_000;
 
 /**
- * Returns the objects that none of `members` needs, out of those below `largeFilesPrefix`. List the objects first, and the members
- * after that, completely.
+ * Returns the objects below `lfsPrefix` that none of `members` needs. List the objects first, and then all members.
  *
- * A large file is needed until its life and all that descend from it are gone. What is unneeded once stays so: a fork starts only from a
- * life that still exists. So they may be deleted at any later time. An upload counts as abandoned by the clock alone, because its loss
- * costs no more than a repetition.
+ * An LFS object is needed until its incarnation and all descendants are gone. Once unneeded, it stays so, since a fork starts only from an
+ * incarnation that still exists; so it may be deleted at any later time. An upload counts as abandoned by age alone, because losing it only
+ * costs a retry.
  */
-export function unneededLargeFiles(objects: readonly ListedObject[], members: readonly PoolMember[], nowMs: number): ListedObject[] {
+export function unneededLfsObjects(objects: readonly ListedObject[], members: readonly PoolMember[], nowMs: number): ListedObject[] {
   const own = new Set(members.map(({ repoId }) => repoId));
   const inherited = new Set(members.flatMap(({ ancestors }) => ancestors));
   const isNeeded = ({ key, lastModifiedMs }: ListedObject) => {
-    const parts = parseLargeFileKey(key);
+    const parts = parseLfsKey(key);
     switch (parts?.kind) {
       case "file":
         return own.has(parts.repoId) || inherited.has(parts.repoId);

@@ -2,15 +2,15 @@ import { abortable, type Clock, CodedError, linkSignals, type Random, sharedAbor
 import type { Metrics, Tracer } from "../../observability/index.ts";
 import { clusterIdKey } from "../keys.ts";
 import type { ByteRange, CreateResult, DirectAccess, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../object-store.ts";
-import type { PartUpload, PartUploads, StoreDriver } from "../store-driver.ts";
-import { putInParts, singlePutBytes } from "./put-in-parts.ts";
+import type { MultipartUpload, MultipartUploads, StoreDriver } from "../store-driver.ts";
+import { putMultipart, singlePutBytes } from "./put-in-parts.ts";
 import { type RequestKind, type RequestOptions, Requests } from "./requests.ts";
 
 /** Timeouts, retries and concurrency of requests to the object store. */
 export interface ManagedStoreOptions extends RequestOptions {
-  /** Longest time for one small request, in milliseconds. Default 30,000. */
+  /** Timeout of one small request, in milliseconds. Default 30,000. */
   readonly requestTimeoutMs: number;
-  /** Longest time in which nothing of a download arrives, or nothing of an upload is taken, in milliseconds. Default 30,000. */
+  /** Idle timeout of a download or upload, in milliseconds. Default 30,000. */
   readonly idleTimeoutMs: number;
   /** Slowest upload that is tolerated, in bytes per second. Its time is added to `requestTimeoutMs`. Default 262,144. */
   readonly minBytesPerSecond: number;
@@ -35,21 +35,21 @@ export interface ManagedStoreDeps {
   readonly tracer?: Tracer | undefined;
 }
 
-/** A store may take minutes to join the parts of a large object. */
+/** A store may take minutes to assemble the parts of a large object. */
 const completeTimeoutMs = 300_000;
-const abandonTimeoutMs = 60_000;
+const abortTimeoutMs = 60_000;
 /** How long closing the store waits until the parts of failed uploads are removed. */
 const closeTimeoutMs = 2000;
 const sweepTimeoutMs = 300_000;
 
-/** Adds deadlines, retries, a concurrency limit, uploads in parts and metrics to a driver. Owns the driver. */
+/** Adds deadlines, retries, a concurrency limit, multipart uploads and metrics to a driver. Owns the driver. */
 export class ManagedStore implements ObjectStore {
   readonly description: string;
   readonly #driver: StoreDriver;
   readonly #options: ManagedStoreOptions;
   readonly #clock: Clock;
   readonly #requests: Requests;
-  readonly #abandoning = new Set<Promise<void>>();
+  readonly #abortingUploads = new Set<Promise<void>>();
   readonly #closing = sharedAbortController();
 
   constructor(driver: StoreDriver, options: ManagedStoreOptions, deps: ManagedStoreDeps) {
@@ -57,11 +57,11 @@ export class ManagedStore implements ObjectStore {
     this.#driver = driver;
     this.#options = options;
     this.#clock = deps.clock;
-    this.#requests = new Requests(options, { ...deps, ask: (signal) => abortable(driver.get(clusterIdKey, 1024, signal), signal) });
+    this.#requests = new Requests(options, { ...deps, ping: (signal) => abortable(driver.get(clusterIdKey, 1024, signal), signal) });
   }
 
-  get trouble(): string {
-    return this.#requests.trouble;
+  get lastError(): string {
+    return this.#requests.lastError;
   }
 
   probe(maxAgeMs: number, signal: AbortSignal): Promise<string | undefined> {
@@ -74,34 +74,34 @@ export class ManagedStore implements ObjectStore {
       direct && {
         maxBytes: direct.maxBytes,
         signDownload: (key, expiresInMs) => direct.signDownload(key, expiresInMs),
-        checksContent: (signal) => this.#requests.repeat(this.#small("put"), signal, (limited) => direct.checksContent(limited)),
+        checksContent: (signal) => this.#requests.retry(this.#smallRequest("put"), signal, (limited) => direct.checksContent(limited)),
         signUpload: (key, content, expiresInMs) => direct.signUpload(key, content, expiresInMs),
         copy: (from, to, sizeBytes, signal) => {
           const kind = { op: "copy", timeoutMs: this.#writeTimeoutMs(sizeBytes) } as const;
-          return this.#requests.repeat(kind, signal, (limited) => direct.copy(from, to, sizeBytes, limited));
+          return this.#requests.retry(kind, signal, (limited) => direct.copy(from, to, sizeBytes, limited));
         },
       }
     );
   }
 
   get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
-    return this.#requests.repeat(this.#small("get"), signal, (limited) => this.#driver.get(key, maxBytes, limited));
+    return this.#requests.retry(this.#smallRequest("get"), signal, (limited) => this.#driver.get(key, maxBytes, limited));
   }
 
   async open(key: string, signal: AbortSignal, range?: ByteRange): Promise<ObjectStream | undefined> {
-    const { answer: opened, place } = await this.#requests.hold(this.#small("open"), signal, (limited) =>
+    const { result: opened, permit } = await this.#requests.hold(this.#smallRequest("open"), signal, (limited) =>
       this.#openOnce(key, range, signal, limited),
     );
     if (!opened) {
-      place[Symbol.dispose]();
+      permit[Symbol.dispose]();
       return undefined;
     }
     return {
       sizeBytes: opened.stream.sizeBytes,
-      body: this.#watched(opened.stream.body, key, signal),
+      body: this.#withIdleTimeout(opened.stream.body, key, signal),
       [Symbol.asyncDispose]: async () => {
         opened.end();
-        place[Symbol.dispose]();
+        permit[Symbol.dispose]();
         await opened.stream[Symbol.asyncDispose]();
       },
     };
@@ -109,7 +109,8 @@ export class ManagedStore implements ObjectStore {
 
   async put(key: string, body: PutBody, signal: AbortSignal): Promise<void> {
     const { parts } = this.#driver;
-    if (parts && !(body instanceof Uint8Array) && body.sizeBytes > singlePutBytes) return await this.#putInParts(parts, key, body, signal);
+    if (parts && !(body instanceof Uint8Array) && body.sizeBytes > singlePutBytes)
+      return await this.#putMultipart(parts, key, body, signal);
     const sizeBytes = body instanceof Uint8Array ? body.length : body.sizeBytes;
     await this.#upload("put", sizeBytes, signal, (limited, onProgress) => this.#driver.put(key, body, limited, onProgress));
   }
@@ -117,7 +118,7 @@ export class ManagedStore implements ObjectStore {
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
     let sent = false;
     try {
-      return await this.#requests.once(this.#small("create"), signal, async (limited) => {
+      return await this.#requests.once(this.#smallRequest("create"), signal, async (limited) => {
         sent = true;
         return await this.#driver.createIfAbsent(key, body, limited);
       });
@@ -130,26 +131,26 @@ export class ManagedStore implements ObjectStore {
   }
 
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    return this.#requests.repeat(this.#small("list"), signal, (limited) => this.#driver.list(request, limited));
+    return this.#requests.retry(this.#smallRequest("list"), signal, (limited) => this.#driver.list(request, limited));
   }
 
   delete(key: string, signal: AbortSignal): Promise<void> {
-    return this.#requests.repeat(this.#small("delete"), signal, (limited) => this.#driver.delete(key, limited));
+    return this.#requests.retry(this.#smallRequest("delete"), signal, (limited) => this.#driver.delete(key, limited));
   }
 
-  async removeCutOffUploads(signal: AbortSignal): Promise<number> {
+  async removeStaleUploads(signal: AbortSignal): Promise<number> {
     const kind = { op: "list", timeoutMs: sweepTimeoutMs } as const;
-    return await this.#requests.repeat(kind, signal, async (limited) => (await this.#driver.removeCutOffUploads?.(limited)) ?? 0);
+    return await this.#requests.retry(kind, signal, async (limited) => (await this.#driver.removeStaleUploads?.(limited)) ?? 0);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#requests[Symbol.asyncDispose]();
     using _timer = this.#clock.timer(closeTimeoutMs, () => this.#closing.abort(new CodedError("cancelled", "the store is closed")));
-    await Promise.all(this.#abandoning);
+    await Promise.all(this.#abortingUploads);
     await this.#driver[Symbol.asyncDispose]();
   }
 
-  #small(op: RequestKind["op"]): RequestKind {
+  #smallRequest(op: RequestKind["op"]): RequestKind {
     return { op, timeoutMs: this.#options.requestTimeoutMs };
   }
 
@@ -157,7 +158,7 @@ export class ManagedStore implements ObjectStore {
     return this.#options.requestTimeoutMs + (sizeBytes / this.#options.minBytesPerSecond) * 1000;
   }
 
-  /** `limited` bounds only the wait for the first byte. The stream lives until it is closed or `signal` aborts. */
+  /** `limited` bounds only the time to first byte. The stream stays open until it is closed or `signal` aborts. */
   async #openOnce(
     key: string,
     range: ByteRange | undefined,
@@ -181,15 +182,15 @@ export class ManagedStore implements ObjectStore {
     }
   }
 
-  #putInParts(parts: PartUploads, key: string, body: Exclude<PutBody, Uint8Array>, signal: AbortSignal): Promise<void> {
-    return putInParts(
+  #putMultipart(parts: MultipartUploads, key: string, body: Exclude<PutBody, Uint8Array>, signal: AbortSignal): Promise<void> {
+    return putMultipart(
       {
-        begin: (limited) => this.#requests.repeat(this.#small("part"), limited, (once) => parts.begin(key, once)),
+        begin: (limited) => this.#requests.retry(this.#smallRequest("part"), limited, (once) => parts.begin(key, once)),
         send: (upload, part, limited) =>
           this.#upload("part", part.sizeBytes, limited, (once, onProgress) => parts.send(upload, part, once, onProgress)),
         complete: (upload, tags, limited) =>
-          this.#requests.repeat({ op: "part", timeoutMs: completeTimeoutMs }, limited, (once) => parts.complete(upload, tags, once)),
-        abandon: (upload) => this.#abandon(parts, upload),
+          this.#requests.retry({ op: "part", timeoutMs: completeTimeoutMs }, limited, (once) => parts.complete(upload, tags, once)),
+        abort: (upload) => this.#abortUpload(parts, upload),
       },
       body.file,
       body.sizeBytes,
@@ -197,27 +198,27 @@ export class ManagedStore implements ObjectStore {
     );
   }
 
-  /** Removes an upload's parts in the background, since the caller of the upload may have left. */
-  #abandon(parts: PartUploads, upload: PartUpload): void {
+  /** Aborts a multipart upload in the background, since its caller may be gone. */
+  #abortUpload(parts: MultipartUploads, upload: MultipartUpload): void {
     const remove = async () => {
-      using deadline = startDeadline(this.#clock, abandonTimeoutMs, this.#closing.signal);
-      await this.#requests.repeat(this.#small("part"), deadline.signal, (limited) => parts.abandon(upload, limited));
+      using deadline = startDeadline(this.#clock, abortTimeoutMs, this.#closing.signal);
+      await this.#requests.retry(this.#smallRequest("part"), deadline.signal, (limited) => parts.abort(upload, limited));
     };
-    // What remains is removed by the sweep.
+    // The sweep removes any leftovers.
     const removing = remove()
       .catch(() => {})
-      .finally(() => this.#abandoning.delete(removing));
-    this.#abandoning.add(removing);
+      .finally(() => this.#abortingUploads.delete(removing));
+    this.#abortingUploads.add(removing);
   }
 
-  /** Gives up an attempt when the store takes nothing more for `idleTimeoutMs`, or when the whole takes too long. */
+  /** Fails an attempt if the upload stalls for `idleTimeoutMs`, or exceeds its overall timeout. */
   #upload<T>(
     op: "put" | "part",
     sizeBytes: number,
     signal: AbortSignal,
     send: (signal: AbortSignal, onProgress: () => void) => Promise<T>,
   ): Promise<T> {
-    return this.#requests.repeat({ op, timeoutMs: this.#writeTimeoutMs(sizeBytes) }, signal, async (limited) => {
+    return this.#requests.retry({ op, timeoutMs: this.#writeTimeoutMs(sizeBytes) }, signal, async (limited) => {
       const stalled = sharedAbortController();
       using linked = linkSignals(limited, stalled.signal);
       let timer: Disposable | undefined;
@@ -236,7 +237,7 @@ export class ManagedStore implements ObjectStore {
   }
 
   /** The body, with a timeout for each chunk. The reader's own pauses do not count. */
-  async *#watched(body: AsyncIterable<Uint8Array>, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  async *#withIdleTimeout(body: AsyncIterable<Uint8Array>, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
     const chunks = body[Symbol.asyncIterator]();
     for (;;) {
       using deadline = startDeadline(this.#clock, this.#options.idleTimeoutMs, signal);

@@ -1,31 +1,30 @@
 import { type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
 
 export interface OutageOptions {
-  /** The store counts as down once it has answered no request for this long, in milliseconds. Default 10,000. */
+  /** The store counts as down once it has responded to no request for this long, in milliseconds. Default 10,000. */
   readonly outageAfterMs: number;
 }
 
 export interface OutageDeps {
   readonly clock: Clock;
-  /** Sends a small request. Rejects if the store does not answer it. */
-  readonly ask: (signal: AbortSignal) => Promise<unknown>;
+  /** Sends a small request. Rejects if the store does not respond. */
+  readonly ping: (signal: AbortSignal) => Promise<unknown>;
 }
 
-const askEveryMs = 1000;
-const askTimeoutMs = 5000;
+const pingIntervalMs = 1000;
+const pingTimeoutMs = 5000;
 
 /**
- * Tracks whether the store answers. Once requests have got no answer for a while, one request a second asks the store on its own. If that
- * gets no answer either, and the store has been silent for `outageAfterMs`, the store counts as down until it answers: further requests
- * fail at once instead of waiting in vain.
+ * A circuit breaker for the store. Once requests have had no response for a while, it pings the store every second. If a ping fails too,
+ * and the store has been silent for `outageAfterMs`, the store counts as down until it responds: further requests fail fast.
  */
-export class Outage implements AsyncDisposable {
+export class OutageDetector implements AsyncDisposable {
   readonly #options: OutageOptions;
   readonly #deps: OutageDeps;
-  #answeredMs = Number.NEGATIVE_INFINITY;
+  #respondedAtMs = Number.NEGATIVE_INFINITY;
   #silentSinceMs: number | undefined;
   #isDown = false;
-  #asking: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
+  #pinging: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
   #closed = false;
 
   constructor(options: OutageOptions, deps: OutageDeps) {
@@ -40,28 +39,28 @@ export class Outage implements AsyncDisposable {
     throw new CodedError("store_unavailable", "the object store has not responded for a while", { silentMs }, { retryAfterMs: 2000 });
   }
 
-  /** Call this when the store has answered a request, whatever it said. */
-  answered(): void {
-    this.#answeredMs = this.#deps.clock.monotonic();
+  /** Call this when the store has responded to a request, with any status. */
+  noteResponse(): void {
+    this.#respondedAtMs = this.#deps.clock.monotonic();
     this.#silentSinceMs = undefined;
     this.#isDown = false;
-    this.#asking?.stop.abort(new CodedError("cancelled", "the store responds"));
-    this.#asking = undefined;
+    this.#pinging?.stop.abort(new CodedError("cancelled", "the store responds"));
+    this.#pinging = undefined;
   }
 
-  /** Call this when a request has got no answer although it waited since `sinceMs`. */
-  silent(sinceMs: number): void {
-    this.#silentSinceMs ??= Math.max(sinceMs, this.#answeredMs);
-    // A single connection may break, or hang, while the store is well.
-    if (this.#asking || this.#closed || this.#silentMs() < this.#options.outageAfterMs / 4) return;
+  /** Call this when a request that has waited since `sinceMs` got no response. */
+  noteSilence(sinceMs: number): void {
+    this.#silentSinceMs ??= Math.max(sinceMs, this.#respondedAtMs);
+    // A single connection may break or hang while the store is healthy.
+    if (this.#pinging || this.#closed || this.#silentMs() < this.#options.outageAfterMs / 4) return;
     const stop = sharedAbortController();
-    this.#asking = { stop, ended: this.#ask(stop.signal).catch(() => {}) };
+    this.#pinging = { stop, ended: this.#pingLoop(stop.signal).catch(() => {}) };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closed = true;
-    this.#asking?.stop.abort(new CodedError("cancelled", "the store is closed"));
-    await this.#asking?.ended;
+    this.#pinging?.stop.abort(new CodedError("cancelled", "the store is closed"));
+    await this.#pinging?.ended;
   }
 
   #silentMs(): number {
@@ -69,17 +68,17 @@ export class Outage implements AsyncDisposable {
     return clock.monotonic() - (this.#silentSinceMs ?? clock.monotonic());
   }
 
-  async #ask(signal: AbortSignal): Promise<void> {
+  async #pingLoop(signal: AbortSignal): Promise<void> {
     for (;;) {
-      using deadline = startDeadline(this.#deps.clock, askTimeoutMs, signal);
-      const answered = await this.#deps.ask(deadline.signal).then(
+      using deadline = startDeadline(this.#deps.clock, pingTimeoutMs, signal);
+      const responded = await this.#deps.ping(deadline.signal).then(
         () => true,
         () => false,
       );
       signal.throwIfAborted();
-      if (answered) return this.answered();
+      if (responded) return this.noteResponse();
       this.#isDown = this.#silentMs() >= this.#options.outageAfterMs;
-      await this.#deps.clock.sleep(askEveryMs, signal);
+      await this.#deps.clock.sleep(pingIntervalMs, signal);
     }
   }
 }

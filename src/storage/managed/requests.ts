@@ -1,13 +1,13 @@
 import { abortable, type Clock, CodedError, type Random, Semaphore, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
 import type { CreateResult } from "../object-store.ts";
-import { Outage, type OutageOptions } from "./outage.ts";
+import { OutageDetector, type OutageOptions } from "./outage.ts";
 import { type RetryOptions, RetryPlan } from "./retry-plan.ts";
-import { SlowDownGate, type Turn } from "./slow-down-gate.ts";
+import { type GatePass, SlowDownGate } from "./slow-down-gate.ts";
 
 /** Retries and concurrency of requests to the object store. */
 export interface RequestOptions extends RetryOptions, OutageOptions {
-  /** Most requests at a time. Default 64. */
+  /** Maximum concurrent requests. Default 64. */
   readonly maxConcurrency: number;
 }
 
@@ -17,10 +17,10 @@ export interface RequestDeps {
   readonly metrics: Metrics;
   readonly tracer?: Tracer | undefined;
   /** Sends a small request. */
-  readonly ask: (signal: AbortSignal) => Promise<unknown>;
+  readonly ping: (signal: AbortSignal) => Promise<unknown>;
 }
 
-/** One kind of request: its name in metrics and errors, and the longest time that one attempt may take. */
+/** One kind of request: its name in metrics and errors, and the timeout of one attempt. */
 export interface RequestKind {
   readonly op: "get" | "open" | "put" | "create" | "list" | "delete" | "part" | "copy";
   readonly timeoutMs: number;
@@ -28,34 +28,34 @@ export interface RequestKind {
 
 type Send<T> = (signal: AbortSignal) => Promise<T>;
 
-/** A request without an answer after this time counts as one that the store does not answer, also if its caller gives up then. */
+/** A request without a response after this time counts as silence of the store, even if its caller then aborts. */
 const silenceMs = 3000;
 /** A timer that fires later than this shows that this process stalled, and may not have read a response that has arrived. */
 const stallMs = 500;
 const probeAttempts = 6;
 const silentStore = "the object store does not respond";
 
-/** Sends requests with a deadline, limits how many run at a time, repeats them while that may help, and counts them. */
+/** Sends requests with deadlines, a concurrency limit, retries and metrics. */
 export class Requests implements AsyncDisposable {
   readonly #options: RequestOptions;
   readonly #deps: RequestDeps;
-  readonly #places: Semaphore;
+  readonly #permits: Semaphore;
   readonly #gate: SlowDownGate;
-  readonly #outage: Outage;
+  readonly #outage: OutageDetector;
   readonly #sent: Counter;
   readonly #seconds: Histogram;
-  readonly #answers: Gauge;
-  #trouble = "";
-  /** Whether `#trouble` says that the store cannot be reached, so that any response ends it. */
+  readonly #upGauge: Gauge;
+  #lastError = "";
+  /** Whether `#lastError` says that the store is unreachable, so that any response clears it. */
   #isUnreachable = false;
   #respondedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: RequestOptions, deps: RequestDeps) {
     this.#options = options;
     this.#deps = deps;
-    this.#places = new Semaphore(options.maxConcurrency, 10_000);
+    this.#permits = new Semaphore(options.maxConcurrency, 10_000);
     this.#gate = new SlowDownGate(options, deps);
-    this.#outage = new Outage(options, { clock: deps.clock, ask: (signal) => this.#ask(signal) });
+    this.#outage = new OutageDetector(options, { clock: deps.clock, ping: (signal) => this.#ping(signal) });
     this.#sent = deps.metrics.counter(
       "gitaly_storage_requests_total",
       "Requests to the object store, by op (get, open, put, part, create, list, delete, copy) and outcome (ok, absent, created, occupied, unknown, or an error code).",
@@ -67,16 +67,16 @@ export class Requests implements AsyncDisposable {
       ["op"],
       [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30],
     );
-    this.#answers = deps.metrics.gauge(
+    this.#upGauge = deps.metrics.gauge(
       "gitaly_storage_answers",
       "1 if the last request to the object store succeeded, else 0. An idle node sends one every 3 seconds.",
     );
-    this.#answers.set(1);
+    this.#upGauge.set(1);
   }
 
-  /** Why the last request failed; "" if it was answered. */
-  get trouble(): string {
-    return this.#trouble;
+  /** Why the last request failed; "" if it succeeded. */
+  get lastError(): string {
+    return this.#lastError;
   }
 
   /** See `ObjectStore.probe`. */
@@ -86,14 +86,14 @@ export class Requests implements AsyncDisposable {
     if (startedMs - this.#respondedAtMs < maxAgeMs) return "";
     using deadline = startDeadline(clock, silenceMs, signal);
     try {
-      await this.#askRepeatedly(deadline.signal);
+      await this.#pingWithRetries(deadline.signal);
     } catch (error) {
       if (signal.aborted || clock.monotonic() - startedMs > silenceMs + stallMs) return undefined;
       const hasFailed = deadline.signal.aborted || (CodedError.is(error, "store_unavailable") && !isOverload(error));
       // If other requests get responses meanwhile, only this one is slow.
       if (hasFailed && this.#respondedAtMs < startedMs) {
-        this.#setTrouble(deadline.signal.aborted || !CodedError.is(error) ? silentStore : describeFailure(error), true);
-        return this.#trouble;
+        this.#setLastError(deadline.signal.aborted || !CodedError.is(error) ? silentStore : describeFailure(error), true);
+        return this.#lastError;
       }
     }
     this.noteResponse();
@@ -103,25 +103,25 @@ export class Requests implements AsyncDisposable {
   /** Call this when data arrives from the store. */
   noteResponse(): void {
     this.#respondedAtMs = this.#deps.clock.monotonic();
-    if (this.#isUnreachable) this.#setTrouble("");
+    if (this.#isUnreachable) this.#setLastError("");
   }
 
   /** Makes one attempt. */
   async once<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<T> {
-    const { answer, place } = await this.#attempt(kind, undefined, signal, send);
-    place[Symbol.dispose]();
-    return answer;
+    const { result, permit } = await this.#attempt(kind, undefined, signal, send);
+    permit[Symbol.dispose]();
+    return result;
   }
 
-  /** Repeats a request until it is answered or has failed for good. */
-  async repeat<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<T> {
-    const { answer, place } = await this.hold(kind, signal, send);
-    place[Symbol.dispose]();
-    return answer;
+  /** Retries a request until it succeeds or fails permanently. */
+  async retry<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<T> {
+    const { result, permit } = await this.hold(kind, signal, send);
+    permit[Symbol.dispose]();
+    return result;
   }
 
-  /** As `repeat`, but the request counts as running until its place is disposed. */
-  async hold<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<{ readonly answer: T; readonly place: Disposable }> {
+  /** Like `retry`, but the request counts as running until its permit is disposed. */
+  async hold<T>(kind: RequestKind, signal: AbortSignal, send: Send<T>): Promise<{ readonly result: T; readonly permit: Disposable }> {
     const { clock, random } = this.#deps;
     const plan = new RetryPlan(this.#options, random);
     for (;;) {
@@ -129,9 +129,9 @@ export class Requests implements AsyncDisposable {
         return await this.#attempt(kind, plan.slowedSinceMs, signal, send);
       } catch (error) {
         signal.throwIfAborted();
-        const pauseMs = plan.pauseAfter(error, clock.monotonic());
+        const pauseMs = plan.backoffAfter(error, clock.monotonic());
         if (pauseMs === undefined) throw error;
-        // A request that waits holds no place.
+        // A request holds no permit during its backoff.
         await clock.sleep(pauseMs, signal);
       }
     }
@@ -141,12 +141,12 @@ export class Requests implements AsyncDisposable {
     await this.#outage[Symbol.asyncDispose]();
   }
 
-  /** Like other requests, a probe survives a store that fails now and then. */
-  async #askRepeatedly(signal: AbortSignal): Promise<void> {
-    const { clock, ask } = this.#deps;
+  /** Like other requests, a probe tolerates intermittent failures. */
+  async #pingWithRetries(signal: AbortSignal): Promise<void> {
+    const { clock, ping } = this.#deps;
     for (let attempt = 1; ; attempt++) {
       try {
-        return void (await ask(signal));
+        return void (await ping(signal));
       } catch (error) {
         if (attempt >= probeAttempts || !isSilence(error)) throw error;
       }
@@ -154,20 +154,20 @@ export class Requests implements AsyncDisposable {
     }
   }
 
-  /** Rejects if the store does not answer. A refusal is an answer. */
-  async #ask(signal: AbortSignal): Promise<void> {
+  /** Rejects if the store does not respond. A refusal counts as a response. */
+  async #ping(signal: AbortSignal): Promise<void> {
     try {
-      await this.#deps.ask(signal);
-      this.#setTrouble("");
+      await this.#deps.ping(signal);
+      this.#setLastError("");
     } catch (error) {
       if (signal.aborted || isSilence(error)) throw error;
     }
   }
 
-  #setTrouble(trouble: string, isUnreachable = false): void {
+  #setLastError(message: string, isUnreachable = false): void {
     this.#isUnreachable = isUnreachable;
-    if ((trouble === "") !== (this.#trouble === "")) this.#answers.set(trouble === "" ? 1 : 0);
-    this.#trouble = trouble;
+    if ((message === "") !== (this.#lastError === "")) this.#upGauge.set(message === "" ? 1 : 0);
+    this.#lastError = message;
   }
 
   async #attempt<T>(
@@ -175,44 +175,44 @@ export class Requests implements AsyncDisposable {
     slowedSinceMs: number | undefined,
     signal: AbortSignal,
     send: Send<T>,
-  ): Promise<{ readonly answer: T; readonly place: Disposable }> {
+  ): Promise<{ readonly result: T; readonly permit: Disposable }> {
     this.#outage.check();
     signal.throwIfAborted();
-    const { turn, place } = this.#tryEnter() ?? (await this.#enter(signal, slowedSinceMs));
+    const { pass, permit } = this.#tryEnter() ?? (await this.#enter(signal, slowedSinceMs));
     try {
-      const answer = await this.#timed(kind, signal, send);
-      const pauseMs = kind.op === "create" ? slowDownOfCreate(answer as CreateResult) : undefined;
-      if (pauseMs === undefined) turn.answered();
-      else turn.overloaded(pauseMs);
-      return { answer, place };
+      const result = await this.#timed(kind, signal, send);
+      const pauseMs = kind.op === "create" ? slowDownOfCreate(result as CreateResult) : undefined;
+      if (pauseMs === undefined) pass.succeeded();
+      else pass.overloaded(pauseMs);
+      return { result, permit };
     } catch (error) {
-      place[Symbol.dispose]();
-      if (CodedError.is(error) && error.fields["overloaded"] === true) turn.overloaded(Number(error.fields["pauseMs"] ?? 0));
+      permit[Symbol.dispose]();
+      if (CodedError.is(error) && error.fields["overloaded"] === true) pass.overloaded(Number(error.fields["pauseMs"] ?? 0));
       throw error;
     } finally {
-      turn[Symbol.dispose]();
+      pass[Symbol.dispose]();
     }
   }
 
-  /** Enters if nothing has to be waited for, as nearly always. */
-  #tryEnter(): { readonly turn: Turn; readonly place: Disposable } | undefined {
-    const turn = this.#gate.tryEnter();
-    const place = turn && this.#places.tryAcquire();
-    if (place) return { turn, place };
-    turn?.[Symbol.dispose]();
+  /** The fast path: enters if no wait is needed. */
+  #tryEnter(): { readonly pass: GatePass; readonly permit: Disposable } | undefined {
+    const pass = this.#gate.tryEnter();
+    const permit = pass && this.#permits.tryAcquire();
+    if (permit) return { pass, permit };
+    pass?.[Symbol.dispose]();
     return undefined;
   }
 
-  async #enter(signal: AbortSignal, slowedSinceMs: number | undefined): Promise<{ readonly turn: Turn; readonly place: Disposable }> {
+  async #enter(signal: AbortSignal, slowedSinceMs: number | undefined): Promise<{ readonly pass: GatePass; readonly permit: Disposable }> {
     for (;;) {
-      const turn = await this.#gate.enter(signal, slowedSinceMs);
-      const place = await this.#places.acquire(signal).catch((error: unknown) => {
-        turn[Symbol.dispose]();
+      const pass = await this.#gate.enter(signal, slowedSinceMs);
+      const permit = await this.#permits.acquire(signal).catch((error: unknown) => {
+        pass[Symbol.dispose]();
         throw error;
       });
-      if (turn.valid) return { turn, place };
-      place[Symbol.dispose]();
-      turn[Symbol.dispose]();
+      if (pass.valid) return { pass, permit };
+      permit[Symbol.dispose]();
+      pass[Symbol.dispose]();
     }
   }
 
@@ -224,33 +224,33 @@ export class Requests implements AsyncDisposable {
     let outcome = "ok";
     let failure: unknown;
     try {
-      const answer = await abortable(send(deadline.signal), deadline.signal);
-      if (answer === undefined && (op === "get" || op === "open")) outcome = "absent";
-      const created = op === "create" ? (answer as CreateResult) : undefined;
+      const result = await abortable(send(deadline.signal), deadline.signal);
+      if (result === undefined && (op === "get" || op === "open")) outcome = "absent";
+      const created = op === "create" ? (result as CreateResult) : undefined;
       if (created) outcome = created.outcome;
-      this.#setTrouble(created?.outcome === "unknown" ? `the outcome of a write is unknown: ${created.detail}` : "");
+      this.#setLastError(created?.outcome === "unknown" ? `the outcome of a write is unknown: ${created.detail}` : "");
       if (outcome !== "unknown") {
-        this.#outage.answered();
+        this.#outage.noteResponse();
         this.noteResponse();
       }
-      return answer;
+      return result;
     } catch (error) {
       outcome = CodedError.is(error) ? error.code : "error";
       failure = error;
-      const late = !signal.aborted && CodedError.is(error, "deadline_exceeded");
+      const timedOut = !signal.aborted && CodedError.is(error, "deadline_exceeded");
       const endedMs = clock.monotonic();
       const isAbandoned = signal.aborted && isSmall(op) && endedMs - startedMs >= silenceMs;
       if (isOverload(error)) this.#respondedAtMs = endedMs;
-      if (late || isSilence(error) || isAbandoned) {
-        // The store has taken data for most of the time of an upload.
-        this.#outage.silent(isSmall(op) ? startedMs : endedMs);
+      if (timedOut || isSilence(error) || isAbandoned) {
+        // During most of an upload, the store was accepting data.
+        this.#outage.noteSilence(isSmall(op) ? startedMs : endedMs);
       }
-      if (isAbandoned && this.#respondedAtMs < startedMs) this.#setTrouble(silentStore, true);
+      if (isAbandoned && this.#respondedAtMs < startedMs) this.#setLastError(silentStore, true);
       // Other aborted requests, and invalid ones, say nothing about the store.
       if (!signal.aborted && outcome !== "invalid_argument") {
-        this.#setTrouble(error instanceof Error ? error.message : String(error), late || isSilence(error));
+        this.#setLastError(error instanceof Error ? error.message : String(error), timedOut || isSilence(error));
       }
-      if (late && op !== "create") {
+      if (timedOut && op !== "create") {
         throw new CodedError("store_unavailable", "the object store timed out", { op, timeoutMs, transient: true });
       }
       throw error;

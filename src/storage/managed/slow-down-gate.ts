@@ -1,4 +1,4 @@
-import { backoffMs, type Clock, CodedError, forgetAbort, onAbort } from "../../base/index.ts";
+import { backoffMs, type Clock, CodedError, offAbort, onAbort } from "../../base/index.ts";
 
 export interface SlowDownGateOptions {
   readonly maxConcurrency: number;
@@ -7,87 +7,87 @@ export interface SlowDownGateOptions {
 }
 
 /** A request that the gate let through. Dispose it when the request has ended. */
-export interface Turn extends Disposable {
+export interface GatePass extends Disposable {
   /** False if the gate has closed again. A request that was not sent yet must then enter again. */
   readonly valid: boolean;
-  answered(): void;
-  /** Call this when the store has answered that it is overloaded. `pauseMs` is the pause that it asked for; 0 if it named none. */
+  succeeded(): void;
+  /** Call this when the store has throttled the request. `pauseMs` is the delay that it requested; 0 if it specified none. */
   overloaded(pauseMs: number): void;
 }
 
-/** How many requests run at a time after a pause, until the first of them is answered. */
-const firstTurns = 4;
+/** The concurrency limit after a pause, until the first response. */
+const initialLimit = 4;
 const maxGrowth = 10;
 
 /**
- * Makes all requests of a node wait together while the store is overloaded. After an answer that says so, no request is sent for a while.
- * Then four run at a time, and each answer admits one more, until the limit is gone. Without the gate, a thousand callers would each repeat
- * their own requests.
+ * Makes all requests of a node back off together while the store is overloaded. After a throttling response, no request is sent for a
+ * while. Then four run concurrently, and each success admits one more, until the limit is lifted. Without the gate, a thousand callers
+ * would each retry on their own.
  */
 export class SlowDownGate {
   readonly #options: SlowDownGateOptions;
   readonly #clock: Clock;
   readonly #queue = new Set<() => void>();
-  #turns = Number.POSITIVE_INFINITY;
+  #limit = Number.POSITIVE_INFINITY;
   #running = 0;
   #closedUntilMs = 0;
   #opening: Disposable | undefined;
-  /** All pauses so far, and those since the last answer. */
+  /** All pauses so far, and those since the last success. */
   #pauses = 0;
-  #pausesInRow = 0;
+  #consecutivePauses = 0;
 
   constructor(options: SlowDownGateOptions, { clock }: { readonly clock: Clock }) {
     this.#options = options;
     this.#clock = clock;
   }
 
-  /** Waits for a turn. Errors: `store_unavailable` once the caller has waited for `slowDownTimeoutMs` since `sinceMs`, or will have. */
-  async enter(signal: AbortSignal, sinceMs = this.#clock.monotonic()): Promise<Turn> {
+  /** Waits for a pass. Errors: `store_unavailable` once the caller has waited for `slowDownTimeoutMs` since `sinceMs`, or would have to. */
+  async enter(signal: AbortSignal, sinceMs = this.#clock.monotonic()): Promise<GatePass> {
     signal.throwIfAborted();
-    const turn = this.tryEnter();
-    if (turn) return turn;
+    const pass = this.tryEnter();
+    if (pass) return pass;
     await this.#wait(signal, sinceMs + this.#options.slowDownTimeoutMs);
-    return this.#turn();
+    return this.#newPass();
   }
 
-  /** Takes a turn if nothing has to be waited for. */
-  tryEnter(): Turn | undefined {
-    const isFree = this.#queue.size === 0 && this.#running < this.#turns && this.#clock.monotonic() >= this.#closedUntilMs;
+  /** Returns a pass if no wait is needed. */
+  tryEnter(): GatePass | undefined {
+    const isFree = this.#queue.size === 0 && this.#running < this.#limit && this.#clock.monotonic() >= this.#closedUntilMs;
     if (!isFree) return undefined;
     this.#running++;
-    return this.#turn();
+    return this.#newPass();
   }
 
-  #turn(): Turn {
+  #newPass(): GatePass {
     const pausesBefore = this.#pauses;
     const isValid = () => pausesBefore === this.#pauses;
-    let over = false;
+    let disposed = false;
     return {
       get valid() {
         return isValid();
       },
-      answered: () => {
-        this.#pausesInRow = 0;
-        if (++this.#turns >= this.#options.maxConcurrency) this.#turns = Number.POSITIVE_INFINITY;
+      succeeded: () => {
+        this.#consecutivePauses = 0;
+        if (++this.#limit >= this.#options.maxConcurrency) this.#limit = Number.POSITIVE_INFINITY;
       },
       overloaded: (pauseMs) => {
-        // The gate has closed since this request was sent, so its answer brings no news.
+        // If the gate has closed since this request was sent, its response is outdated.
         if (isValid()) this.#close(pauseMs);
       },
       [Symbol.dispose]: () => {
-        if (over) return;
-        over = true;
+        if (disposed) return;
+        disposed = true;
         this.#running--;
         this.#admit();
       },
     };
   }
 
-  #close(askedMs: number): void {
+  #close(retryAfterMs: number): void {
     const firstMs = this.#options.slowDownDelayMs / 2;
     this.#pauses++;
-    this.#turns = firstTurns;
-    this.#closedUntilMs = this.#clock.monotonic() + askedMs + backoffMs(++this.#pausesInRow, firstMs, maxGrowth * firstMs);
+    this.#limit = initialLimit;
+    this.#closedUntilMs = this.#clock.monotonic() + retryAfterMs + backoffMs(++this.#consecutivePauses, firstMs, maxGrowth * firstMs);
   }
 
   async #wait(signal: AbortSignal, untilMs: number): Promise<void> {
@@ -95,16 +95,16 @@ export class SlowDownGate {
     if (leftMs <= 0 || this.#closedUntilMs > untilMs) throw this.#overloaded();
     await new Promise<void>((resolve, reject) => {
       const leave = () => {
-        this.#queue.delete(turn);
+        this.#queue.delete(grant);
         timer[Symbol.dispose]();
-        forgetAbort(signal, giveUp);
+        offAbort(signal, cancel);
       };
-      const turn = () => {
+      const grant = () => {
         leave();
         this.#running++;
         resolve();
       };
-      const giveUp = () => {
+      const cancel = () => {
         leave();
         reject(signal.reason);
       };
@@ -112,8 +112,8 @@ export class SlowDownGate {
         leave();
         reject(this.#overloaded());
       });
-      onAbort(signal, giveUp);
-      this.#queue.add(turn);
+      onAbort(signal, cancel);
+      this.#queue.add(grant);
       this.#admit();
     });
   }
@@ -127,9 +127,9 @@ export class SlowDownGate {
       });
       return;
     }
-    for (const turn of this.#queue) {
-      if (this.#running >= this.#turns) return;
-      turn();
+    for (const grant of this.#queue) {
+      if (this.#running >= this.#limit) return;
+      grant();
     }
   }
 

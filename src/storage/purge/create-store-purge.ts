@@ -7,9 +7,9 @@ import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts
 import { readStoreTime } from "../collect/store-time.ts";
 import { ifDamaged } from "../damage-error.ts";
 import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../keys.ts";
-import { firstOfLife } from "../life-span.ts";
+import { firstOfIncarnation } from "../life-span.ts";
 import { listAll } from "../list-all.ts";
-import { sortCopies } from "./large-file-copies.ts";
+import { classifyCopies } from "./large-file-copies.ts";
 import type { StorePurge, UsedPool } from "./store-purge.ts";
 
 export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps): StorePurge {
@@ -25,18 +25,18 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
       return [...files.artifacts].map(([name, { sizeBytes }]) => ({ name, sizeBytes, holders: holders.get(name) ?? [] }));
     },
     fetch: ({ poolId }, artifact, file, signal) => fetchArtifactFile(deps, poolId, artifact, file, signal),
-    async deleteLargeFiles(pool, oids, signal) {
+    async deleteLfsObjects(pool, oids, signal) {
       const { files, members } = await survey(pool, options, deps, signal);
       await members.readEnded(pool.ancestors, signal);
-      const copies = sortCopies(pool, oids, files.largeFiles, members.lives);
+      const copies = classifyCopies(pool, oids, files.lfsObjects, members.incarnations);
       // Marks go first: one without its content would look like a lost object.
       for (const keys of [copies.markKeys, copies.contentKeys]) await inBatches(keys, (key) => store.delete(key, signal));
       return copies;
     },
     storedNames: ({ poolId }, signal) => namesBelow(artifactsPrefix(poolId), signal),
-    async lives({ poolId, repoIds, ancestors }, signal) {
+    async incarnations({ poolId, repoIds, ancestors }, signal) {
       const ids = [...repoIds, ...ancestors];
-      // In this order, a life that ends meanwhile is not missed.
+      // In this order, an incarnation that ends meanwhile is not missed.
       for (const prefixOf of [markersPrefix, forkMarkersPrefix, endMarksPrefix]) {
         for (const name of await namesBelow(prefixOf(poolId), signal)) ids.push(parseMarkerName(name)?.repoId ?? name);
       }
@@ -48,12 +48,12 @@ export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps):
 async function poolsOf(path: string, deps: ChangeDeps, signal: AbortSignal): Promise<readonly UsedPool[]> {
   const pools = new Map<string, UsedPool>();
   for (let last = await deps.reader.newest(path, signal); last; ) {
-    const { n, poolId, repoId, objectFormat, ancestors } = await firstOfLife(last, deps, signal);
+    const { n, poolId, repoId, objectFormat, ancestors } = await firstOfIncarnation(last, deps, signal);
     const known = pools.get(poolId);
-    const lives = { repoIds: new Set(known?.repoIds).add(repoId), ancestors: new Set([...(known?.ancestors ?? []), ...ancestors]) };
-    pools.set(poolId, { path, poolId, objectFormat, ...lives });
+    const incarnations = { repoIds: new Set(known?.repoIds).add(repoId), ancestors: new Set([...(known?.ancestors ?? []), ...ancestors]) };
+    pools.set(poolId, { path, poolId, objectFormat, ...incarnations });
     last = undefined;
-    // A lost record must not hide the lives before it.
+    // A lost record must not hide the incarnations before it.
     for (let before = n - 1; before > 0 && !last; before--) last = await deps.reader.slot(path, before, signal).catch(ifDamaged(undefined));
   }
   return [...pools.values()];

@@ -2,7 +2,7 @@ import type { ObjectFormat } from "../../refs/index.ts";
 import type { Artifact } from "../generation.ts";
 
 /** The copies of some LFS objects in a pool. */
-export interface LargeFileCopies {
+export interface LfsCopies {
   /** The objects of which there is any copy. */
   readonly found: readonly string[];
   /** Contents and unverified uploads that the purge deletes. */
@@ -19,15 +19,15 @@ export interface UsedPool {
   readonly path: string;
   readonly poolId: string;
   readonly objectFormat: ObjectFormat;
-  /** The lives of the path in this pool. */
+  /** The incarnations of the path in this pool. */
   readonly repoIds: ReadonlySet<string>;
-  /** The lives that those were forked from. */
+  /** The incarnations that those were forked from. */
   readonly ancestors: ReadonlySet<string>;
 }
 
 /** An artifact in the store. */
 export interface HeldArtifact extends Artifact {
-  /** The repositories whose retained generations name it. The purged one retains only its newest. */
+  /** The repositories whose retained generations reference it. The purged one retains only its newest. */
   readonly holders: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export interface StorePurge {
   /** The pools of every repository that ever had this path. Empty if there never was one. */
   poolsOf(path: string, signal: AbortSignal): Promise<readonly UsedPool[]>;
 
-  /** Records that the path's lives were purged now, so that purges of their forks do not retain their earlier generations. */
+  /** Records that the path's incarnations were purged now, so that purges of their forks do not retain their earlier generations. */
   mark(pool: UsedPool, signal: AbortSignal): Promise<void>;
 
   /** All artifacts of the pool. Errors: `conflict` while a repository is being created in it. */
@@ -45,12 +45,12 @@ export interface StorePurge {
   /** Streams an artifact into a new file, and verifies it. Errors: `artifact_missing`. */
   fetch(pool: UsedPool, artifact: Artifact, file: string, signal: AbortSignal): Promise<void>;
 
-  /** Deletes the path's copies of LFS objects, and says who else has one. Errors: as `artifacts`. */
-  deleteLargeFiles(pool: UsedPool, oids: readonly string[], signal: AbortSignal): Promise<LargeFileCopies>;
+  /** Deletes the path's copies of LFS objects, and reports which other repositories have one. Errors: as `artifacts`. */
+  deleteLfsObjects(pool: UsedPool, oids: readonly string[], signal: AbortSignal): Promise<LfsCopies>;
 
   /** The names of the pool's artifacts. */
   storedNames(pool: UsedPool, signal: AbortSignal): Promise<readonly string[]>;
 
-  /** The ids of all lives that are known to have used the pool. */
-  lives(pool: UsedPool, signal: AbortSignal): Promise<readonly string[]>;
+  /** The ids of all incarnations that are known to have used the pool. */
+  incarnations(pool: UsedPool, signal: AbortSignal): Promise<readonly string[]>;
 }

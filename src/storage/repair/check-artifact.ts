@@ -5,17 +5,17 @@ import { artifactKey, parseArtifactName } from "../keys.ts";
 import { digestOfObject } from "../large-files/digest-of-object.ts";
 import type { ObjectStore } from "../object-store.ts";
 
-/** The first file of a generation's objects that the store lacks, or has with another size. */
-export async function lackingObjects(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {
+/** The first object file of a generation that is missing from the store or has the wrong size. */
+export async function firstMissingArtifact(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {
   const artifacts = artifactsOf({ ...generation, refTables: [] });
-  const lacking = new Set<Artifact>();
+  const missing = new Set<Artifact>();
   await inBatches(artifacts, async (artifact) => {
-    if (await artifactDamage(store, generation.poolId, artifact, false, signal)) lacking.add(artifact);
+    if (await artifactDamage(store, generation.poolId, artifact, false, signal)) missing.add(artifact);
   });
-  return artifacts.find((artifact) => lacking.has(artifact));
+  return artifacts.find((artifact) => missing.has(artifact));
 }
 
-/** Whether a file of the objects that came after `earlier` is damaged. Reads those files in full. */
+/** Whether an object file that was added after `earlier` is damaged. Reads those files in full. */
 export async function hasDamageSince(store: ObjectStore, newest: Generation, earlier: Generation, signal: AbortSignal): Promise<boolean> {
   const before = new Set(artifactsOf(earlier).map(({ name }) => name));
   for (const artifact of artifactsOf({ ...newest, refTables: [] })) {
@@ -24,7 +24,7 @@ export async function hasDamageSince(store: ObjectStore, newest: Generation, ear
   return false;
 }
 
-/** What is wrong with the store's copy of an artifact, as a line for people; undefined if nothing is. Without `content`, compares only the size. */
+/** Describes the damage to the store's copy of an artifact; undefined if there is none. Without `content`, compares only the size. */
 export async function artifactDamage(
   store: ObjectStore,
   poolId: string,

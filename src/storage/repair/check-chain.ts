@@ -6,7 +6,7 @@ import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } fr
 /** How many generations a check follows back. */
 const checkedGenerations = 1000;
 
-/** Begins the content of a slot whose record was given up. No version decodes it as a record: it starts with the invalid tag 7. */
+/** The prefix of a slot whose record was marked as lost. No version decodes it as a record: it starts with the invalid tag 7. */
 const placeholder = Buffer.from("\x07lost record\n");
 
 /** Checks that each generation before `newest` is in the store, and that the next one continues it. */
@@ -18,7 +18,7 @@ export async function checkChain(
 ): Promise<Findings & { readonly generations: number }> {
   const found: Findings[] = [];
   let later: Generation | undefined = newest;
-  // A restore or a removal settles which of two diverged generations counts.
+  // A restore or a removal settles which of two diverged generations applies.
   let isSettled = false;
   const oldest = Math.max(1, newest.n - checkedGenerations + 1);
   for (let n = newest.n - 1; n >= oldest; n--) {
@@ -37,7 +37,7 @@ function diverged(n: number): Findings {
   );
 }
 
-/** A placeholder keeps a node that is behind from taking a gap for the end of the chain, and from committing a push there. */
+/** A placeholder keeps a lagging node from mistaking a gap for the end of the chain, and from committing a push there. */
 async function checkUnreadable(
   slot: Exclude<StoredSlot, { state: "valid" }>,
   n: number,
@@ -47,8 +47,8 @@ async function checkUnreadable(
   signal: AbortSignal,
 ): Promise<Findings> {
   if (slot.state === "damaged") {
-    const isGivenUp = placeholder.equals(slot.bytes.subarray(0, placeholder.length)) || slot.digest === later?.parentDigest;
-    if (isGivenUp) return noFindings;
+    const isMarkedLost = placeholder.equals(slot.bytes.subarray(0, placeholder.length)) || slot.digest === later?.parentDigest;
+    if (isMarkedLost) return noFindings;
   }
   return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {
     if (slot.state === "damaged") await store.put(slot.key, Buffer.concat([placeholder, slot.bytes]), signal);

@@ -5,14 +5,21 @@ import { forksPrefix, inheritanceKey } from "../large-files/large-file-keys.ts";
 import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
 
-/** Checks a fork's list of the lives whose LFS objects it reads against their records of forks, from which it can be written again. */
-export async function checkInheritance(life: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {
-  if (life.ancestors.length === 0) return noFindings;
-  const stored = await readInheritance(deps.store, life, signal).catch(ifDamaged(undefined));
+/**
+ * Checks a fork's list of the incarnations whose LFS objects it reads against their records of forks, from which it can be written again.
+ */
+export async function checkInheritance(
+  incarnation: Generation,
+  repair: boolean,
+  deps: RecordChainDeps,
+  signal: AbortSignal,
+): Promise<Findings> {
+  if (incarnation.ancestors.length === 0) return noFindings;
+  const stored = await readInheritance(deps.store, incarnation, signal).catch(ifDamaged(undefined));
   const derived: Ancestor[] = [];
-  let child = life.repoId;
-  for (const [i, repoId] of life.ancestors.entries()) {
-    const forks = new RecordChain(forksPrefix({ poolId: life.poolId, repoId }), deps);
+  let child = incarnation.repoId;
+  for (const [i, repoId] of incarnation.ancestors.entries()) {
+    const forks = new RecordChain(forksPrefix({ poolId: incarnation.poolId, repoId }), deps);
     const listed = stored?.[i]?.repoId === repoId ? stored[i]?.fork : undefined;
     const fork = (await forkNumber(forks, child, listed, signal)) ?? listed;
     // This ancestor had no LFS objects when it was forked, so it had inherited none either.
@@ -21,10 +28,10 @@ export async function checkInheritance(life: Generation, repair: boolean, deps: 
     child = repoId;
   }
   if (stored && derived.every(({ repoId, fork }, i) => stored[i]?.repoId === repoId && stored[i].fork === fork)) return noFindings;
-  const damage = `the list of inherited LFS objects is missing or damaged (${inheritanceKey(life)})`;
+  const damage = `the list of inherited LFS objects is missing or damaged (${inheritanceKey(incarnation)})`;
   if (derived.length === 0) return problem(`${damage}: copy it from a backup, or delete it and push the LFS objects again`);
   return await repairable(damage, repair, async () => {
-    await writeInheritance(deps.store, life, derived, signal);
+    await writeInheritance(deps.store, incarnation, derived, signal);
     return "written again";
   });
 }

@@ -45,7 +45,7 @@ async function compare(known: Generation, node: string, repair: boolean, deps: S
   // The repository was restored or removed past this record.
   if (next.state === "valid" && next.generation.parentDigest !== known.digest) return noFindings;
   const damage = `generation ${n} is ${slot.state} (${slot.key})`;
-  const bytes = encodeAgain(known);
+  const bytes = reencode(known);
   if (!bytes) return next.state === "missing" ? problem(`${damage}: restore the generation before it`) : noFindings;
   return await repairable(`${damage}, and node ${node} has a copy`, repair, async () => {
     if (slot.state === "damaged") await deps.store.put(slot.key, bytes, signal);
@@ -55,7 +55,7 @@ async function compare(known: Generation, node: string, repair: boolean, deps: S
 }
 
 /** The stored bytes of a generation, proven by its digest. They depend on the format that its writer was allowed to use. */
-function encodeAgain({ digest, ...draft }: Generation): Uint8Array | undefined {
+function reencode({ digest, ...draft }: Generation): Uint8Array | undefined {
   for (let format = 1; format <= newestRecordFormat; format++) {
     const { bytes, generation } = encodeGeneration(draft, format);
     if (generation.digest === digest) return bytes;

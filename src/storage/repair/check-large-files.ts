@@ -3,7 +3,7 @@ import { ifDamaged } from "../damage-error.ts";
 import type { Generation } from "../generation.ts";
 import { digestOfObject } from "../large-files/digest-of-object.ts";
 import { readInheritance } from "../large-files/inheritance.ts";
-import { contentsPrefix, forksOfAcceptedKey, largeFileKey, largeFileLocksPrefix } from "../large-files/large-file-keys.ts";
+import { contentsPrefix, forksOfAcceptedKey, lfsLocksPrefix, lfsObjectKey } from "../large-files/large-file-keys.ts";
 import { listAll } from "../list-all.ts";
 import type { ObjectStore } from "../object-store.ts";
 import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
@@ -11,19 +11,24 @@ import { checkInheritance } from "./check-inheritance.ts";
 import { type Findings, mergeFindings, noFindings, repairable } from "./findings.ts";
 
 /** Checks a repository's own and inherited LFS objects, and its locks. Without `content`, finds only lost objects. */
-export async function checkLargeFiles(
-  life: Generation,
+export async function checkLfs(
+  incarnation: Generation,
   { content, repair }: { readonly content: boolean; readonly repair: boolean },
   deps: RecordChainDeps,
   signal: AbortSignal,
 ): Promise<Findings> {
-  const inheritance = await checkInheritance(life, repair, deps, signal);
-  const objects = { problems: await objectProblems(life, content, deps.store, signal), repairs: [] };
-  return mergeFindings([inheritance, objects, await checkLocks(life, repair, deps, signal)]);
+  const inheritance = await checkInheritance(incarnation, repair, deps, signal);
+  const objects = { problems: await objectProblems(incarnation, content, deps.store, signal), repairs: [] };
+  return mergeFindings([inheritance, objects, await checkLocks(incarnation, repair, deps, signal)]);
 }
 
-async function objectProblems(life: Generation, content: boolean, store: ObjectStore, signal: AbortSignal): Promise<readonly string[]> {
-  const { present, marks } = await listObjects(life, store, signal);
+async function objectProblems(
+  incarnation: Generation,
+  content: boolean,
+  store: ObjectStore,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const { present, marks } = await listObjects(incarnation, store, signal);
   const problems: string[] = [];
   for (const [oid, mark] of marks) {
     if (present.has(oid)) continue;
@@ -41,29 +46,29 @@ async function objectProblems(life: Generation, content: boolean, store: ObjectS
 
 /** By object id: the key that a download reads, and a mark which proves that the repository had the object. */
 async function listObjects(
-  life: Generation,
+  incarnation: Generation,
   store: ObjectStore,
   signal: AbortSignal,
 ): Promise<{ readonly present: ReadonlyMap<string, string>; readonly marks: ReadonlyMap<string, string> }> {
   const present = new Map<string, string>();
   const marks = new Map<string, string>();
-  const ancestors = await readInheritance(store, life, signal).catch(ifDamaged([]));
-  for (const { repoId, fork } of [{ repoId: life.repoId, fork: Number.POSITIVE_INFINITY }, ...ancestors]) {
-    const owner = { poolId: life.poolId, repoId };
+  const ancestors = await readInheritance(store, incarnation, signal).catch(ifDamaged([]));
+  for (const { repoId, fork } of [{ repoId: incarnation.repoId, fork: Number.POSITIVE_INFINITY }, ...ancestors]) {
+    const owner = { poolId: incarnation.poolId, repoId };
     const keys = new Set((await listAll(store, contentsPrefix(owner), signal)).map(({ key }) => key));
     for (const key of keys) {
       const [oid = ""] = key.slice(key.lastIndexOf("/") + 1).split(".");
       const forks = forksOfAcceptedKey(key);
-      if (forks === undefined ? repoId !== life.repoId : forks >= fork) continue;
+      if (forks === undefined ? repoId !== incarnation.repoId : forks >= fork) continue;
       if (forks !== undefined) marks.set(oid, key);
-      if (!present.has(oid) && keys.has(largeFileKey(owner, oid))) present.set(oid, largeFileKey(owner, oid));
+      if (!present.has(oid) && keys.has(lfsObjectKey(owner, oid))) present.set(oid, lfsObjectKey(owner, oid));
     }
   }
   return { present, marks };
 }
 
-async function checkLocks(life: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {
-  const locks = new RecordChain(largeFileLocksPrefix(life), deps);
+async function checkLocks(incarnation: Generation, repair: boolean, deps: RecordChainDeps, signal: AbortSignal): Promise<Findings> {
+  const locks = new RecordChain(lfsLocksPrefix(incarnation), deps);
   const n = await locks.newestNumber(signal);
   if (n === 0) return noFindings;
   const newest = await locks.newest(signal).catch(ifDamaged(undefined));

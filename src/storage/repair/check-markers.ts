@@ -1,7 +1,7 @@
 import type { Generation } from "../generation.ts";
 import { checksumFormat } from "../generation-codec.ts";
 import { forkMarkersPrefix } from "../keys.ts";
-import { firstOfLife } from "../life-span.ts";
+import { firstOfIncarnation } from "../life-span.ts";
 import { missingMarkers, writeMarkers } from "../markers.ts";
 import { type Findings, mergeFindings, repairable } from "./findings.ts";
 import type { SlotReadDeps } from "./stored-slot.ts";
@@ -22,5 +22,5 @@ export async function checkMarkers(newest: Generation, repair: boolean, deps: Sl
 
 /** Earlier releases wrote no second marker for a fork, so its absence is no damage there. The next collection writes it. */
 async function mayPredateMarker(key: string, newest: Generation, deps: SlotReadDeps, signal: AbortSignal): Promise<boolean> {
-  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfLife(newest, deps, signal)).format < checksumFormat;
+  return key.startsWith(forkMarkersPrefix(newest.poolId)) && (await firstOfIncarnation(newest, deps, signal)).format < checksumFormat;
 }

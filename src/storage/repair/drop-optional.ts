@@ -3,7 +3,7 @@ import type { Artifact, Generation, Pack } from "../generation.ts";
 import { artifactsOf } from "../generation-artifacts.ts";
 import { parseArtifactName } from "../keys.ts";
 
-/** Whether an artifact only makes git faster. Compaction computes such files again. */
+/** Whether an artifact only makes git faster. Compaction rebuilds such files. */
 export function isOptional({ name }: Artifact): boolean {
   const ext = parseArtifactName(name)?.ext;
   return ext === "rev" || ext === "bitmap" || ext === "graph";
@@ -11,21 +11,21 @@ export function isOptional({ name }: Artifact): boolean {
 
 /** Writes a generation that no longer names some optional artifacts. Returns the newest generation. Errors: those of `changeRepository`. */
 export async function dropOptional(
-  life: Generation,
+  incarnation: Generation,
   names: ReadonlySet<string>,
   options: ChangeOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation> {
-  const kept = (artifact: Artifact | undefined): artifact is Artifact => artifact !== undefined && !names.has(artifact.name);
+  const isRetained = (artifact: Artifact | undefined): artifact is Artifact => artifact !== undefined && !names.has(artifact.name);
   const without = ({ reverseIndex, bitmap, ...pack }: Pack): Pack => ({
     ...pack,
-    ...(kept(reverseIndex) ? { reverseIndex } : {}),
-    ...(kept(bitmap) ? { bitmap } : {}),
+    ...(isRetained(reverseIndex) ? { reverseIndex } : {}),
+    ...(isRetained(bitmap) ? { bitmap } : {}),
   });
   const change = (base: Generation) =>
-    artifactsOf(base).every(kept)
+    artifactsOf(base).every(isRetained)
       ? undefined
-      : { packs: base.packs.map(without), commitGraph: kept(base.commitGraph) ? base.commitGraph : undefined };
-  return (await changeRepository({ path: life.path, kind: "repair", life, change }, options, deps, signal)).generation;
+      : { packs: base.packs.map(without), commitGraph: isRetained(base.commitGraph) ? base.commitGraph : undefined };
+  return (await changeRepository({ path: incarnation.path, kind: "repair", life: incarnation, change }, options, deps, signal)).generation;
 }

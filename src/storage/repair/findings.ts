@@ -1,4 +1,4 @@
-/** What a check found and did, as one line for people each. */
+/** What a check found and repaired, one human-readable line each. */
 export interface Findings {
   /** Damage that remains. */
   readonly problems: readonly string[];

@@ -31,14 +31,14 @@ export async function basePastDamage(path: string, deps: SlotReadDeps & { readon
       reader.forget(path);
       return { generation: slot.generation, isStandIn: false };
     }
-    const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownLife(path, deps.random);
-    // The damaged record may be a removal. A life with an end mark must not go on, since collectors delete its files.
+    const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownIncarnation(path, deps.random);
+    // The damaged record may be a removal. An incarnation with an end mark must not continue, since collectors delete its files.
     const hasEnded = await findMarker(deps.store, endMarksPrefix(last.poolId), last.repoId, signal);
     return { generation: standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest), isStandIn: true };
   }
 }
 
-/** Assumes the worst of the unreadable records after `last`: each raised both epochs, dropped every artifact and cancelled the expiry. */
+/** Assumes the worst of the unreadable records after `last`: each bumped both epochs, dropped every artifact and cancelled the expiry. */
 function standIn(last: Generation, n: number, digest: string): Generation {
   const unreadable = n - last.n;
   return {
@@ -56,9 +56,9 @@ function standIn(last: Generation, n: number, digest: string): Generation {
   };
 }
 
-function unknownLife(path: string, random: Random): Generation {
+function unknownIncarnation(path: string, random: Random): Generation {
   const id = () => randomHex(random, idByteCount);
-  const life = { path, n: 0, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
+  const incarnation = { path, n: 0, parentDigest: "", repoId: id(), poolId: id(), objectFormat: "sha1" } as const;
   const transaction = { txid: id(), writer: "", writtenAtMs: 0, change: { kind: "", actor: "" } };
-  return { ...firstGeneration(life, transaction), state: "deleted", digest: "" };
+  return { ...firstGeneration(incarnation, transaction), state: "deleted", digest: "" };
 }

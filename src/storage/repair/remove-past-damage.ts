@@ -1,6 +1,6 @@
 import { noSymbolicRefs } from "../../refs/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../change-repository.ts";
-import { inCommitTime } from "../commit-time.ts";
+import { withCommitTimeout } from "../commit-time.ts";
 import type { Generation } from "../generation.ts";
 import { fillSlot } from "../slot.ts";
 import { successor } from "../successor.ts";
@@ -19,8 +19,8 @@ export async function removePastDamage(
 ): Promise<Generation | undefined> {
   const { generation: base, isStandIn } = await basePastDamage(path, deps, signal);
   if (!base || !isStandIn) return undefined;
-  const nothing = { state: "deleted", inlineRefTable: new Uint8Array(), symbolicRefs: noSymbolicRefs, ancestors: [] } as const;
-  const record = deps.encode(successor(base, newTransaction({ kind: "remove", actor }, options, deps), nothing));
+  const tombstone = { state: "deleted", inlineRefTable: new Uint8Array(), symbolicRefs: noSymbolicRefs, ancestors: [] } as const;
+  const record = deps.encode(successor(base, newTransaction({ kind: "remove", actor }, options, deps), tombstone));
   const fill = async (limited: AbortSignal) => settleSlot(await fillSlot(deps, record, limited), record.generation, deps);
-  return await inCommitTime({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
+  return await withCommitTimeout({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
 }

@@ -6,7 +6,7 @@ import type { RefTables } from "../ref-tables.ts";
 import { artifactDamage } from "./check-artifact.ts";
 import { checkChain } from "./check-chain.ts";
 import { checkKnownRecord } from "./check-known-record.ts";
-import { checkLargeFiles } from "./check-large-files.ts";
+import { checkLfs } from "./check-large-files.ts";
 import { checkMarkers } from "./check-markers.ts";
 import { dropOptional } from "./drop-optional.ts";
 import { type Findings, mergeFindings, problem } from "./findings.ts";
@@ -58,7 +58,7 @@ export function createStoreRepair(options: ChangeOptions, deps: StoreRepairDeps)
       if (repair) deps.checkWritable();
       const chain = await checkChain(newest, repair, deps, signal);
       const markers = await checkMarkers(newest, repair, deps, signal);
-      return { ...chain, ...mergeFindings([chain, markers, await checkLargeFiles(newest, { content, repair }, deps, signal)]) };
+      return { ...chain, ...mergeFindings([chain, markers, await checkLfs(newest, { content, repair }, deps, signal)]) };
     },
     artifactDamage: ({ poolId }, artifact, content, signal) => artifactDamage(deps.store, poolId, artifact, content, signal),
     refTableBytes: (generation, artifact) => deps.refTables.bytesOf(generation, artifact),

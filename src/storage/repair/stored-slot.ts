@@ -31,7 +31,7 @@ export async function readStoredSlot(path: string, n: number, { store, reader }:
   }
 }
 
-/** How many unreadable slots in a row a search passes. */
+/** How many consecutive unreadable slots a search skips. */
 const maxUnreadable = 1000;
 
 /** The newest readable generation up to `n`. */

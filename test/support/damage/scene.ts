@@ -8,7 +8,7 @@ import { encodeGeneration } from "../../../src/storage/generation-codec.ts";
 import {
   digestOfBytes,
   type Generation,
-  largeFileUploadsPrefix,
+  lfsUploadsPrefix,
   newestRecordFormat,
   type ObjectStore,
   openFilesystemStore,
@@ -139,7 +139,7 @@ export class DamageScene implements AsyncDisposable {
     await using store = await openStore(dir);
     await this.#addLargePackFiles(store);
     const source = await newestOf(store);
-    await store.put(`${largeFileUploadsPrefix(source, lfsObject.oid)}1`, Buffer.from(lfsContent), neverAborted);
+    await store.put(`${lfsUploadsPrefix(source, lfsObject.oid)}1`, Buffer.from(lfsContent), neverAborted);
     await store.put(purgeMarksPrefix(source.poolId) + source.repoId, new Uint8Array(), neverAborted);
     // A negative retention puts the removed fork past its margin for a restore.
     await collect(store, -3_600_000);

@@ -11,7 +11,7 @@ async function scene(users: Readonly<Record<string, string>>, cost = 4) {
   const passwords = new Passwords({ file: { hashOf: async (user) => hashes.get(user) }, clock, random: systemRandom });
   return {
     ...{ hashes, clock },
-    check: (user: string, password: string, address = "10.0.0.1") => passwords.areRight({ user, password }, address, neverAborted),
+    check: (user: string, password: string, address = "10.0.0.1") => passwords.verify({ user, password }, address, neverAborted),
   };
 }
 

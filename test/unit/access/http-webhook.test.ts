@@ -1,21 +1,21 @@
 import { expect, test } from "vitest";
-import type { HttpAnswer } from "../../../src/access/http-client.ts";
-import type { HttpQuestion } from "../../../src/access/http-guard.ts";
+import type { HttpPostResponse } from "../../../src/access/http-client.ts";
+import type { AuthRequest } from "../../../src/access/http-guard.ts";
 import { Webhook, type WebhookOptions } from "../../../src/access/http-webhook.ts";
 import { neverAborted, systemRandom } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
-const reads: HttpQuestion = { access: "read", repository, credentials: { user: "ada", password: "x" }, address: "10.0.0.1" };
-const pushes: HttpQuestion = { ...reads, access: "write" };
+const reads: AuthRequest = { access: "read", repository, credentials: { user: "ada", password: "x" }, address: "10.0.0.1" };
+const pushes: AuthRequest = { ...reads, access: "write" };
 
 /** A webhook whose answer the test sets. It is asked with the time, which the signature contains. */
 function scene(options: Partial<WebhookOptions> = {}) {
   const clock = new SimClock();
   const asked: { readonly body: unknown; readonly headers: unknown }[] = [];
   const hook = {
-    answer: async (): Promise<HttpAnswer> => ({ status: 200, body: '{"version":1,"result":"allow"}' }),
+    answer: async (): Promise<HttpPostResponse> => ({ status: 200, body: '{"version":1,"result":"allow"}' }),
     says: (answer: object) => {
       hook.answer = async () => ({ status: 200, body: JSON.stringify({ version: 1, ...answer }) });
     },
@@ -33,7 +33,7 @@ function scene(options: Partial<WebhookOptions> = {}) {
       },
     },
   );
-  return { clock, asked, hook, admit: (question: HttpQuestion, signal = neverAborted) => webhook.admit(question, signal) };
+  return { clock, asked, hook, admit: (question: AuthRequest, signal = neverAborted) => webhook.admit(question, signal) };
 }
 
 test("a yes counts for ten seconds, for the same person, repository, access and address", async () => {
@@ -56,7 +56,7 @@ test("a yes counts for ten seconds, for the same person, repository, access and 
   expect(asked).toHaveLength(6);
 });
 
-test.each<[object, HttpQuestion, object]>([
+test.each<[object, AuthRequest, object]>([
   [{ result: "refuse", message: "ask\nthe team" }, pushes, { code: "permission_denied", message: "ask the team" }],
   [{ result: "refuse" }, pushes, { code: "permission_denied", message: "you may not do this" }],
   [{ result: "authenticate" }, pushes, { code: "unauthenticated", message: "wrong user or password" }],
@@ -76,7 +76,7 @@ test.each<[object, HttpQuestion, object]>([
   expect(asked).toHaveLength(2);
 });
 
-test.each<[string, HttpAnswer]>([
+test.each<[string, HttpPostResponse]>([
   ["a redirect", { status: 302, body: "" }],
   ["HTML", { status: 200, body: "<html>" }],
   ["another version", { status: 200, body: '{"version":2,"result":"allow"}' }],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ClusterSnapshot } from "../../../src/admin/index.ts";
-import { clusterNews } from "../../../src/admin/node/cluster-news.ts";
+import { clusterEvents } from "../../../src/admin/node/cluster-news.ts";
 import { neverAborted } from "../../../src/base/index.ts";
 import { clusterNode } from "../../support/cluster-node.ts";
 import { SimClock } from "../../support/sim-clock.ts";
@@ -17,7 +17,7 @@ test("all parts come first, then those that have changed, and in between a sign 
   const clock = new SimClock();
   const closing = new AbortController();
   let now = snapshot;
-  const news = clusterNews({ signal: neverAborted, closing: closing.signal }, { cluster: { read: async () => now }, clock });
+  const news = clusterEvents({ signal: neverAborted, closing: closing.signal }, { cluster: { read: async () => now }, clock });
   expect(partsIn(await news.next())).toEqual(["verdict", "nodes", "checks", "database", "events"]);
 
   const next = news.next();
@@ -37,7 +37,7 @@ test("all parts come first, then those that have changed, and in between a sign 
 
 test("names from other nodes cannot bring markup into the page", async () => {
   const hostile = { ...snapshot, nodes: [clusterNode("<img src=x onerror=alert(1)>", { zone: "</td><script>", version: "\u202e" })] };
-  const news = clusterNews(
+  const news = clusterEvents(
     { signal: neverAborted, closing: neverAborted },
     { cluster: { read: async () => hostile }, clock: new SimClock() },
   );

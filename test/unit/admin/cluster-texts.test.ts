@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ClusterNode } from "../../../src/admin/index.ts";
-import { checkSummaries, nodeState, pageOnNode, percentText, ringVerdict } from "../../../src/admin/node/cluster-texts.ts";
+import { checkSummaries, formatPercent, nodeState, pageOnNode, ringHealth } from "../../../src/admin/node/cluster-texts.ts";
 import { clusterNode, nodeReport } from "../../support/cluster-node.ts";
 
 const silent = { answers: false, report: undefined };
@@ -27,7 +27,7 @@ test.each<[string, boolean, ...ClusterNode[]]>([
     ...[clusterNode("a"), clusterNode("b", otherRing), clusterNode("c", otherRing)],
   ],
 ])("%s", (text, isGood, ...nodes) => {
-  expect(ringVerdict({ self: "a", nodes })).toEqual({ text, isGood });
+  expect(ringHealth({ self: "a", nodes })).toEqual({ text, isGood });
 });
 
 test.each<[Partial<ClusterNode>, string, string]>([
@@ -64,7 +64,7 @@ test("checks are counted over the nodes that answer, those that fail first", () 
 });
 
 test("small shares keep a digit", () => {
-  expect([0, 0.004, 0.1, 1 / 3, 1].map(percentText)).toEqual(["0 %", "0.4 %", "10 %", "33 %", "100 %"]);
+  expect([0, 0.004, 0.1, 1 / 3, 1].map(formatPercent)).toEqual(["0 %", "0.4 %", "10 %", "33 %", "100 %"]);
 });
 
 test("a page links only to addresses of the web", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { changedPart } from "../../../src/admin/repository/differences/changed-part.ts";
+import { changedSpan } from "../../../src/admin/repository/differences/changed-part.ts";
 import { linePairs } from "../../../src/admin/repository/differences/line-pairs.ts";
 import { patchLines } from "../../../src/admin/repository/differences/patch-lines.ts";
 
@@ -62,11 +62,11 @@ test.each([
   ["let count = old;", "let counter = old;", "count", "counter"],
   ["a 👍 b c d", "a 👎 b c d", "👍", "👎"],
 ])("the changed part of %j and %j is whole words", (before, after, removed, added) => {
-  const part = changedPart(before, after);
+  const part = changedSpan(before, after);
   expect(before.slice(part?.before.start, part?.before.end)).toBe(removed);
   expect(after.slice(part?.after.start, part?.after.end)).toBe(added);
 });
 
 test("lines with little in common have no changed part", () => {
-  expect(changedPart("return undefined;", "throw new Error(text);")).toBeUndefined();
+  expect(changedSpan("return undefined;", "throw new Error(text);")).toBeUndefined();
 });

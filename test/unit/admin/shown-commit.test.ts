@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { Moment } from "../../../src/admin/layout/moment.tsx";
+import { RelativeTime } from "../../../src/admin/layout/moment.tsx";
 import { plainText } from "../../../src/admin/layout/plain-text.ts";
-import { showCommit } from "../../../src/admin/repository/history/shown-commit.ts";
+import { formatCommit } from "../../../src/admin/repository/history/shown-commit.ts";
 import { toCommit } from "../../../src/content/index.ts";
 
 const head = "tree 1\nauthor A <a@x> 10 +0100\ncommitter C <c@x> 20 +0000\n";
-const show = (text: string) => showCommit(toCommit({ oid: "1", content: Buffer.from(text, "latin1") }, undefined));
+const show = (text: string) => formatCommit(toCommit({ oid: "1", content: Buffer.from(text, "latin1") }, undefined));
 
 test("the subject is the first line", () => {
   expect(show(`${head}\n Fix  this \r\n\n\nBody\n\nMore\n\n`)).toMatchObject({
-    ...{ subject: "Fix this", body: "Body\n\nMore", isCut: false, signature: undefined },
+    ...{ subject: "Fix this", body: "Body\n\nMore", isTruncated: false, signature: undefined },
     ...{ author: { name: "A", email: "a@x", seconds: 10, timezone: "+0100" }, committer: { name: "C" } },
   });
 });
@@ -17,7 +17,7 @@ test("the subject is the first line", () => {
 test("a message of any size and any bytes can be shown", () => {
   expect(show("")).toMatchObject({ subject: "(no message)", body: "", author: { name: "nobody" }, parents: [] });
   const long = show(`${head}\n${"\xff".repeat(5_000_000)}`);
-  expect(long.isCut).toBe(true);
+  expect(long.isTruncated).toBe(true);
   expect(long.subject.length + long.body.length).toBeLessThan(40_000);
 });
 
@@ -37,12 +37,14 @@ test.each([
   [-3 * 86_400, "3 days ago"],
   [2 * 3600, "in 2 hours"],
 ])("a time %i seconds away is %j", (seconds, text) => {
-  expect(String(Moment({ seconds: 1_700_000_000 + seconds, timezone: "+0100", nowMs: 1_700_000_000_000 }))).toContain(`>${text}</time>`);
+  expect(String(RelativeTime({ seconds: 1_700_000_000 + seconds, timezone: "+0100", nowMs: 1_700_000_000_000 }))).toContain(
+    `>${text}</time>`,
+  );
 });
 
 test("a commit may have any date", () => {
   const shown = [Number.NaN, undefined, 2 ** 53, 8_639_999_999_999].map((seconds) =>
-    String(Moment({ seconds, timezone: "-9999", nowMs: 0 })),
+    String(RelativeTime({ seconds, timezone: "-9999", nowMs: 0 })),
   );
   expect(shown.map((text) => text.includes("no date"))).toEqual([true, true, true, false]);
 });

@@ -12,6 +12,6 @@ test("a search through endless hidden repositories ends within a second", async 
     { storageName: "default", prefix: "", after: "", count: 100 },
     { repositories: { value: { list } as Repositories }, clock: { ...systemClock, monotonic: () => nowMs } },
   );
-  expect(found).toEqual({ shown: [{ path: "300.git" }], end: "late", hidesSome: true });
+  expect(found).toEqual({ visible: [{ path: "300.git" }], end: "late", hidesSome: true });
   expect(nowMs).toBeLessThanOrEqual(1000);
 });

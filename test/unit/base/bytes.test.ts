@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { withoutEnd } from "../../../src/base/index.ts";
+import { trimTrailing } from "../../../src/base/index.ts";
 
 test("several characters at the end go away in any order", () => {
-  expect(withoutEnd("a b \t\r ", " \t\r")).toBe("a b");
+  expect(trimTrailing("a b \t\r ", " \t\r")).toBe("a b");
 });
 
 test.each([
@@ -13,5 +13,5 @@ test.each([
   // A pattern would not come to an end in the time of a test.
   [`${"\n".repeat(10_000_000)}a\n`, `${"\n".repeat(10_000_000)}a`],
 ])("only the line ends after the last line go away (%#)", (text, expected) => {
-  expect(withoutEnd(text, "\n") === expected).toBe(true);
+  expect(trimTrailing(text, "\n") === expected).toBe(true);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { GroupQueue } from "../../../src/base/index.ts";
+import { BatchQueue } from "../../../src/base/index.ts";
 import { deferred } from "../../support/deferred.ts";
 
-const options = { maxGroupSize: 3, maxWaiting: 4 };
+const options = { maxBatchSize: 3, maxWaiting: 4 };
 
 test("the first item is served at once, and what arrives meanwhile is served together", async () => {
   const groups: string[] = [];
   const first = deferred<void>();
-  const queue = new GroupQueue<string>(options, async (group, key) => {
+  const queue = new BatchQueue<string>(options, async (group, key) => {
     groups.push(`${key}:${group.join("")}`);
     if (group[0] === "a") await first.promise;
     return [];
@@ -34,7 +34,7 @@ test("the first item is served at once, and what arrives meanwhile is served tog
 
 test("items that are to be served again come before those that wait", async () => {
   const groups: string[] = [];
-  const queue = new GroupQueue<string>({ ...options, maxWaiting: 5 }, async (group) => {
+  const queue = new BatchQueue<string>({ ...options, maxWaiting: 5 }, async (group) => {
     groups.push(group.join(""));
     return groups.length === 1 ? group.slice(1) : [];
   });

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { identify, isRunning } from "../../../src/base/index.ts";
+import { identifyProcess, isRunning } from "../../../src/base/index.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -14,7 +14,7 @@ test.each([
     if (code !== undefined) throw Object.assign(new Error(code), { code });
     return true;
   });
-  const self = identify(process.pid);
+  const self = identifyProcess(process.pid);
   expect(isRunning(self)).toBe(true);
   expect(isRunning({ ...self, startTime: "1" })).toBe(self.startTime === "");
 });
@@ -23,13 +23,13 @@ test("a process that has ended does not count as running", () => {
   vi.spyOn(process, "kill").mockImplementation(() => {
     throw Object.assign(new Error("ESRCH"), { code: "ESRCH" });
   });
-  expect(isRunning(identify(process.pid))).toBe(false);
+  expect(isRunning(identifyProcess(process.pid))).toBe(false);
 });
 
 test.skipIf(!existsSync("/proc/self/stat"))("a dead process whose parent has not noticed does not run", async () => {
   const parent = spawn("sh", ["-c", "sleep 0.1 & echo $!; exec sleep 10"], { stdio: ["ignore", "pipe", "ignore"] });
   const pid = Number(((await once(parent.stdout, "data")) as [Buffer])[0].toString());
-  const identity = identify(pid);
+  const identity = identifyProcess(pid);
   expect(isRunning(identity)).toBe(true);
   while (!/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "latin1"))) await new Promise((resolve) => setTimeout(resolve, 10));
   expect(isRunning(identity)).toBe(false);

@@ -1,6 +1,6 @@
 import { getEventListeners } from "node:events";
 import { describe, expect, test } from "vitest";
-import { abortable, forgetAbort, onAbort, sharedAbortController } from "../../../src/base/index.ts";
+import { abortable, offAbort, onAbort, sharedAbortController } from "../../../src/base/index.ts";
 
 describe.each([
   ["any", () => new AbortController()],
@@ -13,7 +13,7 @@ describe.each([
     const taken = () => called.push("taken");
     onAbort(controller.signal, kept);
     onAbort(controller.signal, taken);
-    forgetAbort(controller.signal, taken);
+    offAbort(controller.signal, taken);
     controller.abort();
     controller.abort();
     expect(called).toEqual(["kept"]);
@@ -41,7 +41,7 @@ test("a callback may remove another one, which is then not called", () => {
   const second = () => called.push("second");
   onAbort(controller.signal, () => {
     called.push("first");
-    forgetAbort(controller.signal, second);
+    offAbort(controller.signal, second);
   });
   onAbort(controller.signal, second);
   controller.abort();

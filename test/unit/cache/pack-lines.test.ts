@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PackLines } from "../../../src/cache/pack-lines.ts";
+import { PackLineages } from "../../../src/cache/pack-lines.ts";
 
 /** Generation `n`, whose packs have one letter each. */
 function generation(n: number, packs: string, options: { repoId?: string; graph?: string } = {}) {
@@ -24,7 +24,7 @@ test.each([
   ["another commit-graph", generation(2, "a"), generation(3, "ab", { graph: "g" }), false],
   ["a fork with the same packs", generation(2, "a"), generation(2, "a", { repoId: "two" }), false],
 ])("after a generation, %s: does the line go on?", (_, seen, next, goesOn) => {
-  const lines = new PackLines();
+  const lines = new PackLineages();
   const key = lines.keyOf(seen);
   expect(lines.keyOf(next) === key).toBe(goesOn);
 });

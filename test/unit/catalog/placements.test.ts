@@ -82,7 +82,7 @@ test("a change is looked for at once, unless there are more placements than a no
     let reads = 0;
     await withPlacements({ paths }, async ({ clock, placements, readAtMs }) => {
       await clock.advance(1);
-      placements.renew();
+      placements.refresh();
       await clock.advance(1);
       reads = readAtMs.length;
     });

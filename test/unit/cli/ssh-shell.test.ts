@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseGitCommand, parseLargeFilesCommand } from "../../../src/cli/ssh-shell/git-command.ts";
+import { parseGitCommand, parseLfsCommand } from "../../../src/cli/ssh-shell/git-command.ts";
 import { runFakeCli } from "../../support/fake-cli.ts";
 import { fakeConnect } from "../../support/fake-cluster.ts";
 
@@ -28,7 +28,7 @@ test.each([
   ["git-lfs-authenticate a.git; id upload", undefined],
   ["git-lfs-transfer a.git upload", undefined],
 ])("%s asks for large files of %j", (line, expected) => {
-  expect(parseLargeFilesCommand(line)).toEqual(expected);
+  expect(parseLfsCommand(line)).toEqual(expected);
 });
 
 test("git-lfs learns where the files are and what to show there", async () => {

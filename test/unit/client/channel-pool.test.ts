@@ -12,10 +12,10 @@ test("a node that refused the connection is avoided for a while", async () => {
   clock.now = Date.now;
   const pool = new ChannelPool(defaultClientOptions, { clock });
   const address = parseAddress(`unix://${dir.path}/absent.sock`);
-  expect(pool.shaky(address)).toBe(false);
+  expect(pool.recentlyFailed(address)).toBe(false);
   await expect(pool.connect(address, neverAborted)).rejects.toMatchObject({ code: "node_unavailable" });
-  expect(pool.shaky(address)).toBe(true);
+  expect(pool.recentlyFailed(address)).toBe(true);
   await clock.advance(60_000);
-  expect(pool.shaky(address)).toBe(false);
+  expect(pool.recentlyFailed(address)).toBe(false);
   pool.close();
 });

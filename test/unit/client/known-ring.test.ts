@@ -7,8 +7,8 @@ const names = ["n1", "n2", "n3", "n4", "n5", "n6"];
 const path = "default\0group/project.git";
 const order = new Ring(names.map((name) => ({ name, weight: 1 }))).owners(path, names.length).map(({ name }) => name);
 const asked = (ring: KnownRing, repository = path) => {
-  const { owners, spares } = ring.nodesFor(repository);
-  return [...owners.map(({ address }) => address), ...spares].map(({ host }) => host);
+  const { owners, fallbacks } = ring.nodesFor(repository);
+  return [...owners.map(({ address }) => address), ...fallbacks].map(({ host }) => host);
 };
 
 test("the owners come first, then the nodes that would own the repository without them", () => {

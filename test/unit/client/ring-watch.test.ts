@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { type Address, parseAddress } from "../../../src/client/address.ts";
-import { OwnerMemory } from "../../../src/client/owner-memory.ts";
+import { OwnerCache } from "../../../src/client/owner-memory.ts";
 import { RingWatch } from "../../../src/client/ring-watch.ts";
 import { ringMessageOf } from "../../support/ring-message.ts";
 import { SimClock } from "../../support/sim-clock.ts";
@@ -10,12 +10,12 @@ import { simRandom } from "../../support/sim-random.ts";
 /** A watch whose streams the test scripts: each call gets the next function. */
 function watchOf(...streams: ((signal: AbortSignal) => AsyncIterable<object>)[]) {
   const clock = new SimClock();
-  const memory = new OwnerMemory(10);
+  const memory = new OwnerCache(10);
   const asked: string[][] = [];
   const watch = new RingWatch({
     clock,
     random: simRandom(1),
-    memory,
+    ownerCache: memory,
     closed: neverAborted,
     watch: (nodes: readonly Address[], signal) => {
       asked.push(nodes.map(({ host }) => host).sort());
@@ -38,10 +38,10 @@ const describes = (...names: string[]) =>
 
 test("a client that is not redirected watches only if it stays", async () => {
   const { clock, asked, watch } = watchOf(describes("n1"));
-  for (let i = 0; i < 9; i++) watch.called();
+  for (let i = 0; i < 9; i++) watch.recordCall();
   await clock.advance(60_000);
   expect(asked).toEqual([]);
-  watch.called();
+  watch.recordCall();
   await clock.advance(100);
   expect(asked).toEqual([[]]);
 });
@@ -50,8 +50,8 @@ test("after a redirect the client asks the redirector, and later any node of the
   const { clock, memory, asked, watch } = watchOf(async function* () {
     yield ringMessageOf(["n1", "n2"]);
   }, describes("n3"));
-  watch.redirected(parseAddress("n9:1"));
-  watch.redirected(parseAddress("n9:1"));
+  watch.recordRedirect(parseAddress("n9:1"));
+  watch.recordRedirect(parseAddress("n9:1"));
   await clock.advance(1000);
   expect(asked).toEqual([["n9"], ["n1", "n2", "n9"]]);
   expect(memory.ring?.nodes.map(({ host }) => host)).toEqual(["n3"]);
@@ -59,23 +59,23 @@ test("after a redirect the client asks the redirector, and later any node of the
 
 test("a client without calls stops watching, and begins again with the next call", async () => {
   const { clock, asked, watch } = watchOf(describes("n1"), describes("n2"));
-  watch.redirected(parseAddress("n9:1"));
+  watch.recordRedirect(parseAddress("n9:1"));
   await clock.advance(9000);
-  watch.called();
+  watch.recordCall();
   await clock.advance(9000);
   expect(clock.pending).toBe(1);
   await clock.advance(60_000);
   expect([asked.length, clock.pending]).toEqual([1, 0]);
-  watch.called();
+  watch.recordCall();
   await clock.advance(100);
   expect(asked.length).toBe(2);
 });
 
 test("a client whom nobody answers asks less and less often", async () => {
   const { clock, asked, watch } = watchOf();
-  watch.redirected(parseAddress("n9:1"));
+  watch.recordRedirect(parseAddress("n9:1"));
   for (let second = 0; second < 600; second++) {
-    watch.called();
+    watch.recordCall();
     await clock.advance(1000);
   }
   expect(asked.length).toBeGreaterThan(10);

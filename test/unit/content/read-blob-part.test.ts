@@ -1,12 +1,12 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { maxWholeBytes } from "../../../src/content/blobs/read-blob.ts";
-import { readBlobPart } from "../../../src/content/blobs/read-blob-part.ts";
+import { maxBufferedBlobBytes } from "../../../src/content/blobs/read-blob.ts";
+import { readBlobRange } from "../../../src/content/blobs/read-blob-part.ts";
 import { readAll } from "../../support/read-all.ts";
 
 const chunkBytes = 65_536;
-const content = randomBytes(maxWholeBytes + chunkBytes);
+const content = randomBytes(maxBufferedBlobBytes + chunkBytes);
 const version = {
   readObject: async () => undefined,
   output: async function* () {
@@ -19,6 +19,6 @@ test.each([
   [chunkBytes, 2 * chunkBytes],
   [2 * chunkBytes - 1, content.length],
 ])("the range from %i to %i of a streamed blob has exactly those bytes", async (from, to) => {
-  const part = await readBlobPart(version, { oid: "1".repeat(40), sizeBytes: content.length }, { from, to }, neverAborted);
+  const part = await readBlobRange(version, { oid: "1".repeat(40), sizeBytes: content.length }, { from, to }, neverAborted);
   expect(Buffer.concat(await readAll(part as AsyncIterable<Uint8Array>)).equals(content.subarray(from, to))).toBe(true);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseLargeFileUrl } from "../../../src/gateway/large-file-url.ts";
+import { parseLfsUrl } from "../../../src/gateway/large-file-url.ts";
 
 test.each([
   ["/a/b.git/info/lfs/objects/batch", { path: "a/b.git", root: "/a/b.git/info/lfs", resource: "objects/batch" }],
@@ -8,10 +8,10 @@ test.each([
   ["/x/info/lfs/y/info/lfs/locks", { path: "x/info/lfs/y", resource: "locks" }],
   ["http://proxy:80/a/info/lfs/locks", { path: "a", root: "/a/info/lfs" }],
 ])("%s names a repository and a resource", (target, expected) => {
-  expect(parseLargeFileUrl(target)).toMatchObject(expected);
+  expect(parseLfsUrl(target)).toMatchObject(expected);
 });
 
 test("other URLs do not belong to git-lfs, and a path that leaves the storage is refused", () => {
-  for (const target of ["/info/lfs/locks", "/a/info/lfs", "/a/info/refs", "/"]) expect(parseLargeFileUrl(target)).toBeUndefined();
-  expect(() => parseLargeFileUrl("/../a/info/lfs/locks")).toThrow();
+  for (const target of ["/info/lfs/locks", "/a/info/lfs", "/a/info/refs", "/"]) expect(parseLfsUrl(target)).toBeUndefined();
+  expect(() => parseLfsUrl("/../a/info/lfs/locks")).toThrow();
 });

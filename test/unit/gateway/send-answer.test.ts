@@ -2,7 +2,7 @@ import { EventEmitter, once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { expect, test } from "vitest";
 import { type Clock, CodedError, systemClock } from "../../../src/base/index.ts";
-import { sendAnswer } from "../../../src/gateway/send-answer.ts";
+import { sendResponse } from "../../../src/gateway/send-answer.ts";
 
 /** A response whose client takes what it is told to take. */
 class FakeResponse extends EventEmitter {
@@ -43,7 +43,13 @@ function start(chunks: readonly Uint8Array[]) {
   const source = (async function* () {
     yield* chunks;
   })();
-  const sent = sendAnswer(response as unknown as ServerResponse, {}, source, { idleTimeoutMs: 1000, onIdle, signal: client.signal }, clock);
+  const sent = sendResponse(
+    response as unknown as ServerResponse,
+    {},
+    source,
+    { idleTimeoutMs: 1000, onIdle, signal: client.signal },
+    clock,
+  );
   sent.catch(() => {});
   return { response, timers, time, sent };
 }

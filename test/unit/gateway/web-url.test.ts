@@ -1,21 +1,21 @@
 import { expect, test } from "vitest";
 import { isFromGit, parseWebUrl } from "../../../src/gateway/web-url.ts";
 
-const place = (path: string, more: object = {}) => ({ storageName: undefined, path, redirected: false, ...more });
+const locator = (path: string, more: object = {}) => ({ storageName: undefined, path, redirected: false, ...more });
 
 test.each<[string, unknown]>([
-  ["/", { place: undefined, path: "", query: "" }],
-  ["/?q=a", { place: undefined, path: "", query: "q=a" }],
-  ["/-/cluster", { place: undefined, path: "cluster", query: "" }],
-  ["/demo/app.git/-/", { place: place("demo/app.git"), path: "", query: "" }],
-  ["/demo/app.git", { place: place("demo/app.git"), path: "", query: "" }],
-  ["/demo/app.git/", { place: place("demo/app.git"), path: "", query: "" }],
-  ["/demo/app.git/-/tree/a%2Fb/c?x=%2F", { place: place("demo/app.git"), path: "tree/a%2Fb/c", query: "x=%2F" }],
-  ["/a/-/tree/main/-/x", { place: place("a"), path: "tree/main/-/x", query: "" }],
-  ["/a%20b/-/blob/m/x", { place: place("a b"), path: "blob/m/x", query: "" }],
-  ["/-/hop/1/a.git/-/commits/m", { place: place("a.git", { redirected: true }), path: "commits/m", query: "" }],
-  ["/-/storage/s/a.git/-/tags", { place: place("a.git", { storageName: "s" }), path: "tags", query: "" }],
-  ["/%2D/a/-/tags", { place: place("-/a"), path: "tags", query: "" }],
+  ["/", { locator: undefined, path: "", query: "" }],
+  ["/?q=a", { locator: undefined, path: "", query: "q=a" }],
+  ["/-/cluster", { locator: undefined, path: "cluster", query: "" }],
+  ["/demo/app.git/-/", { locator: locator("demo/app.git"), path: "", query: "" }],
+  ["/demo/app.git", { locator: locator("demo/app.git"), path: "", query: "" }],
+  ["/demo/app.git/", { locator: locator("demo/app.git"), path: "", query: "" }],
+  ["/demo/app.git/-/tree/a%2Fb/c?x=%2F", { locator: locator("demo/app.git"), path: "tree/a%2Fb/c", query: "x=%2F" }],
+  ["/a/-/tree/main/-/x", { locator: locator("a"), path: "tree/main/-/x", query: "" }],
+  ["/a%20b/-/blob/m/x", { locator: locator("a b"), path: "blob/m/x", query: "" }],
+  ["/-/hop/1/a.git/-/commits/m", { locator: locator("a.git", { redirected: true }), path: "commits/m", query: "" }],
+  ["/-/storage/s/a.git/-/tags", { locator: locator("a.git", { storageName: "s" }), path: "tags", query: "" }],
+  ["/%2D/a/-/tags", { locator: locator("-/a"), path: "tags", query: "" }],
   ["/demo/app", undefined],
   ["/metrics", undefined],
 ])("the target %s names its repository and page", (target, expected) => {

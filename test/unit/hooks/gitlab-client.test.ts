@@ -14,7 +14,7 @@ async function sent(change: Partial<GitlabOptions>): Promise<{ url: string; head
     requests.push(request);
     return { status: 200, body: "{}" };
   };
-  await new GitlabClient({ ...options, ...change }, { post, clock: systemClock }).ask("/allowed", {}, unknownCaller, neverAborted);
+  await new GitlabClient({ ...options, ...change }, { post, clock: systemClock }).request("/allowed", {}, unknownCaller, neverAborted);
   const [url, , headers, , route] = requests[0] as Parameters<HttpPost>;
   return { url: url.href, headers, route };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, requesterOf, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
-import { Hooks, type Notice, type NoticeShelf, PushHooks, parseNotice } from "../../../src/hooks/index.ts";
+import { Hooks, type Outbox, type OutboxEntry, PushHooks, parseOutboxEntry } from "../../../src/hooks/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
@@ -11,15 +11,15 @@ test.each([
 ])("a round %s", async (_, status, expected) => {
   let reads = 0;
   let requester: unknown;
-  const notice: Notice = {
+  const notice: OutboxEntry = {
     ...{ id: "1", node: "n1", base: 1, writtenAtMs: Date.now() - 1000, listeners: ["webhook"], moved: true },
     ...{ repository, caller: unknownCaller, pushOptions: [], commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }] },
   };
-  const notices: NoticeShelf = {
+  const outbox: Outbox = {
     put: async () => {},
     remove: async () => {},
-    moved: async () => undefined,
-    async *left() {
+    appliedCommands: async () => undefined,
+    async *pending() {
       for (let i = 0; i < 50; i++) {
         yield async () => {
           reads++;
@@ -42,11 +42,11 @@ test.each([
     },
   );
   const repositories = {
-    ...{ node: "n1", notices, hooksDirs: async () => [], showObjects: () => undefined },
+    ...{ node: "n1", outbox, hooksDirs: async () => [], showObjects: () => undefined },
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
-  await pushHooks.tellLeft(neverAborted);
+  await pushHooks.deliverPending(neverAborted);
   expect(reads).toBe(expected);
   expect(requester).toEqual({ client: "", repository: "a.git" });
 });
@@ -57,16 +57,16 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     ...{ id: "1", node: "n1", base: 1, writtenAtMs: 0, listeners: ["gitlab", "webhook"], moved: true },
     ...{ repository, caller, pushOptions: [], commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }] },
   });
-  const notices: NoticeShelf = {
+  const outbox: Outbox = {
     put: async (notice) => {
       stored = JSON.stringify(notice);
     },
     remove: async () => {
       stored = undefined;
     },
-    moved: async () => undefined,
-    async *left() {
-      yield async () => parseNotice(stored ?? "");
+    appliedCommands: async () => undefined,
+    async *pending() {
+      yield async () => parseOutboxEntry(stored ?? "");
     },
   };
   const requests: { host: string; body: unknown; headers: object }[] = [];
@@ -89,13 +89,13 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     },
   );
   const repositories = {
-    ...{ node: "n1", notices, hooksDirs: async () => [], showObjects: () => undefined },
+    ...{ node: "n1", outbox, hooksDirs: async () => [], showObjects: () => undefined },
     withDirectories: () => () => Promise.reject(new Error()),
   };
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
-  await pushHooks.tellLeft(neverAborted);
+  await pushHooks.deliverPending(neverAborted);
   gitlabStatus = 200;
-  await pushHooks.tellLeft(neverAborted);
+  await pushHooks.deliverPending(neverAborted);
   expect(requests.map(({ host }) => host)).toEqual(["gitlab.test", "webhook.test", "gitlab.test"]);
   expect(requests[2]).toMatchObject({
     body: { gitaly_client_context_bin: "e30=" },
@@ -106,6 +106,6 @@ test("a repeated delivery goes only to the listener that failed, with the caller
 
 test.each(["commands", "listeners", "pushOptions", "id", "node", "repository", "caller"])("a notice without %s is damaged", (field) => {
   const notice = { id: "1", node: "n1", repository, caller: unknownCaller, commands: [], listeners: [], pushOptions: [] };
-  expect(parseNotice(JSON.stringify(notice))).toEqual(notice);
-  expect(parseNotice(JSON.stringify({ ...notice, [field]: undefined }))).toBeUndefined();
+  expect(parseOutboxEntry(JSON.stringify(notice))).toEqual(notice);
+  expect(parseOutboxEntry(JSON.stringify({ ...notice, [field]: undefined }))).toBeUndefined();
 });

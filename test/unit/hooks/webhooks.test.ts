@@ -14,5 +14,5 @@ test.each([
   const listener = webhookListener(options, { clock: systemClock, post: async () => ({ status, body: "" }) });
   const push = { repository: { storageName: "default", relativePath: "a.git" }, caller: unknownCaller, commands: [], pushOptions: [] };
   const withDirectories = () => Promise.reject(new Error("not needed"));
-  expect(await listener?.tell(push, withDirectories, () => {}, neverAborted)).toBe(isDelivered);
+  expect(await listener?.notify(push, withDirectories, () => {}, neverAborted)).toBe(isDelivered);
 });

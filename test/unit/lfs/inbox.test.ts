@@ -3,19 +3,19 @@ import { readdir, readFile, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { Inbox } from "../../../src/lfs/inbox.ts";
+import { UploadSpool } from "../../../src/lfs/inbox.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
 const content = Buffer.from("0123456789");
-const incoming = { shelfId: "a".repeat(32), oid: createHash("sha256").update(content).digest("hex"), sizeBytes: 10 };
+const incoming = { lfsStoreId: "a".repeat(32), oid: createHash("sha256").update(content).digest("hex"), sizeBytes: 10 };
 const day = 24 * 3_600_000;
 
 let dir: string;
-let inbox: Inbox;
+let inbox: UploadSpool;
 beforeEach(async () => {
   const temp = await tempDir();
   dir = join(temp.path, "inbox");
-  inbox = new Inbox({ dir, keepPartsMs: day }, { clock: systemClock, random: systemRandom });
+  inbox = new UploadSpool({ dir, keepPartsMs: day }, { clock: systemClock, random: systemRandom });
   return async () => await temp[Symbol.asyncDispose]();
 });
 
@@ -92,7 +92,7 @@ test("a part that nobody continued for a day is deleted", async () => {
   const [part = ""] = await readdir(dir);
   const old = new Date(Date.now() - 2 * day);
   await utimes(join(dir, part), old, old);
-  const later = new Inbox({ dir, keepPartsMs: day }, { clock: systemClock, random: systemRandom });
+  const later = new UploadSpool({ dir, keepPartsMs: day }, { clock: systemClock, random: systemRandom });
   const file = await later.receive(incoming, chunks("0123456789"), neverAborted);
   expect((await readdir(dir)).map((name) => join(dir, name))).toEqual([file]);
 });

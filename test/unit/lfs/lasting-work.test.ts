@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { LastingWork } from "../../../src/lfs/lasting-work.ts";
+import { BackgroundJobs } from "../../../src/lfs/lasting-work.ts";
 import { deferred } from "../../support/deferred.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 
 test("a client that waits too long is asked to come back, and then learns how the work ended", async () => {
   const clock = new SimClock();
-  await using work = new LastingWork({ patienceMs: 20_000 }, { clock });
+  await using work = new BackgroundJobs({ maxWaitMs: 20_000 }, { clock });
   const end = deferred();
   const run = async () => {
     await end.promise;
@@ -24,7 +24,7 @@ test("a client that waits too long is asked to come back, and then learns how th
 });
 
 test("work goes on when its client leaves, and ends when the node stops", async () => {
-  const work = new LastingWork({ patienceMs: 20_000 }, { clock: new SimClock() });
+  const work = new BackgroundJobs({ maxWaitMs: 20_000 }, { clock: new SimClock() });
   const client = new AbortController();
   const stopped = deferred();
   let hasStopped = false;

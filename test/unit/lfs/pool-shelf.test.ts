@@ -3,8 +3,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { poolShelves } from "../../../src/lfs/pool-shelf.ts";
-import type { Shelf } from "../../../src/lfs/shelf.ts";
+import { poolLfsStores } from "../../../src/lfs/pool-shelf.ts";
+import type { LfsStore } from "../../../src/lfs/shelf.ts";
 import type { StoreHealth } from "../../../src/storage/index.ts";
 import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage } from "../../support/scratch-storage.ts";
@@ -18,13 +18,13 @@ async function scene(fault: (key: string) => MemoryFault | undefined = () => und
   const store = new MemoryObjectStore({ intercept: (op, key) => (op === "put" ? fault(key) : undefined) });
   const storage = provenStorage(store);
   await storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-  const openShelf = poolShelves({ direct: true }, { storage, store, clock: systemClock, random: systemRandom });
-  const open = async (toWrite: boolean) => (await openShelf(name, toWrite, neverAborted)) as Shelf;
+  const openShelf = poolLfsStores({ direct: true }, { storage, store, clock: systemClock, random: systemRandom });
+  const open = async (toWrite: boolean) => (await openShelf(name, toWrite, neverAborted)) as LfsStore;
   const keep = async () => {
     await using dir = await tempDir();
     const file = join(dir.path, "file");
     await writeFile(file, content);
-    await (await open(true)).keep(oid, { file, sizeBytes: content.length }, neverAborted);
+    await (await open(true)).put(oid, { file, sizeBytes: content.length }, neverAborted);
   };
   const marks = () => [...store.objects.keys()].filter((key) => key.includes(`${oid}.`));
   return { storage, open, keep, marks };

@@ -116,7 +116,7 @@ test("a burst may come at once, and then one call in each interval", async () =>
 
 test("git answers so many fetches of a client at once, and any number for programs on the same machine", async () => {
   const { limits, metric } = scene({ packObjects: { limit: 1, maxQueueLength: 1, maxQueueWaitMs: 0 } });
-  const start = (address: string | undefined) => limits.startPacking(address, neverAborted);
+  const start = (address: string | undefined) => limits.acquirePackPermit(address, neverAborted);
   using _first = await start("10.0.0.1");
   using _other = await start("10.0.0.2");
   using _ipv6 = await start("2001:db8::1");

@@ -2,7 +2,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import { Compactor } from "../../../src/maintenance/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import type { RepackOptions, RepositoryUpkeep, StoredVersion } from "../../../src/repository/index.ts";
+import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../../../src/repository/index.ts";
 import { deferred } from "../../support/deferred.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 import { simRandom } from "../../support/sim-random.ts";
@@ -10,7 +10,7 @@ import { simRandom } from "../../support/sim-random.ts";
 const minute = 60_000;
 
 /** Repositories that only have packs. */
-class FakeUpkeep implements RepositoryUpkeep {
+class FakeUpkeep implements RepositoryHousekeeping {
   readonly versions = new Map<string, StoredVersion>();
   /** What was done, in order. */
   readonly done: string[] = [];
@@ -91,7 +91,10 @@ function compactor(
 ): Compactor {
   const { rank = 0, isBusy = () => false, maxRunning = 1, logger = silentLogger, ...options } = more;
   const parts = { clock, random: simRandom(1), logger, metrics: noMetrics };
-  return new Compactor({ maxRunning, ...options }, { ...parts, upkeep, isBusy, rankOf: () => ("rank" in more ? more.rank : rank) });
+  return new Compactor(
+    { maxRunning, ...options },
+    { ...parts, housekeeping: upkeep, isBusy, rankOf: () => ("rank" in more ? more.rank : rank) },
+  );
 }
 
 test("the first owner compacts a repository as soon as a call sees too many packs", async () => {

@@ -1,25 +1,25 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { planCompaction } from "../../../src/maintenance/index.ts";
-import type { PackFacts } from "../../../src/repository/index.ts";
+import type { PackInfo } from "../../../src/repository/index.ts";
 
 let nextId = 0;
 
 /** A pack; `bitmap` marks the one that was made by packing everything anew. */
-function pack(objectCount: number, more: Partial<PackFacts> = {}): PackFacts {
+function pack(objectCount: number, more: Partial<PackInfo> = {}): PackInfo {
   return { id: `p${nextId++}`, objectCount, sizeBytes: 100 * objectCount, hasBitmap: false, ...more };
 }
 const bitmap = { hasBitmap: true };
 const times = (count: number, objectCount: number) => Array.from({ length: count }, () => pack(objectCount));
 
-function planOf(packs: readonly PackFacts[]): string {
+function planOf(packs: readonly PackInfo[]): string {
   const plan = planCompaction({ packs });
   if (plan?.kind !== "merge") return plan?.kind ?? "nothing";
   return `merge ${plan.packIds.map((id) => packs.findIndex((each) => each.id === id)).join()}`;
 }
 
 const mebibyte = 1024 ** 2;
-test.each<[string, readonly PackFacts[], string]>([
+test.each<[string, readonly PackInfo[], string]>([
   ["an empty repository", [], "nothing"],
   ["one small push", [pack(20)], "nothing"],
   ["a large first push", [pack(5000)], "repack"],
@@ -34,7 +34,7 @@ test.each<[string, readonly PackFacts[], string]>([
 ])("%s", (_, packs, expected) => expect(planOf(packs)).toBe(expected));
 
 /** Applies plans until none is left. Returns the packs and the number of objects that were written again. */
-function settle(packs: readonly PackFacts[]): { packs: readonly PackFacts[]; copied: number } {
+function settle(packs: readonly PackInfo[]): { packs: readonly PackInfo[]; copied: number } {
   let copied = 0;
   for (let round = 0; ; round++) {
     const plan = planCompaction({ packs });
@@ -56,7 +56,7 @@ test("whatever is pushed, there are at most ten packs, few objects are outside o
   });
   fc.assert(
     fc.property(pushes, (sizes) => {
-      let packs: readonly PackFacts[] = [];
+      let packs: readonly PackInfo[] = [];
       let copied = 0;
       let total = 0;
       for (const size of sizes) {
@@ -76,7 +76,7 @@ test("whatever is pushed, there are at most ten packs, few objects are outside o
 });
 
 test("a repository with ten thousand pushes has eight packs on average", () => {
-  let packs: readonly PackFacts[] = [pack(20)];
+  let packs: readonly PackInfo[] = [pack(20)];
   let seen = 0;
   for (let push = 0; push < 10_000; push++) {
     packs = settle([...packs, pack(4)]).packs;

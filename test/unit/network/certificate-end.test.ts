@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { certificateEnd } from "../../../src/network/index.ts";
+import { certificateExpiry } from "../../../src/network/index.ts";
 import { createCertificate } from "../../support/certificates.ts";
 
 const at = (text: string) => Date.parse(text);
@@ -14,6 +14,6 @@ test.each([
   ["a week's certificate on its last day but one", week, "2026-01-07T12:00:00Z", true, "expires on 2026-01-09, in 1 day"],
   ["a certificate after its end", week, "2026-01-10", true, "expired on 2026-01-09"],
   ["a certificate with an authority that ends earlier", year + week, "2026-01-08", true, "expires on 2026-01-09, in 1 day"],
-])("%s", (_what, certificate, now, soon, text) => {
-  expect(certificateEnd(certificate, at(now))).toMatchObject({ soon, text });
+])("%s", (_what, certificate, now, expiresSoon, text) => {
+  expect(certificateExpiry(certificate, at(now))).toMatchObject({ expiresSoon, text });
 });

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { reportedExporter } from "../../../src/observability/reported-exporter.ts";
+import { loggingExporter } from "../../../src/observability/reported-exporter.ts";
 
 test("a receiver that takes no traces is logged once, and once more when it takes them again", () => {
   let fails = true;
   const lines: string[] = [];
   const log = (message: string) => void lines.push(message);
-  const exporter = reportedExporter(
-    { export: (_spans, done) => done({ code: fails ? 1 : 0 }), shutdown: async () => {} },
-    "http://traces",
-    { ...silentLogger, warn: log, info: log },
-  );
+  const exporter = loggingExporter({ export: (_spans, done) => done({ code: fails ? 1 : 0 }), shutdown: async () => {} }, "http://traces", {
+    ...silentLogger,
+    warn: log,
+    info: log,
+  });
   const results: number[] = [];
   const send = () => exporter.export([], ({ code }) => void results.push(code));
   send();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hidingRule, noSymbolicRefs, type RefView, withoutHidden } from "../../../src/refs/index.ts";
+import { hiddenRefMatcher, noSymbolicRefs, type RefView, withoutHidden } from "../../../src/refs/index.ts";
 
 test.each([
   ["refs/a", "refs/a", true],
@@ -8,11 +8,11 @@ test.each([
   ["^refs/a", "refs/a/b", true],
   ["!refs/a", "refs/a/b", false],
 ])("%s hides %s: %s", (value, ref, hidden) => {
-  expect(hidingRule([value])?.(ref)).toBe(hidden);
+  expect(hiddenRefMatcher([value])?.(ref)).toBe(hidden);
 });
 
 test("the last value that fits a ref decides", () => {
-  const isHidden = hidingRule(["refs", "!refs/heads"]);
+  const isHidden = hiddenRefMatcher(["refs", "!refs/heads"]);
   expect([isHidden?.("refs/heads/main"), isHidden?.("refs/tags/v1")]).toEqual([false, true]);
 });
 

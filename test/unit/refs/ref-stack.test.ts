@@ -60,7 +60,7 @@ test("random updates, merges and new tables give the refs that a map would give"
         const before = stack;
         const had = new Map(model);
         if ("grow" in next) stack = stack.grow();
-        else if ("fold" in next) stack = stack.fold(next.fold);
+        else if ("fold" in next) stack = stack.compact(next.fold);
         else {
           stack = stack.update(
             next.updates.map((change) => ({ ...set(change.name, change.value), ...(change.peeled ? { peeledOid: oid("8") } : {}) })),

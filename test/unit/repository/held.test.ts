@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { held } from "../../../src/repository/held.ts";
+import { withRelease } from "../../../src/repository/held.ts";
 import { collect } from "../../support/services-fixture.ts";
 
 function setUp() {
@@ -14,7 +14,7 @@ function setUp() {
       seen.left++;
     }
   };
-  const hold = (fail?: Error) => held(source(fail), controller.signal, async () => void seen.released++);
+  const hold = (fail?: Error) => withRelease(source(fail), controller.signal, async () => void seen.released++);
   return { seen, controller, hold };
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { RepositoryLease } from "../../../src/cache/index.ts";
+import type { RepositoryPin } from "../../../src/cache/index.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { StaleReads } from "../../../src/repository/clustered/stale-reads.ts";
 import type { Generation } from "../../../src/storage/index.ts";
@@ -22,7 +22,7 @@ async function setUp() {
   const store = new ManagedStore(driver, defaultManagedStoreOptions, deps);
   const storage = provenStorage(store, {}, deps);
   const other = provenStorage(new MemoryObjectStore({}, objects), { writer: "node-b" }, deps);
-  const lease = async (generation: Generation) => ({ generation }) as RepositoryLease;
+  const lease = async (generation: Generation) => ({ generation }) as RepositoryPin;
   const cache = {
     acquireGeneration: lease,
     acquire: async (path: string, signal: AbortSignal) => await lease((await storage.newest(path, signal)) as Generation),
@@ -31,8 +31,8 @@ async function setUp() {
   /** Reads a repository: the generation, its age in seconds if it is stale, and how long the read took. */
   const read = async (path = "a") => {
     const startedMs = clock.monotonic();
-    const { lease, staleMs } = await clock.until(reads.acquire(path, neverAborted));
-    return { n: lease.generation.n, stale: staleMs && Math.round(staleMs / 1000), seconds: (clock.monotonic() - startedMs) / 1000 };
+    const { pin, staleMs } = await clock.until(reads.acquire(path, neverAborted));
+    return { n: pin.generation.n, stale: staleMs && Math.round(staleMs / 1000), seconds: (clock.monotonic() - startedMs) / 1000 };
   };
   const base = await other.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
   return { clock, scene, driver, storage, other, base, read, reads };

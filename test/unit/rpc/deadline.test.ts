@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timeoutOf } from "../../../src/rpc/deadline.ts";
+import { parseGrpcTimeout } from "../../../src/rpc/deadline.ts";
 
 test.each([
   ["2H", 7_200_000],
@@ -9,9 +9,9 @@ test.each([
   ["1500u", 1.5],
   ["0n", 0],
 ])("the header %s gives a call %d ms", (text, ms) => {
-  expect(timeoutOf(text)).toBe(ms);
+  expect(parseGrpcTimeout(text)).toBe(ms);
 });
 
 test.each(["", "5", "S", "123456789S", "-1S", "1.5S", "5s", "5S, 6S"])("the header %j is not a time", (text) => {
-  expect(timeoutOf(text)).toBeUndefined();
+  expect(parseGrpcTimeout(text)).toBeUndefined();
 });

@@ -14,7 +14,7 @@ function readIn(length: number): readonly Buffer[] {
     reader.push(stream.subarray(at, at + length));
     for (let message = reader.next(); message; message = reader.next()) found.push(message.bytes);
   }
-  expect(reader.hasRest).toBe(false);
+  expect(reader.hasRemainder).toBe(false);
   return found;
 }
 
@@ -36,7 +36,7 @@ test("the rest of a message that has been cut off shows", () => {
   const reader = new MessageReader(300);
   reader.push(stream.subarray(0, 10));
   expect(reader.next()?.bytes.toString()).toBe("one");
-  expect([reader.next(), reader.hasRest]).toEqual([undefined, true]);
+  expect([reader.next(), reader.hasRemainder]).toEqual([undefined, true]);
 });
 
 test("the beginning of a message does not hold the rest of what was read from the connection with it", async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { tendStore } from "../../../src/server/tend-store.ts";
+import { maintainStore } from "../../../src/server/tend-store.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/managed/managed-store.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage } from "../../support/scratch-storage.ts";
@@ -15,7 +15,7 @@ async function setUp() {
   const driver = new MemoryObjectStore({ intercept: () => (scene.down ? "dropped" : undefined) });
   const store = new ManagedStore(
     Object.assign(driver, {
-      removeCutOffUploads: async () => {
+      removeStaleUploads: async () => {
         scene.sweeps++;
         return 0;
       },
@@ -25,7 +25,7 @@ async function setUp() {
   );
   const storage = provenStorage(store, {}, deps);
   const stop = new AbortController();
-  const tending = tendStore({ ...deps, store, storage }, stop.signal);
+  const tending = maintainStore({ ...deps, store, storage }, stop.signal);
   return {
     clock,
     scene,
@@ -58,8 +58,8 @@ test("an idle node forgets a failure of the store soon after the store is back",
   await using node = await setUp();
   node.scene.down = true;
   await expect(node.clock.until(node.store.get("a", 1, neverAborted))).rejects.toMatchObject({ code: "store_unavailable" });
-  expect(node.storage.health.trouble).toBe("injected fault");
+  expect(node.storage.health.lastError).toBe("injected fault");
   node.scene.down = false;
   await node.clock.advance(60_000);
-  expect(node.storage.health.trouble ?? "").toBe("");
+  expect(node.storage.health.lastError ?? "").toBe("");
 });

@@ -3,7 +3,7 @@ import { CodedError, neverAborted, systemClock, systemRandom } from "../../../sr
 import { GarbageSweep } from "../../../src/maintenance/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { artifactsOf } from "../../../src/storage/generation-artifacts.ts";
-import { type Generation, LargeFiles, largeFileKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
+import { type Generation, LfsObjects, lfsObjectKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { localPack, provenStorage, push } from "../../support/scratch-storage.ts";
@@ -51,9 +51,9 @@ function lateUpload({ poolId, repoId }: Pick<Generation, "poolId" | "repoId">): 
 }
 
 async function addLargeFile(life: Generation): Promise<string> {
-  const key = largeFileKey(life, "c".repeat(64));
+  const key = lfsObjectKey(life, "c".repeat(64));
   put(key);
-  await new LargeFiles({ store, clock: systemClock, random: systemRandom }).accept(life, "c".repeat(64), neverAborted);
+  await new LfsObjects({ store, clock: systemClock, random: systemRandom }).accept(life, "c".repeat(64), neverAborted);
   return key;
 }
 
@@ -261,7 +261,7 @@ test("a purge of a fork keeps the LFS objects of a source that has only lost its
   await storage.fork({ path: "b", source }, neverAborted);
   lose(`/m/${source.repoId}`);
   for (const pool of await storage.purge.poolsOf("b", neverAborted))
-    await storage.purge.deleteLargeFiles(pool, ["c".repeat(64)], neverAborted);
+    await storage.purge.deleteLfsObjects(pool, ["c".repeat(64)], neverAborted);
   expect(store.objects.has(largeFile)).toBe(true);
 });
 

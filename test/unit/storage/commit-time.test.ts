@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
-import { inCommitTime } from "../../../src/storage/commit-time.ts";
+import { withCommitTimeout } from "../../../src/storage/commit-time.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 
 /** Runs work that waits until it is aborted, then calls `afterwards`, then fails with the reason. */
@@ -10,7 +10,7 @@ async function failureOf(caller: AbortController, clock: SimClock, afterwards: (
     afterwards();
     throw signal.reason;
   };
-  return await inCommitTime({ clock, path: "a", timeoutMs: 1000 }, caller.signal, work).catch((error: unknown) => error);
+  return await withCommitTimeout({ clock, path: "a", timeoutMs: 1000 }, caller.signal, work).catch((error: unknown) => error);
 }
 
 test("a commit that takes too long names the store, also if its caller gives up a moment later", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { endOfTurn, neverAborted } from "../../../src/base/index.ts";
+import { afterPollPhase, neverAborted } from "../../../src/base/index.ts";
 import { encodeGeneration } from "../../../src/storage/generation-codec.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/keys.ts";
@@ -51,7 +51,7 @@ test("concurrent reads share a probe only if it is sent after they arrived", asy
 
 test("reads that arrive in one turn of the event loop share a probe if the storage gathers them", async () => {
   const store = new MemoryObjectStore();
-  await using storage = provenStorage(store, {}, { gathered: endOfTurn });
+  await using storage = provenStorage(store, {}, { gathered: afterPollPhase });
   const created = await create(storage);
   store.requests.splice(0);
   const first = newest(storage);

@@ -30,13 +30,13 @@ const failing = (fields: Record<string, unknown>) => () => Promise.reject(new Co
 
 test("a silent store shows in the status and the metric, until a probe succeeds", async () => {
   const { store, world, probe, gauge } = probed(silent);
-  expect([await probe(), store.trouble, await gauge()]).toEqual([
+  expect([await probe(), store.lastError, await gauge()]).toEqual([
     "the object store does not respond",
     "the object store does not respond",
     "0",
   ]);
   world.respond = async () => undefined;
-  expect([await probe(), store.trouble, await gauge()]).toEqual(["", "", "1"]);
+  expect([await probe(), store.lastError, await gauge()]).toEqual(["", "", "1"]);
 });
 
 test("a read whose caller gives up on a silent store shows there too", async () => {
@@ -45,7 +45,7 @@ test("a read whose caller gives up on a silent store shows there too", async () 
   const read = store.get("a", 1, deadline.signal).catch(() => {});
   await clock.advance(4000);
   await read;
-  expect([store.trouble, await gauge()]).toEqual(["the object store does not respond", "0"]);
+  expect([store.lastError, await gauge()]).toEqual(["the object store does not respond", "0"]);
   await store[Symbol.asyncDispose]();
 });
 

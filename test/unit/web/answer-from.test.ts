@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { answerFrom } from "../../../src/web/answer-from.ts";
-import type { WebAnswer } from "../../../src/web/site.ts";
+import { responseFrom } from "../../../src/web/answer-from.ts";
+import type { WebResponse } from "../../../src/web/site.ts";
 
 class Held implements AsyncDisposable {
   closed = 0;
@@ -19,7 +19,7 @@ test.each([
   ["when the client goes away", 1],
 ])("what a body reads from is closed %s, not before", async (_when, reads) => {
   const held = new Held();
-  const { body } = await answerFrom(held, async () => ({ body: parts() }));
+  const { body } = await responseFrom(held, async () => ({ body: parts() }));
   const chunks = (body as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]();
   await chunks.next();
   expect(held.closed).toBe(0);
@@ -30,9 +30,9 @@ test.each([
 
 test("it is closed at once if the answer is complete or fails", async () => {
   const held = new Held();
-  expect(await answerFrom(held, async () => ({ body: "all" }))).toEqual({ body: "all" });
+  expect(await responseFrom(held, async () => ({ body: "all" }))).toEqual({ body: "all" });
   expect(held.closed).toBe(1);
-  const failing = answerFrom(held, async (): Promise<WebAnswer> => {
+  const failing = responseFrom(held, async (): Promise<WebResponse> => {
     throw new Error("broken");
   });
   await expect(failing).rejects.toThrow("broken");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readRange } from "../../../src/web/byte-range.ts";
+import { parseRange } from "../../../src/web/byte-range.ts";
 
 test.each([
   ["bytes=0-0", { from: 0, to: 1 }],
@@ -16,9 +16,9 @@ test.each([
   ["bytes=0-1,4-5", undefined],
   ["lines=0-1", undefined],
 ])("%s of ten bytes", (header, expected) => {
-  expect(readRange(header, 10)).toEqual(expected);
+  expect(parseRange(header, 10)).toEqual(expected);
 });
 
 test("an empty file has no ranges", () => {
-  expect(readRange("bytes=0-", 0)).toBe("outside");
+  expect(parseRange("bytes=0-", 0)).toBe("outside");
 });

@@ -1,6 +1,6 @@
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { fileAnswer } from "../../../src/web/file-answer.ts";
+import { fileResponse } from "../../../src/web/file-answer.ts";
 
 const content = Buffer.from("hello, world\n");
 const file = {
@@ -23,14 +23,14 @@ test.each([
   ],
   ["a range after the end", { range: "bytes=13-" }, 416, "", "bytes */13"],
 ])("%s", async (_what, headers, status, text, contentRange) => {
-  const answer = await fileAnswer({ headers }, file);
+  const answer = await fileResponse({ headers }, file);
   expect([answer.status, String(answer.body), answer.headers?.["Content-Range"]]).toEqual([status, text, contentRange]);
   expect(answer.headers).toMatchObject({ ETag: '"1"', "Accept-Ranges": "bytes", "Content-Type": "text/plain" });
   if (status < 300) expect(answer.headers?.["Content-Length"]).toBe(String(text.length));
 });
 
 test.each(['"1"', 'W/"1"', '"0", "1"', "*"])("a client that has the version %s gets nothing", async (known) => {
-  const answer = await fileAnswer({ headers: { "if-none-match": known } }, file);
+  const answer = await fileResponse({ headers: { "if-none-match": known } }, file);
   expect(answer).toMatchObject({ status: 304, headers: { ETag: '"1"' } });
   expect(await buffer(answer.body as AsyncIterable<Uint8Array>)).toHaveLength(0);
 });

@@ -1,16 +1,17 @@
-/** The part in which a line differs from its other version: from `start` up to `end`. */
-export interface ChangedPart {
+/** The span in which a line differs from its other version: from `start` up to `end`. */
+export interface ChangedSpan {
   readonly start: number;
   readonly end: number;
 }
 
-/** Longer lines are shown without it. */
+/** Longer lines get no inline highlighting. */
 const maxLength = 1000;
 
 /**
- * Finds the part in which two versions of a line differ, in whole words. Undefined if they have too little in common to be versions of one line.
+ * Finds the span in which two versions of a line differ, in whole words. Undefined if they have too little in common to be versions of one
+ * line.
  */
-export function changedPart(before: string, after: string): { readonly before: ChangedPart; readonly after: ChangedPart } | undefined {
+export function changedSpan(before: string, after: string): { readonly before: ChangedSpan; readonly after: ChangedSpan } | undefined {
   const shorter = Math.min(before.length, after.length);
   if (Math.max(before.length, after.length) > maxLength) return undefined;
   let start = 0;
@@ -24,7 +25,7 @@ export function changedPart(before: string, after: string): { readonly before: C
   return { before: { start, end: before.length - tail }, after: { start, end: after.length - tail } };
 }
 
-/** Whether a cut at `at` would part a word. Everything beyond ASCII counts as a letter, so that no character is cut either. */
+/** Whether `at` is inside a word. All non-ASCII code units are treated as letters, so that no character is split either. */
 function isInWord(text: string, at: number): boolean {
   return isLetter(text[at - 1]) && isLetter(text[at]);
 }

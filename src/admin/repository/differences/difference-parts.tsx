@@ -1,75 +1,80 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, type KnownRepository, startDeadline } from "../../../base/index.ts";
-import { type CountedFiles, countedFiles, type DifferenceLimits, fileDifferences, type TreePair } from "../../../content/index.ts";
+import { type CountedFiles, countedFiles, type DiffLimits, fileDiffs, type TreePair } from "../../../content/index.ts";
 import { treeOid } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { within } from "../../layout/within.ts";
+import { withTimeLimit } from "../../layout/within.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { ChangedPath, FileSection, fileAnchor, LineCounts, longPatchBytes } from "./file-section.tsx";
 
 /** Two commits to compare, and how the page shows them. */
-export interface ShownDifferences {
+export interface DiffView {
   readonly repository: KnownRepository;
   readonly version: RepositoryVersion;
-  /** Undefined for the first commit of a history, where every file is new. */
+  /** Undefined for a root commit, where every file is new. */
   readonly oldCommit: string | undefined;
   readonly newCommit: string;
   /** The only file to show; "" for all. */
   readonly path: ByteString;
   readonly isSplit: boolean;
-  /** The address of the page with the changes of one file, or of all for "". */
+  /** The URL of the diff page of one file, or of all files for "". */
   readonly urlOf: (path: ByteString) => string;
-  /** The address of the same changes as plain text. */
+  /** The URL of the same diff as plain text. */
   readonly plainUrl: string;
 }
 
-/** What a page with all files shows. */
-const pageLimits: DifferenceLimits = {
+/** The limits of a page with all files. */
+const pageLimits: DiffLimits = {
   stopAt: { files: 3000, lines: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY },
   collapseAfter: { files: 3000, lines: 3000, bytes: 250_000 },
   patchBytes: longPatchBytes,
 };
-/** What a page with one file shows. */
-const fileLimits: DifferenceLimits = { patchBytes: 1024 * 1024 };
+/** The limits of a page with one file. */
+const fileLimits: DiffLimits = { patchBytes: 1024 * 1024 };
 const maxListed = 1000;
-const countingMs = 1000;
-const comparingMs = 10_000;
+const statsTimeoutMs = 1000;
+const diffTimeoutMs = 10_000;
 
-/** The parts of a page that show what changed: a list of the files, then each file. */
-export async function* differenceParts(shown: ShownDifferences, deps: PagesDeps, signal: AbortSignal): AsyncGenerator<Child> {
-  const { version, oldCommit, newCommit, path, urlOf } = shown;
+/** The parts of a diff page: the file list, then each file's diff. */
+export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortSignal): AsyncGenerator<Child> {
+  const { version, oldCommit, newCommit, path, urlOf } = view;
   const trees: TreePair = { oldTree: oldCommit ?? treeOid(new Uint8Array(), version.objectFormat), newTree: newCommit };
-  const counted = await within(deps, countingMs, (soon) => countedFiles(version, trees, { most: maxListed }, soon), signal);
-  yield <FileList counted={counted} shown={shown} />;
+  const counted = await withTimeLimit(
+    deps,
+    statsTimeoutMs,
+    (deadlineSignal) => countedFiles(version, trees, { most: maxListed }, deadlineSignal),
+    signal,
+  );
+  yield <FileList counted={counted} shown={view} />;
 
-  using deadline = startDeadline(deps.clock, comparingMs, signal);
+  using deadline = startDeadline(deps.clock, diffTimeoutMs, signal);
   const options = { limits: path === "" ? pageLimits : fileLimits, paths: path === "" ? [] : pathsOf(path, counted) };
   let lastPath: ByteString | undefined;
   try {
-    for await (const difference of fileDifferences(version, trees, options, deadline.signal)) {
-      if (difference.isOverflow) {
-        yield <LeftOut why="Too many files to show them all." url={shown.plainUrl} />;
+    for await (const diff of fileDiffs(version, trees, options, deadline.signal)) {
+      if (diff.isOverflow) {
+        yield <OmittedNotice why="Too many files to show them all." url={view.plainUrl} />;
         return;
       }
-      const { path: filePath } = difference.file;
+      const { path: filePath } = diff.file;
       const ownUrl = path === "" ? urlOf(filePath) : undefined;
-      yield <FileSection {...shown} difference={difference} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
+      yield <FileSection {...view} diff={diff} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
       lastPath = filePath;
     }
     if (path !== "" && lastPath === undefined) yield <p>No net change to this file.</p>;
   } catch (error) {
     if (!deadline.signal.aborted || signal.aborted) throw error;
-    yield <LeftOut why="The diff of the remaining files timed out." url={shown.plainUrl} />;
+    yield <OmittedNotice why="The diff of the remaining files timed out." url={view.plainUrl} />;
   }
 }
 
-/** Git finds a renamed file only if it looks at both names. */
+/** Git detects a rename only if the pathspec includes both names. */
 function pathsOf(path: ByteString, counted: CountedFiles | undefined): readonly ByteString[] {
   const oldPath = counted?.files.find((one) => one.path === path)?.oldPath ?? path;
   return [...new Set([oldPath, path])].map((one) => `:(literal)${one}`);
 }
 
-function LeftOut({ why, url }: { readonly why: string; readonly url: string }): Child {
+function OmittedNotice({ why, url }: { readonly why: string; readonly url: string }): Child {
   return (
     <p class="notice">
       {why} <a href={url}>View the full diff as plain text</a>
@@ -77,12 +82,12 @@ function LeftOut({ why, url }: { readonly why: string; readonly url: string }): 
   );
 }
 
-function FileList({ counted, shown }: { readonly counted: CountedFiles | undefined; readonly shown: ShownDifferences }): Child {
+function FileList({ counted, shown }: { readonly counted: CountedFiles | undefined; readonly shown: DiffView }): Child {
   const { path, isSplit, urlOf, plainUrl } = shown;
   return (
     <>
       <div class="bar">
-        <h2>{path === "" ? <Sums counted={counted} /> : "One changed file"}</h2>
+        <h2>{path === "" ? <Totals counted={counted} /> : "One changed file"}</h2>
         <nav aria-label="Changes">
           {path !== "" && <a href={urlOf("")}>All files</a>}
           <a href={urlOf(path)} aria-current={isSplit ? undefined : "true"}>
@@ -114,7 +119,7 @@ function FileList({ counted, shown }: { readonly counted: CountedFiles | undefin
   );
 }
 
-function Sums({ counted }: { readonly counted: CountedFiles | undefined }): Child {
+function Totals({ counted }: { readonly counted: CountedFiles | undefined }): Child {
   if (!counted) return "Many changed files";
   const { count, linesAdded, linesRemoved } = counted;
   return (

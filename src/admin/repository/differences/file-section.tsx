@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, displayText, type RepositoryName } from "../../../base/index.ts";
-import type { ChangedFile, FileDifference } from "../../../content/index.ts";
+import type { ChangedFile, FileDiff } from "../../../content/index.ts";
 import { isSymbolicLink, typeOfMode } from "../../../git/index.ts";
 import { encodeBytes } from "../../../web/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
@@ -10,48 +10,48 @@ import { PatchTable } from "./patch-table.tsx";
 
 interface FileSectionProps {
   readonly repository: RepositoryName;
-  readonly difference: FileDifference;
+  readonly diff: FileDiff;
   /** The commits that have the file before and after the change. Undefined where there is none. */
   readonly oldCommit: string | undefined;
   readonly newCommit: string;
-  /** The page with the changes of this file alone. Undefined if this is that page. */
+  /** The diff page of this file alone. Undefined if this is that page. */
   readonly ownUrl: string | undefined;
-  /** The changes as plain text. */
+  /** The URL of the diff as plain text. */
   readonly plainUrl: string;
   readonly isSplit: boolean;
-  /** Whether links to the path lead here. */
+  /** Whether this section has the path's anchor. */
   readonly isTarget: boolean;
 }
 
-/** A page with many files leaves out patches of this size or more. */
+/** A page with many files omits patches of this size or more. */
 export const longPatchBytes = 64 * 1024;
 
-/** The place of a file on a page with differences. */
+/** The anchor of a file on a diff page. */
 export function fileAnchor(path: ByteString): string {
   return `file/${encodeBytes(path)}`;
 }
 
-/** What a change does to one file. */
+/** The diff of one file. */
 export function FileSection(props: FileSectionProps): Child {
-  const { repository, difference, oldCommit, newCommit, isSplit, isTarget } = props;
-  const { file, patch } = difference;
+  const { repository, diff, oldCommit, newCommit, isSplit, isTarget } = props;
+  const { file, patch } = diff;
   const commit = file.status === "D" ? oldCommit : newCommit;
   const isFile = typeOfMode(file.status === "D" ? file.oldMode : file.mode) === "blob";
-  const reason = missingReason(difference);
+  const reason = missingReason(diff);
   return (
     <section class="changed-file" id={isTarget ? fileAnchor(file.path) : undefined}>
       {isFile && commit !== undefined && <a href={pageUrl(repository, "blob", commit, file.path)}>View file</a>}
       <details open>
         <summary>
           <ChangedPath file={file} />
-          <span class="quiet">{changeOfFile(file)}</span>
+          <span class="quiet">{describeChange(file)}</span>
           <LineCounts added={patch.linesAdded} removed={patch.linesRemoved} />
         </summary>
         {reason === undefined ? (
           <PatchTable lines={patchLines(patch.content)} isSplit={isSplit} />
         ) : (
           <p class="quiet">
-            {reason} <MoreOfFile {...props} />
+            {reason} <FullDiffLink {...props} />
           </p>
         )}
       </details>
@@ -59,7 +59,7 @@ export function FileSection(props: FileSectionProps): Child {
   );
 }
 
-/** Numbers of lines, as in `+3 −1`. Nothing if there are none. */
+/** Line counts, as in `+3 −1`. Zero counts are omitted. */
 export function LineCounts({ added, removed }: { readonly added: number; readonly removed: number }): Child {
   return (
     <span class="counts">
@@ -68,38 +68,38 @@ export function LineCounts({ added, removed }: { readonly added: number; readonl
   );
 }
 
-/** The path of a file, with the one that it had before if that was another. */
+/** The path of a file, with its old path if it was renamed or copied. */
 export function ChangedPath({ file }: { readonly file: Pick<ChangedFile, "path" | "oldPath"> }): Child {
   const path = plainText(displayText(file.path));
   return <code>{file.oldPath === file.path ? path : `${plainText(displayText(file.oldPath))} → ${path}`}</code>;
 }
 
-function MoreOfFile({ difference, ownUrl, plainUrl }: FileSectionProps): Child {
-  if (difference.patch.isBinary || difference.patch.sizeBytes === 0) return null;
+function FullDiffLink({ diff, ownUrl, plainUrl }: FileSectionProps): Child {
+  if (diff.patch.isBinary || diff.patch.sizeBytes === 0) return null;
   return ownUrl === undefined ? <a href={plainUrl}>View the diff as plain text</a> : <a href={ownUrl}>Show diff</a>;
 }
 
 /** Why no lines are shown. */
-function missingReason({ file, patch, ...verdict }: FileDifference): string | undefined {
+function missingReason({ file, patch, ...limitStatus }: FileDiff): string | undefined {
   if (patch.isBinary) return "This file is binary.";
-  if (verdict.isTooLarge || (verdict.isCollapsed && patch.sizeBytes >= longPatchBytes))
+  if (limitStatus.isTooLarge || (limitStatus.isCollapsed && patch.sizeBytes >= longPatchBytes))
     return `Large diff: ${Math.ceil(patch.sizeBytes / 1024)} KiB.`;
-  if (verdict.isCollapsed || verdict.isOverflow) return "Diff collapsed to limit the page size.";
+  if (limitStatus.isCollapsed || limitStatus.isOverflow) return "Diff collapsed to limit the page size.";
   if (patch.content.length > 0) return undefined;
   if (file.status === "A" || file.status === "D") return "The file is empty.";
   return "Content unchanged.";
 }
 
-const words: Readonly<Record<ChangedFile["status"], string>> = { A: "new", C: "copied", D: "deleted", M: "", R: "renamed", T: "" };
+const statusLabels: Readonly<Record<ChangedFile["status"], string>> = { A: "new", C: "copied", D: "deleted", M: "", R: "renamed", T: "" };
 
 /** How the file changed besides its content, in a few words. */
-function changeOfFile({ status, oldMode, mode }: ChangedFile): string {
-  const isSwitched = oldMode !== 0 && mode !== 0 && oldMode !== mode;
-  const executable = isSwitched ? ((mode & 0o111) !== 0 ? "now executable" : "no longer executable") : "";
-  return [words[status], typeWord(mode || oldMode), executable].filter(Boolean).join(", ");
+function describeChange({ status, oldMode, mode }: ChangedFile): string {
+  const isModeChanged = oldMode !== 0 && mode !== 0 && oldMode !== mode;
+  const executable = isModeChanged ? ((mode & 0o111) !== 0 ? "now executable" : "no longer executable") : "";
+  return [statusLabels[status], typeLabel(mode || oldMode), executable].filter(Boolean).join(", ");
 }
 
-function typeWord(mode: number): string {
+function typeLabel(mode: number): string {
   if (isSymbolicLink(mode)) return "symbolic link";
   return typeOfMode(mode) === "commit" ? "submodule" : "";
 }

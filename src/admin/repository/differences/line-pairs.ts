@@ -1,6 +1,6 @@
 import type { PatchLine } from "./patch-lines.ts";
 
-/** The versions of one line before and after a change. A heading or a note is its own pair, and so is a line that did not change. */
+/** The versions of one line before and after a change. A hunk header, a note or a context line is paired with itself. */
 export interface LinePair {
   readonly before: PatchLine | undefined;
   readonly after: PatchLine | undefined;

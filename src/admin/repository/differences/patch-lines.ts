@@ -1,8 +1,8 @@
-/** One line of a patch, for people. */
+/** One line of a patch, for display. */
 export interface PatchLine {
-  /** `heading` stands above each group of lines that belong together; `note` is what git says about a file, for example that it is binary. */
+  /** `heading` is a hunk header; `note` is a remark by git, for example that the file is binary. */
   readonly kind: "heading" | "same" | "added" | "removed" | "note";
-  /** Without the sign that git puts before it. */
+  /** Without git's prefix character. */
   readonly text: string;
   /** The line's number before and after the change, where it exists. */
   readonly oldNumber?: number;
@@ -15,7 +15,7 @@ const hunk = /^@@ -(\d+)(?:,\d+)? \+(\d+)(?:,\d+)? @@ ?(.*)$/s;
 export function patchLines(content: Buffer): readonly PatchLine[] {
   const texts = content.toString("utf8").split("\n");
   if (texts.at(-1) === "") texts.pop();
-  // Where every line ends with a carriage return, nobody wants to see them.
+  // Hide carriage returns if every line ends with one.
   const changed = texts.filter((text) => /^[ +-]/.test(text));
   const cut = changed.length > 0 && changed.every((text) => text.endsWith("\r")) ? -1 : undefined;
   const lines: PatchLine[] = [];

@@ -1,27 +1,27 @@
 import { raw } from "hono/html";
 import { type Child, Fragment } from "hono/jsx";
-import { endOfTurn } from "../../../base/index.ts";
+import { afterPollPhase } from "../../../base/index.ts";
 import { plainText } from "../../layout/plain-text.ts";
-import { type ChangedPart, changedPart } from "./changed-part.ts";
+import { type ChangedSpan, changedSpan } from "./changed-part.ts";
 import { type LinePair, linePairs } from "./line-pairs.ts";
 import type { PatchLine } from "./patch-lines.ts";
 
-/** So many rows are made before the node does something else. */
-const rowsPerTurn = 300;
+/** Yields to the event loop after rendering this many rows. */
+const rowsPerYield = 300;
 
-interface PatchTableOptions {
+interface PatchTableProps {
   readonly lines: readonly PatchLine[];
-  /** Whether the old lines stand beside the new ones. */
+  /** Whether the diff is shown side by side. */
   readonly isSplit: boolean;
 }
 
-/** The changed lines of a file, with their neighbours. */
-export async function PatchTable({ lines, isSplit }: PatchTableOptions): Promise<Child> {
+/** The changed lines of a file, with their context. */
+export async function PatchTable({ lines, isSplit }: PatchTableProps): Promise<Child> {
   const pairs = linePairs(lines);
-  const parts = new Map(pairs.flatMap(partsOf));
+  const parts = new Map(pairs.flatMap(spansOf));
   const blocks = isSplit
-    ? await inTurns(pairs, ({ before, after }) => <SplitRow before={before} after={after} parts={parts} />)
-    : await inTurns(lines, (line) => <UnifiedRow line={line} part={parts.get(line)} />);
+    ? await renderInBatches(pairs, ({ before, after }) => <SplitRow before={before} after={after} parts={parts} />)
+    : await renderInBatches(lines, (line) => <UnifiedRow line={line} part={parts.get(line)} />);
   return (
     <table class="patch">
       <colgroup>
@@ -35,23 +35,23 @@ export async function PatchTable({ lines, isSplit }: PatchTableOptions): Promise
   );
 }
 
-/** Renders many rows without keeping the node from its other work. */
-async function inTurns<T>(items: readonly T[], row: (item: T) => Child): Promise<Child[]> {
+/** Renders many rows without blocking the event loop. */
+async function renderInBatches<T>(items: readonly T[], row: (item: T) => Child): Promise<Child[]> {
   const blocks: Child[] = [];
-  for (let at = 0; at < items.length; at += rowsPerTurn) {
-    await endOfTurn();
-    const rows = (<Fragment>{items.slice(at, at + rowsPerTurn).map(row)}</Fragment>).toString();
+  for (let at = 0; at < items.length; at += rowsPerYield) {
+    await afterPollPhase();
+    const rows = (<Fragment>{items.slice(at, at + rowsPerYield).map(row)}</Fragment>).toString();
     blocks.push(raw(await rows));
   }
   return blocks;
 }
 
-function partsOf({ before, after }: LinePair): (readonly [PatchLine, ChangedPart])[] {
-  const found = before && after && before !== after ? changedPart(before.text, after.text) : undefined;
+function spansOf({ before, after }: LinePair): (readonly [PatchLine, ChangedSpan])[] {
+  const found = before && after && before !== after ? changedSpan(before.text, after.text) : undefined;
   return found ? [[before as PatchLine, found.before] as const, [after as PatchLine, found.after] as const] : [];
 }
 
-function UnifiedRow({ line, part }: { readonly line: PatchLine; readonly part: ChangedPart | undefined }): Child {
+function UnifiedRow({ line, part }: { readonly line: PatchLine; readonly part: ChangedSpan | undefined }): Child {
   return (
     <tr class={line.kind}>
       <td data-n={line.oldNumber} />
@@ -61,7 +61,7 @@ function UnifiedRow({ line, part }: { readonly line: PatchLine; readonly part: C
   );
 }
 
-function SplitRow({ before, after, parts }: LinePair & { readonly parts: ReadonlyMap<PatchLine, ChangedPart> }): Child {
+function SplitRow({ before, after, parts }: LinePair & { readonly parts: ReadonlyMap<PatchLine, ChangedSpan> }): Child {
   if (before === after && before?.kind !== "same") {
     return (
       <tr class={before?.kind}>
@@ -80,7 +80,7 @@ function SplitRow({ before, after, parts }: LinePair & { readonly parts: Readonl
   );
 }
 
-function textOf({ text }: PatchLine, part: ChangedPart | undefined): Child {
+function textOf({ text }: PatchLine, part: ChangedSpan | undefined): Child {
   if (!part || part.start === part.end) return plainText(text);
   return [
     plainText(text.slice(0, part.start)),

@@ -1,12 +1,12 @@
 import type { ByteString } from "../../../base/index.ts";
-import { mailedPatches, rawDifferences } from "../../../content/index.ts";
+import { formatPatch, streamRawDiff } from "../../../content/index.ts";
 import { treeOid } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import type { WebAnswer } from "../../../web/index.ts";
+import type { WebResponse } from "../../../web/index.ts";
 
-/** A comparison as plain text. */
-export interface PlainDifferences {
-  /** Undefined for the first commit of a history. */
+/** Selects a diff to send as plain text. */
+export interface PlainDiffOptions {
+  /** Undefined for a root commit. */
   readonly oldCommit: string | undefined;
   readonly newCommit: string;
   /** `diff`: what `git apply` takes. `patch`: a mail for each commit, for `git am`. */
@@ -15,19 +15,19 @@ export interface PlainDifferences {
   readonly path: ByteString;
 }
 
-/** Answers with the text of `git diff` or `git format-patch`. */
-export function plainDifferences(
+/** Responds with the output of `git diff` or `git format-patch`. */
+export function plainDiffResponse(
   version: RepositoryVersion,
-  { oldCommit, newCommit, format, path }: PlainDifferences,
+  { oldCommit, newCommit, format, path }: PlainDiffOptions,
   signal: AbortSignal,
-): WebAnswer {
-  if (format === "patch") return plainAnswer(mailedPatches(version, { oldCommit, newCommit }, signal));
+): WebResponse {
+  if (format === "patch") return plainTextResponse(formatPatch(version, { oldCommit, newCommit }, signal));
   const oldTree = oldCommit ?? treeOid(new Uint8Array(), version.objectFormat);
   const paths = path === "" ? [] : [`:(literal)${path}`];
-  return plainAnswer(rawDifferences(version, { oldTree, newTree: newCommit, paths }, signal));
+  return plainTextResponse(streamRawDiff(version, { oldTree, newTree: newCommit, paths }, signal));
 }
 
-/** An answer that browsers show as text, whatever it holds. */
-export function plainAnswer(body: WebAnswer["body"]): WebAnswer {
+/** A response that browsers show as text, whatever its content. */
+export function plainTextResponse(body: WebResponse["body"]): WebResponse {
   return { headers: { "Content-Type": "text/plain; charset=utf-8" }, body };
 }

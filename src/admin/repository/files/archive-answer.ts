@@ -1,6 +1,6 @@
 import { CodedError, toByteString } from "../../../base/index.ts";
 import { type ArchiveOptions, archive } from "../../../content/index.ts";
-import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { projectName } from "../project-name.ts";
 import { shortRevision } from "../repository-frame.tsx";
@@ -13,10 +13,10 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /** Sends the files of a revision as an archive. `rest` is, for example, `v1.0.tar.gz`. Errors: `not_found`. */
-export async function archiveAnswer(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
+export async function archiveResponse(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   const [, revision = "", format = ""] = /^(.+?)\.(tar\.gz|tar|zip)$/s.exec(rest) ?? [];
   if (revision === "") throw new CodedError("not_found", "an archive URL must end in .tar.gz, .tar or .zip");
-  return await answerFrom(await openView(request, revision, deps), async (view) => {
+  return await responseFrom(await openView(request, revision, deps), async (view) => {
     const { repository, version, path, commitOid } = view;
     if (commitOid === undefined || path !== "") throw new CodedError("not_found", "there is no such branch, tag or commit");
     const name = `${projectName(repository)}-${shortRevision(view.revision)}`.replace(/[^\w.-]+/g, "-");

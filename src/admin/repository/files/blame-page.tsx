@@ -1,12 +1,12 @@
 import type { Child } from "hono/jsx";
 import { displayText } from "../../../base/index.ts";
 import { type BlamedLines, blamedLines } from "../../../content/index.ts";
-import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
-import { streamedAnswer } from "../../layout/document.tsx";
-import { Moment } from "../../layout/moment.tsx";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
-import { within } from "../../layout/within.ts";
+import { withTimeLimit } from "../../layout/within.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
@@ -16,12 +16,12 @@ import { LineLinks, lineStart } from "./line-links.tsx";
 import { SourceLines } from "./source-lines.tsx";
 import { type TextWindow, textWindow } from "./text-window.ts";
 
-/** In a long history, git needs some time. The rest of the page is there before. */
-const blameMs = 10_000;
+/** Blame is slow in a long history. The rest of the page is sent first. */
+const blameTimeoutMs = 10_000;
 
 /** Shows for each line of a file which commit wrote it. */
-export async function blamePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
-  return await answerFrom(await openView(request, rest, deps), async (view) => {
+export async function blamePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
+  return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, path } = view;
     const blob = await blobAt(view, request.signal);
     const window = await textWindow(view, blob, lineStart(request.query), request.signal);
@@ -33,7 +33,7 @@ export async function blamePage(request: WebRequest, rest: string, deps: PagesDe
       );
       yield await content(view, window, request.signal, deps);
     }
-    return streamedAnswer({ title: `Blame · ${displayText(path)} · ${repository.relativePath}`, repository }, parts());
+    return streamedResponse({ title: `Blame · ${displayText(path)} · ${repository.relativePath}`, repository }, parts());
   });
 }
 
@@ -43,13 +43,13 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
   if (isBinary) return <p class="notice">Blame is not available for binary files.</p>;
   if (isCut) return <p class="notice">Some lines of this file are too long.</p>;
   if (lines.length === 0) return <p class="quiet">There are no lines here.</p>;
-  const find = async (inTime: AbortSignal) => {
+  const find = async (deadlineSignal: AbortSignal) => {
     const found: BlamedLines[] = [];
     const range = [first, first + lines.length - 1] as const;
-    for await (const group of blamedLines(version, { commitOid, path, range }, inTime)) found.push(group);
+    for await (const group of blamedLines(version, { commitOid, path, range }, deadlineSignal)) found.push(group);
     return found;
   };
-  const groups = await within(deps, blameMs, find, signal);
+  const groups = await withTimeLimit(deps, blameTimeoutMs, find, signal);
   if (!groups) {
     return (
       <p class="notice">
@@ -67,7 +67,7 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
           const to = from + group.count;
           return (
             <>
-              <Origin view={view} group={group} nowMs={deps.clock.now()} />
+              <BlameCommit view={view} group={group} nowMs={deps.clock.now()} />
               <SourceLines first={group.first} lines={lines.slice(from, to)} highlighted={highlighted?.slice(from, to)} />
             </>
           );
@@ -78,20 +78,20 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
   );
 }
 
-interface OriginProps {
+interface BlameCommitProps {
   readonly view: RepositoryView;
   readonly group: BlamedLines;
   readonly nowMs: number;
 }
 
-function Origin({ view: { repository }, group: { commit }, nowMs }: OriginProps): Child {
+function BlameCommit({ view: { repository }, group: { commit }, nowMs }: BlameCommitProps): Child {
   const summary = plainText(displayText(commit.summary)) || commit.oid.slice(0, 10);
   return (
     <div class="origin">
       <a class="subject" href={pageUrl(repository, "commit", commit.oid)} title={`${summary}\n${plainText(displayText(commit.author))}`}>
         {summary}
       </a>{" "}
-      <Moment seconds={commit.seconds} nowMs={nowMs} />
+      <RelativeTime seconds={commit.seconds} nowMs={nowMs} />
     </div>
   );
 }

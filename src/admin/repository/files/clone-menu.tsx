@@ -7,7 +7,7 @@ import type { RepositoryView } from "../repository-view.ts";
 
 interface CloneProps {
   readonly view: RepositoryView;
-  /** What the client's URLs on this node begin with. */
+  /** The base URL under which the client reaches this node. */
   readonly baseUrl: string;
 }
 

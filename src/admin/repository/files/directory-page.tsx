@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import { displayText } from "../../../base/index.ts";
-import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
-import { streamedAnswer } from "../../layout/document.tsx";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
@@ -11,23 +11,23 @@ import { CloneMenu, EmptyRepository } from "./clone-menu.tsx";
 import { type ListedDirectory, listDirectory } from "./directory.ts";
 import { DirectoryTable } from "./directory-table.tsx";
 import { entryAt } from "./entry-at.ts";
-import { PathTrail } from "./path-trail.tsx";
+import { Breadcrumbs } from "./path-trail.tsx";
 import { readmeOf } from "./readme.tsx";
 
 const pageSize = 250;
 
-/** Shows a directory and its README. Without a path, it is the first page of the repository. */
-export async function directoryPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
-  return await answerFrom(await openView(request, rest, deps), async (view) => {
+/** Shows a directory and its README. Without a path, it is the repository's start page. */
+export async function directoryPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
+  return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, revision, path } = view;
     const title = `${path === "" ? "" : `${displayText(path)} · `}${repository.relativePath}`;
     if (view.commitOid === undefined)
-      return streamedAnswer({ title, repository }, once(<EmptyRepository view={view} baseUrl={request.baseUrl} />));
+      return streamedResponse({ title, repository }, once(<EmptyRepository view={view} baseUrl={request.baseUrl} />));
     const entry = await entryAt(view, request.signal);
     if (entry.type !== "tree") return { status: 302, headers: { Location: pageUrl(repository, "blob", revision, path) }, body: "" };
     const start = pageStart(request.query);
     const listed = await listDirectory(view, entry.oid, { start, count: pageSize }, request.signal);
-    return streamedAnswer({ title, repository }, parts(request, view, listed, start, deps));
+    return streamedResponse({ title, repository }, parts(request, view, listed, start, deps));
   });
 }
 
@@ -43,7 +43,7 @@ async function* parts(
   yield (
     <RepositoryFrame repository={repository} tab="Files" view={view}>
       <div class="bar">
-        <PathTrail view={view} />
+        <Breadcrumbs view={view} />
         <nav aria-label="Directory">
           <a href={pageUrl(repository, "commits", revision, path)}>History</a>
           <CloneMenu view={view} baseUrl={request.baseUrl} />

@@ -1,26 +1,26 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, displayText } from "../../../base/index.ts";
 import { isSymbolicLink } from "../../../git/index.ts";
-import { Moment } from "../../layout/moment.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { TableHead } from "../../layout/table-head.tsx";
-import type { ShownCommit } from "../history/shown-commit.ts";
+import type { FormattedCommit } from "../history/shown-commit.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import type { ListedEntry } from "./directory.ts";
 
 interface DirectoryTableProps {
   readonly view: RepositoryView;
   readonly entries: readonly ListedEntry[];
-  /** Undefined if they took too long. */
-  readonly commits: ReadonlyMap<ByteString, ShownCommit> | undefined;
+  /** Undefined if the lookup timed out. */
+  readonly commits: ReadonlyMap<ByteString, FormattedCommit> | undefined;
   readonly nowMs: number;
 }
 
 /** The entries of a directory, each with the last commit that changed it. */
 export function DirectoryTable({ view, entries, commits, nowMs }: DirectoryTableProps): Child {
   const { repository, revision, path } = view;
-  const above = path.includes("/") ? path.slice(0, path.lastIndexOf("/")) : "";
+  const parentPath = path.includes("/") ? path.slice(0, path.lastIndexOf("/")) : "";
   return (
     <table class="list files">
       <TableHead columns={["Name", "Last commit", "When"]} />
@@ -28,7 +28,7 @@ export function DirectoryTable({ view, entries, commits, nowMs }: DirectoryTable
         {path !== "" && (
           <tr>
             <td colspan={3}>
-              <a class="entry tree" href={pageUrl(repository, "tree", revision, above)} aria-label="Parent directory">
+              <a class="entry tree" href={pageUrl(repository, "tree", revision, parentPath)} aria-label="Parent directory">
                 ..
               </a>
             </td>
@@ -48,7 +48,7 @@ export function DirectoryTable({ view, entries, commits, nowMs }: DirectoryTable
                   </a>
                 )}
               </td>
-              <td>{commit && <Moment {...commit.committer} nowMs={nowMs} />}</td>
+              <td>{commit && <RelativeTime {...commit.committer} nowMs={nowMs} />}</td>
             </tr>
           );
         })}

@@ -1,4 +1,4 @@
-import { CodedError, endOfTurn } from "../../../base/index.ts";
+import { afterPollPhase, CodedError } from "../../../base/index.ts";
 import type { PathEntry } from "../../../content/index.ts";
 import { parseTree, type TreeEntry, typeOfMode } from "../../../git/index.ts";
 import type { RepositoryView } from "../repository-view.ts";
@@ -10,13 +10,13 @@ export type ListedEntry = TreeEntry & Pick<PathEntry, "type">;
 export interface ListedDirectory {
   /** Directories first. */
   readonly entries: readonly ListedEntry[];
-  /** On all pages together. */
+  /** Across all pages. */
   readonly total: number;
   readonly readme: ListedEntry | undefined;
 }
 
-/** So many entries are read before other work has its turn. */
-const entriesPerTurn = 2000;
+/** Yields to the event loop after this many entries. */
+const entriesPerYield = 2000;
 
 /** Reads the directory `treeOid`. Errors: `not_found`, those of `RepositoryVersion.readObject`. */
 export async function listDirectory(
@@ -33,7 +33,7 @@ export async function listDirectory(
   for (const entry of parseTree(tree.content, tree.oid.length)) {
     const type = typeOfMode(entry.mode);
     (type === "tree" ? directories : files).push({ ...entry, type });
-    if (++seen % entriesPerTurn === 0) await endOfTurn();
+    if (++seen % entriesPerYield === 0) await afterPollPhase();
   }
   const fromFiles = Math.max(0, start - directories.length);
   const entries = directories.slice(start, start + count);
@@ -44,7 +44,7 @@ export async function listDirectory(
   };
 }
 
-/** The best one comes first. */
+/** In order of preference. */
 const readmeNames = [/^readme\.(?:md|markdown)$/i, /^readme$/i, /^readme\.(?:txt|rst|adoc|org)$/i];
 
 function findReadme(files: readonly ListedEntry[]): ListedEntry | undefined {

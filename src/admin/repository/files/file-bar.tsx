@@ -1,28 +1,28 @@
 import type { Child } from "hono/jsx";
 import { pageUrl } from "../../layout/page-url.ts";
-import { sizeText } from "../../layout/size-text.ts";
+import { formatSize } from "../../layout/size-text.ts";
 import type { RepositoryView } from "../repository-view.ts";
-import { PathTrail } from "./path-trail.tsx";
+import { Breadcrumbs } from "./path-trail.tsx";
 
 interface FileBarProps {
   readonly view: RepositoryView;
   readonly page: "blob" | "blame";
   readonly sizeBytes: number;
-  /** Whether the file can be shown as a document and as its source. */
+  /** Whether the file has both a rendered view and a source view. */
   readonly isDocument?: boolean;
   readonly asSource?: boolean;
 }
 
-/** The path of a file, and the ways to look at it. */
+/** The path of a file, and links to its views. */
 export function FileBar({ view, page, sizeBytes, isDocument = false, asSource = false }: FileBarProps): Child {
   const { repository, revision, path } = view;
   const blob = pageUrl(repository, "blob", revision, path);
   const isCode = page === "blob" && (!isDocument || asSource);
   return (
     <div class="bar">
-      <PathTrail view={view} />
+      <Breadcrumbs view={view} />
       <nav aria-label="File">
-        <span class="quiet">{sizeText(sizeBytes)}</span>
+        <span class="quiet">{formatSize(sizeBytes)}</span>
         {isDocument && (
           <a href={blob} aria-current={page === "blob" && !asSource ? "page" : undefined}>
             Document

@@ -2,8 +2,8 @@ import type { Child } from "hono/jsx";
 import { displayText } from "../../../base/index.ts";
 import { parseLfsPointer } from "../../../content/index.ts";
 import { isSymbolicLink, type ObjectInfo } from "../../../git/index.ts";
-import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
-import { streamedAnswer } from "../../layout/document.tsx";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
@@ -16,9 +16,9 @@ import { isMarkdown, renderedMarkdown } from "./rendered-markdown.tsx";
 import { SourceLines } from "./source-lines.tsx";
 import { type TextWindow, textWindow } from "./text-window.ts";
 
-/** Shows a file: its text with numbers and colours, a document as it is meant to look, or an image. */
-export async function filePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
-  return await answerFrom(await openView(request, rest, deps), async (view) => {
+/** Shows a file: as highlighted source with line numbers, as rendered Markdown, or as an image. */
+export async function filePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
+  return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, revision, path, version } = view;
     const entry = await entryAt(view, request.signal);
     if (entry.type !== "blob") return { status: 302, headers: { Location: pageUrl(repository, "tree", revision, path) }, body: "" };
@@ -28,12 +28,12 @@ export async function filePage(request: WebRequest, rest: string, deps: PagesDep
     const window = await textWindow(view, blob, first, request.signal);
     const asSource = request.query.has("source") || first > 1;
     const title = `${displayText(path)} · ${repository.relativePath}`;
-    const shown = { view, blob, window, asSource, isLink: isSymbolicLink(entry.mode) };
-    return streamedAnswer({ title, repository }, fileParts(shown, request.signal, deps));
+    const fileView = { view, blob, window, asSource, isLink: isSymbolicLink(entry.mode) };
+    return streamedResponse({ title, repository }, fileParts(fileView, request.signal, deps));
   });
 }
 
-interface ShownFile {
+interface FileView {
   readonly view: RepositoryView;
   readonly blob: ObjectInfo;
   readonly window: TextWindow;
@@ -42,18 +42,18 @@ interface ShownFile {
   readonly isLink: boolean;
 }
 
-async function* fileParts(shown: ShownFile, signal: AbortSignal, deps: PagesDeps): AsyncGenerator<Child> {
-  const { view, blob, window, asSource } = shown;
+async function* fileParts(fileView: FileView, signal: AbortSignal, deps: PagesDeps): AsyncGenerator<Child> {
+  const { view, blob, window, asSource } = fileView;
   const isDocument = isMarkdown(view.path) && !window.isBinary;
   yield (
     <RepositoryFrame repository={view.repository} tab="Files" view={view} page="blob">
       <FileBar view={view} page="blob" sizeBytes={blob.sizeBytes} isDocument={isDocument} asSource={asSource} />
     </RepositoryFrame>
   );
-  yield await content(shown, signal, deps);
+  yield await content(fileView, signal, deps);
 }
 
-async function content({ view, blob, window, asSource, isLink }: ShownFile, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
+async function content({ view, blob, window, asSource, isLink }: FileView, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
   const { repository, revision, path } = view;
   const { lines, first, isBinary, isCut, next } = window;
   const rawUrl = pageUrl(repository, "raw", revision, path);
@@ -71,11 +71,11 @@ async function content({ view, blob, window, asSource, isLink }: ShownFile, sign
   const isDocument = isMarkdown(path) && !asSource && !isLink;
   const document = isDocument ? await renderedMarkdown(view, path, text, signal, deps) : undefined;
   const highlighted = isDocument || isLink ? [] : await deps.text.render({ kind: "highlight", fileName, text }, signal);
-  const large = parseLfsPointer(Buffer.from(text));
+  const lfsPointer = parseLfsPointer(Buffer.from(text));
   return (
     <>
       {isLink && <p class="notice">This is a symbolic link to:</p>}
-      {large && <p class="notice">Stored with Git LFS: {large.fileBytes} bytes. This is the LFS pointer.</p>}
+      {lfsPointer && <p class="notice">Stored with Git LFS: {lfsPointer.fileBytes} bytes. This is the LFS pointer.</p>}
       {isDocument && !document && <p class="notice">Rendering timed out, so the source is shown.</p>}
       {!highlighted && <p class="quiet">Syntax highlighting timed out.</p>}
       {document ?? <SourceLines {...{ first, lines, highlighted }} />}

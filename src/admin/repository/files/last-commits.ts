@@ -1,28 +1,28 @@
-import { type ByteString, type Clock, type Late, sharedAbortController, startDeadline } from "../../../base/index.ts";
+import { type ByteString, type Clock, type LateInit, sharedAbortController, startDeadline } from "../../../base/index.ts";
 import { LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../content/index.ts";
 import type { Logger } from "../../../observability/index.ts";
 import type { Repositories, RepositoryVersion } from "../../../repository/index.ts";
-import { within } from "../../layout/within.ts";
-import { type ShownCommit, showCommit } from "../history/shown-commit.ts";
+import { withTimeLimit } from "../../layout/within.ts";
+import { type FormattedCommit, formatCommit } from "../history/shown-commit.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
 export interface LastCommitsDeps {
-  readonly repositories: Pick<Late<Repositories>, "value">;
+  readonly repositories: Pick<LateInit<Repositories>, "value">;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-type Place = Pick<RepositoryView, "repository" | "commitOid" | "path">;
+type DirectoryLocation = Pick<RepositoryView, "repository" | "commitOid" | "path">;
 
 /** A page waits this long for the commits. */
-const pageMs = 700;
-/** A search in the background ends after this time. */
-const searchMs = 60_000;
+const pageTimeoutMs = 700;
+/** The timeout of a background search. */
+const searchTimeoutMs = 60_000;
 const maxSearches = 4;
 
 /**
- * Finds the last commits that changed the entries of directories. In a long history that takes longer than a page may, so the search goes on in
- * the background, and the next look at the page has its result.
+ * Finds the last commits that changed the entries of directories. In a long history this exceeds the page's timeout, so the search
+ * continues in the background and the next page load gets the result from the cache.
  */
 export class LastCommits implements AsyncDisposable {
   readonly #deps: LastCommitsDeps;
@@ -39,10 +39,10 @@ export class LastCommits implements AsyncDisposable {
     view: RepositoryView,
     names: readonly ByteString[],
     signal: AbortSignal,
-  ): Promise<ReadonlyMap<ByteString, ShownCommit> | undefined> {
-    const find = (inTime: AbortSignal) => this.#find(view.version, view, names, inTime);
-    const found = await within(this.#deps, pageMs, find, signal);
-    if (!found) this.#searchOn(view, names);
+  ): Promise<ReadonlyMap<ByteString, FormattedCommit> | undefined> {
+    const find = (deadlineSignal: AbortSignal) => this.#find(view.version, view, names, deadlineSignal);
+    const found = await withTimeLimit(this.#deps, pageTimeoutMs, find, signal);
+    if (!found) this.#searchInBackground(view, names);
     return found;
   }
 
@@ -53,19 +53,19 @@ export class LastCommits implements AsyncDisposable {
 
   async #find(
     version: RepositoryVersion,
-    { repository, commitOid = "", path: directory }: Place,
+    { repository, commitOid = "", path: directory }: DirectoryLocation,
     names: readonly ByteString[],
     signal: AbortSignal,
-  ): Promise<ReadonlyMap<ByteString, ShownCommit>> {
+  ): Promise<ReadonlyMap<ByteString, FormattedCommit>> {
     const key = version.repoId ?? `${repository.storageName}/${repository.relativePath}`;
     const found = await this.#cache.find(version, key, { commitOid, directory, names }, signal);
-    const commits = new Map<string, ShownCommit>();
+    const commits = new Map<string, FormattedCommit>();
     const oids = new Set(names.flatMap((name) => found.get(name) ?? []));
     const mailmap = await readMailmap(version, signal);
-    for await (const part of readCommits(version, [[...oids]], signal)) {
-      for (const { revision, object } of part) if (object) commits.set(revision, showCommit(toCommit(object, mailmap)));
+    for await (const batch of readCommits(version, [[...oids]], signal)) {
+      for (const { revision, object } of batch) if (object) commits.set(revision, formatCommit(toCommit(object, mailmap)));
     }
-    const byName = new Map<ByteString, ShownCommit>();
+    const byName = new Map<ByteString, FormattedCommit>();
     for (const name of names) {
       const commit = commits.get(found.get(name) ?? "");
       if (commit) byName.set(name, commit);
@@ -73,15 +73,15 @@ export class LastCommits implements AsyncDisposable {
     return byName;
   }
 
-  #searchOn(place: Place, names: readonly ByteString[]): void {
-    const { repository, commitOid, path } = place;
+  #searchInBackground(location: DirectoryLocation, names: readonly ByteString[]): void {
+    const { repository, commitOid, path } = location;
     const key = `${repository.relativePath}\0${commitOid}\0${path}\0${names[0]}`;
     if (this.#searches.has(key) || this.#searches.size >= maxSearches) return;
     const search = async () => {
-      using deadline = startDeadline(this.#deps.clock, searchMs, this.#closing.signal);
-      // The version of the page is closed as soon as the page is sent.
+      using deadline = startDeadline(this.#deps.clock, searchTimeoutMs, this.#closing.signal);
+      // The page's own version is closed as soon as the page is sent.
       await using version = await this.#deps.repositories.value.open(repository, deadline.signal);
-      await this.#find(version, place, names, deadline.signal);
+      await this.#find(version, location, names, deadline.signal);
     };
     const running = search()
       .catch((error: unknown) =>

@@ -5,8 +5,8 @@ import { plainText } from "../../layout/plain-text.ts";
 import { projectName } from "../project-name.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
-/** The path that a page shows, with a link to each directory above. */
-export function PathTrail({ view: { repository, revision, path } }: { readonly view: RepositoryView }): Child {
+/** The path that a page shows, with a link to each parent directory. */
+export function Breadcrumbs({ view: { repository, revision, path } }: { readonly view: RepositoryView }): Child {
   const parts = path === "" ? [] : path.split("/");
   const root = projectName(repository);
   return (

@@ -12,7 +12,7 @@ const images: Readonly<Record<string, string>> = {
   webp: "image/webp",
 };
 
-/** The type of an image, by the name of its file. Undefined for other files. */
+/** The media type of an image, by its file name. Undefined for other files. */
 export function imageType(path: ByteString): string | undefined {
   const extension = /\.([a-z]+)$/i.exec(path)?.[1]?.toLowerCase() ?? "";
   return Object.hasOwn(images, extension) ? images[extension] : undefined;

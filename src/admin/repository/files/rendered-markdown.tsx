@@ -11,7 +11,7 @@ export function isMarkdown(path: ByteString): boolean {
   return /\.(?:md|markdown)$/i.test(path);
 }
 
-/** Renders the document at `path`. Undefined if that takes too long, or if the document is too strange. */
+/** Renders the Markdown file at `path`. Undefined if rendering times out or fails. */
 export async function renderedMarkdown(
   { repository, revision }: RepositoryView,
   path: ByteString,

@@ -10,7 +10,7 @@ interface SourceLinesProps {
   readonly highlighted: readonly string[] | undefined;
 }
 
-/** Source text. Each line has a number that leads to it. */
+/** Source text, with line numbers that link to their lines. */
 export function SourceLines({ first, lines, highlighted }: SourceLinesProps): Child {
   return (
     <pre class="source" data-first={first}>

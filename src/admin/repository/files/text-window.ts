@@ -3,24 +3,24 @@ import { readBlob } from "../../../content/index.ts";
 import type { ObjectInfo } from "../../../git/index.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
-/** Some lines of a file. */
+/** A range of a file's lines. */
 export interface TextWindow {
-  /** Without their ends. Very long lines are cut. */
+  /** Without line terminators. Very long lines are truncated. */
   readonly lines: readonly string[];
   /** The number of the first line, from 1. */
   readonly first: number;
   /** The number of the line after these ones. Undefined at the end of the file. */
   readonly next: number | undefined;
-  /** Whether the end of a line is missing. */
+  /** Whether any line is truncated. */
   readonly isCut: boolean;
   readonly isBinary: boolean;
 }
 
-/** A page shows so much of a file. */
+/** The limits of one page. */
 export const windowLines = 2000;
 const windowBytes = 192 * 1024;
 const maxLineLength = 4000;
-/** Git takes a file for binary if its beginning has a NUL. */
+/** Git treats a file as binary if this many leading bytes contain a NUL. */
 const probedBytes = 8000;
 /** Lines further into a file take too long to find. */
 const maxSearchedBytes = 64 * 1024 * 1024;
@@ -44,11 +44,11 @@ export async function textWindow({ version }: RepositoryView, blob: ObjectInfo, 
 
 class LineSearch {
   readonly #first: number;
-  /** The ends of lines that are still to pass. */
+  /** The number of newlines still to skip. */
   #toSkip: number;
-  readonly #kept: Buffer[] = [];
-  #keptBytes = 0;
-  #keptLines = 0;
+  readonly #chunks: Buffer[] = [];
+  #bufferedBytes = 0;
+  #bufferedLines = 0;
   #isFull = false;
 
   constructor(first: number) {
@@ -66,22 +66,22 @@ class LineSearch {
       this.#toSkip--;
     }
     let to = from;
-    const most = Math.min(chunk.length, from + windowBytes - this.#keptBytes);
-    while (to < most && this.#keptLines < windowLines) {
+    const limit = Math.min(chunk.length, from + windowBytes - this.#bufferedBytes);
+    while (to < limit && this.#bufferedLines < windowLines) {
       const end = chunk.indexOf(newline, to);
-      if (end !== -1 && end < most) this.#keptLines++;
-      to = end === -1 || end >= most ? most : end + 1;
+      if (end !== -1 && end < limit) this.#bufferedLines++;
+      to = end === -1 || end >= limit ? limit : end + 1;
     }
-    this.#kept.push(chunk.subarray(from, to));
-    this.#keptBytes += to - from;
+    this.#chunks.push(chunk.subarray(from, to));
+    this.#bufferedBytes += to - from;
     this.#isFull = to < chunk.length;
     return this.#isFull;
   }
 
   result(): Pick<TextWindow, "lines" | "next" | "isCut"> {
-    const text = Buffer.concat(this.#kept).toString("utf8");
+    const text = Buffer.concat(this.#chunks).toString("utf8");
     const lines = text.split(/\r?\n/);
-    // What follows the end of the last line is the beginning of the next one, or nothing.
+    // What follows the last newline is the start of the next line, or empty.
     const isInLine = lines.at(-1) !== "";
     const isWhole = !isInLine || !this.#isFull;
     if (!isInLine || (!isWhole && lines.length > 1)) lines.pop();

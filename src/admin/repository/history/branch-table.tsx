@@ -30,7 +30,7 @@ export function BranchTable({ head, divergence, ...listed }: BranchTableProps): 
 
 function divergenceText(divergence: Divergence | undefined): string {
   if (!divergence) return "compare";
-  const { ahead, behind, isCut } = divergence;
-  if (isCut) return "more than 1000 commits apart";
+  const { ahead, behind, isTruncated } = divergence;
+  if (isTruncated) return "more than 1000 commits apart";
   return [ahead > 0 && `${ahead} ahead`, behind > 0 && `${behind} behind`].filter(Boolean).join(", ") || "up to date";
 }

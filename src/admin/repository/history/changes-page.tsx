@@ -1,9 +1,9 @@
 import type { Child } from "hono/jsx";
 import { displayText, type RepositoryName } from "../../../base/index.ts";
 import { openForRead, type RepositoryChange } from "../../../repository/index.ts";
-import type { WebAnswer, WebRequest } from "../../../web/index.ts";
-import { documentAnswer } from "../../layout/document.tsx";
-import { Moment } from "../../layout/moment.tsx";
+import type { WebRequest, WebResponse } from "../../../web/index.ts";
+import { documentResponse } from "../../layout/document.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { TableHead } from "../../layout/table-head.tsx";
@@ -17,30 +17,30 @@ const maxRefs = 10;
 type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
 
 /** Who changed the repository and when, the newest change first. */
-export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebAnswer> {
+export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
   const repository = repositoryOf(request);
   await using version = await openForRead(deps, repository, request);
   const { clock, repositories } = deps;
   const { generations } = repositories.value;
   const title = `Changes · ${repository.relativePath}`;
   if (!generations) {
-    const why = "Push history is not recorded in standalone mode. It requires an object store.";
-    return await documentAnswer(
+    const message = "Push history is not recorded in standalone mode. It requires an object store.";
+    return await documentResponse(
       { title, repository },
       <RepositoryFrame repository={repository} tab="Changes">
         <Title />
-        <p>{why}</p>
+        <p>{message}</p>
       </RepositoryFrame>,
     );
   }
-  const asked = request.query.get("from") ?? "";
-  const from = /^\d{1,15}$/.test(asked) ? Number(asked) : undefined;
+  const fromParam = request.query.get("from") ?? "";
+  const from = /^\d{1,15}$/.test(fromParam) ? Number(fromParam) : undefined;
   const ofName = await generations.history(repository, from, pageSize + 1, request.signal);
   // The history of a name includes the repositories that had it before. A damaged record shows only its number.
   const end = ofName.findIndex(({ repoId }) => repoId !== undefined && repoId !== version.repoId);
   const changes = end < 0 ? ofName : ofName.slice(0, end);
   const next = changes[pageSize];
-  return await documentAnswer(
+  return await documentResponse(
     { title, repository },
     <RepositoryFrame repository={repository} tab="Changes">
       <Title />
@@ -87,14 +87,14 @@ function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
         {actor === "" ? <span class="quiet">unknown</span> : <bdi>{plainText(actor)}</bdi>} <span class="quiet">on {node}</span>
       </td>
       <td>
-        <Moment seconds={Math.floor(writtenAtMs / 1000)} nowMs={nowMs} />
+        <RelativeTime seconds={Math.floor(writtenAtMs / 1000)} nowMs={nowMs} />
       </td>
       <td>
         {refs ? (
           <ul class="moved">
             {refs.slice(0, maxRefs).map((ref) => (
               <li>
-                <Moved repository={repository} moved={ref} />
+                <RefChange repository={repository} moved={ref} />
               </li>
             ))}
             {refs.length > maxRefs && <li class="quiet">and more</li>}
@@ -107,8 +107,8 @@ function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
   );
 }
 
-/** A ref with what became of it. What it names now may be gone later, and then the link says so. */
-function Moved({ repository, moved }: { readonly repository: RepositoryName; readonly moved: MovedRef }): Child {
+/** A ref update. Its objects may have been pruned since, and then the linked page says so. */
+function RefChange({ repository, moved }: { readonly repository: RepositoryName; readonly moved: MovedRef }): Child {
   const { name, oldOid, newOid } = moved;
   const text = plainText(displayText(name.replace(/^refs\/heads\//, "").replace(/^refs\//, "")));
   const short = (oid: string) => oid.slice(0, 10);

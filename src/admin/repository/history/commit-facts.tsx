@@ -1,28 +1,28 @@
 import type { Child } from "hono/jsx";
 import type { RepositoryName } from "../../../base/index.ts";
-import { Moment } from "../../layout/moment.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
-import type { ShownCommit } from "./shown-commit.ts";
+import type { FormattedCommit } from "./shown-commit.ts";
 
-/** More parents than this are shown on a click. */
+/** More parents than this are collapsed. */
 const maxOpenParents = 8;
 const maxParents = 100;
 
-interface CommitFactsProps {
+interface CommitDetailsProps {
   readonly repository: RepositoryName;
-  readonly commit: ShownCommit;
+  readonly commit: FormattedCommit;
   readonly nowMs: number;
 }
 
-/** What a commit says about itself: its message, who made it and when, and its parents. */
-export function CommitFacts({ repository, commit, nowMs }: CommitFactsProps): Child {
-  const { oid, subject, body, isCut, author, committer, parents, signature } = commit;
+/** A commit's message, author, committer and parents. */
+export function CommitDetails({ repository, commit, nowMs }: CommitDetailsProps): Child {
+  const { oid, subject, body, isTruncated, author, committer, parents, signature } = commit;
   const isSame = author.name === committer.name && author.email === committer.email;
   return (
     <>
       <h1 class="commit-subject">{subject}</h1>
       {body !== "" && <pre class="message">{body}</pre>}
-      {isCut && (
+      {isTruncated && (
         <p class="notice">
           The message is truncated. <a href={pageUrl(repository, "commit", `${oid}.txt`)}>View the raw commit</a>
         </p>
@@ -63,16 +63,16 @@ export function CommitFacts({ repository, commit, nowMs }: CommitFactsProps): Ch
   );
 }
 
-function Person({ person, nowMs }: { readonly person: ShownCommit["author"]; readonly nowMs: number }): Child {
+function Person({ person, nowMs }: { readonly person: FormattedCommit["author"]; readonly nowMs: number }): Child {
   return (
     <>
-      <bdi>{person.name}</bdi> <span class="quiet">{`<${person.email}>`}</span> <Moment {...person} nowMs={nowMs} />
+      <bdi>{person.name}</bdi> <span class="quiet">{`<${person.email}>`}</span> <RelativeTime {...person} nowMs={nowMs} />
     </>
   );
 }
 
-/** The page shows the changes against the first parent. Those against the others are a link away. */
-function Parents({ repository, commit: { oid, parents } }: Pick<CommitFactsProps, "repository" | "commit">): Child {
+/** The page shows the diff against the first parent, and links to the diffs against the others. */
+function Parents({ repository, commit: { oid, parents } }: Pick<CommitDetailsProps, "repository" | "commit">): Child {
   const links = parents.slice(0, maxParents).map((parent, at) => (
     <>
       <a href={pageUrl(repository, "commit", parent)}>

@@ -4,12 +4,12 @@ export interface GraphCommit {
   readonly parents: readonly string[];
 }
 
-/** How a commit stands in the graph. Lanes are columns, counted from 0. */
+/** A commit's row in the graph. Lanes are columns, numbered from 0. */
 export interface GraphRow {
   readonly lane: number;
   /** The lanes whose lines come from newer commits and end here. */
   readonly above: readonly number[];
-  /** The lanes in which lines go on to the commit's parents. */
+  /** The lanes whose lines continue to the commit's parents. */
   readonly below: readonly number[];
   /** The lanes whose lines pass by. */
   readonly beside: readonly number[];
@@ -29,10 +29,10 @@ export class CommitGraph {
     const lane = above[0] ?? this.#freeLane();
     const below = new Set<number>();
     for (const parent of parents) {
-      // Where the clocks of authors differ, a parent can come before its child.
+      // With clock skew, a parent can come before its child.
       if (this.#placed.has(parent)) continue;
-      const known = below.size === 0 ? -1 : this.#lanes.indexOf(parent);
-      const at = known !== -1 ? known : below.size === 0 ? lane : this.#freeLane();
+      const existing = below.size === 0 ? -1 : this.#lanes.indexOf(parent);
+      const at = existing !== -1 ? existing : below.size === 0 ? lane : this.#freeLane();
       this.#lanes[at] = parent;
       below.add(at);
     }

@@ -2,29 +2,29 @@ import type { Child } from "hono/jsx";
 import type { ByteString, RepositoryName } from "../../../base/index.ts";
 import { readCommits, readMailmap, toCommit } from "../../../content/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { Moment } from "../../layout/moment.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { GraphRow } from "./commit-graph.ts";
 import { GraphCell, lanesOf } from "./graph-cell.tsx";
 import { RefLabels } from "./ref-label.tsx";
 import { refsAt } from "./refs-at.ts";
-import { type ShownCommit, showCommit } from "./shown-commit.ts";
+import { type FormattedCommit, formatCommit } from "./shown-commit.ts";
 
 const maxLabels = 3;
 
 /** Commits as a list shows them. */
 export interface ListedCommits {
-  readonly commits: readonly ShownCommit[];
+  readonly commits: readonly FormattedCommit[];
   /** The full names of branches and tags, by the id of the commit to which they point. */
   readonly refs: ReadonlyMap<string, readonly ByteString[]>;
 }
 
 /** Reads what a list shows about commits. */
 export async function listedCommits(version: RepositoryVersion, oids: readonly string[], signal: AbortSignal): Promise<ListedCommits> {
-  const commits: ShownCommit[] = [];
+  const commits: FormattedCommit[] = [];
   const mailmap = await readMailmap(version, signal);
   for await (const found of readCommits(version, [oids], signal)) {
-    for (const { object } of found) if (object) commits.push(showCommit(toCommit(object, mailmap)));
+    for (const { object } of found) if (object) commits.push(formatCommit(toCommit(object, mailmap)));
   }
   return { commits, refs: await refsAt(version.refs, oids) };
 }
@@ -51,10 +51,10 @@ export function CommitList({ repository, commits, refs, nowMs, graph }: CommitLi
                 <a class="subject" href={pageUrl(repository, "commit", oid)}>
                   {subject}
                 </a>
-                <RefLabels repository={repository} names={refs.get(oid) ?? []} most={maxLabels} />
+                <RefLabels repository={repository} names={refs.get(oid) ?? []} max={maxLabels} />
               </div>
               <div class="quiet">
-                <bdi>{author.name}</bdi> <Moment {...committer} nowMs={nowMs} />
+                <bdi>{author.name}</bdi> <RelativeTime {...committer} nowMs={nowMs} />
               </div>
             </div>
             <code>{oid.slice(0, 10)}</code>

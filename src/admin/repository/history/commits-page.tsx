@@ -1,12 +1,12 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, displayText } from "../../../base/index.ts";
 import { walkCommits, walkWithParents } from "../../../content/index.ts";
-import { answerFrom, type WebAnswer, type WebRequest } from "../../../web/index.ts";
-import { streamedAnswer } from "../../layout/document.tsx";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
-import { within } from "../../layout/within.ts";
+import { withTimeLimit } from "../../layout/within.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
@@ -14,17 +14,17 @@ import { CommitGraph, type GraphRow } from "./commit-graph.ts";
 import { CommitList, listedCommits } from "./commit-list.tsx";
 
 const pageSize = 100;
-/** The graph of a later page begins anew, because its lines would need all commits before it. */
+/** Past this offset, the graph restarts on each page, because its lines would need all preceding commits. */
 const maxGraphed = 10_000;
-const walkMs = 5000;
+const walkTimeoutMs = 5000;
 
 /** The commits of a revision, or those that changed one path. */
-export async function commitsPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
-  return await answerFrom(await openView(request, rest, deps), async (view) => {
+export async function commitsPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
+  return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, revision, path } = view;
     const name = plainText(displayText(path === "" ? revision : path));
     const title = `Commits of ${name} · ${repository.relativePath}`;
-    return streamedAnswer({ title, repository }, commitsParts(view, request, deps));
+    return streamedResponse({ title, repository }, commitsParts(view, request, deps));
   });
 }
 
@@ -48,8 +48,8 @@ async function* commitsParts(view: RepositoryView, { query, signal }: WebRequest
     return;
   }
   const start = pageStart(query);
-  const find = path === "" ? historyOf : changesOf;
-  const found = await within(deps, walkMs, (soon) => find(view, commitOid, start, soon), signal);
+  const find = path === "" ? historyOf : pathHistoryOf;
+  const found = await withTimeLimit(deps, walkTimeoutMs, (deadlineSignal) => find(view, commitOid, start, deadlineSignal), signal);
   if (!found) {
     yield (
       <p class="notice">
@@ -59,10 +59,10 @@ async function* commitsParts(view: RepositoryView, { query, signal }: WebRequest
     return;
   }
   const { oids, graph } = found;
-  const shown = oids.slice(0, pageSize);
-  if (shown.length === 0) yield <p>There are no {start > 0 ? "older " : ""}commits.</p>;
-  else yield <CommitList {...{ repository, graph, nowMs: deps.clock.now() }} {...(await listedCommits(version, shown, signal))} />;
-  // Later pages belong to the same history, whatever is pushed meanwhile.
+  const pageOids = oids.slice(0, pageSize);
+  if (pageOids.length === 0) yield <p>There are no {start > 0 ? "older " : ""}commits.</p>;
+  else yield <CommitList {...{ repository, graph, nowMs: deps.clock.now() }} {...(await listedCommits(version, pageOids, signal))} />;
+  // Later pages are pinned to this commit, whatever is pushed meanwhile.
   const url = pageUrl(repository, "commits", commitOid, path);
   yield <PageLinks url={url} start={start} pageSize={pageSize} hasMore={oids.length > pageSize} names={["Newer", "Older"]} />;
 }
@@ -87,10 +87,15 @@ async function historyOf({ version }: RepositoryView, commitOid: string, start: 
   return { oids: [...rows.keys()], graph: rows };
 }
 
-async function changesOf({ version, path }: RepositoryView, commitOid: string, skip: number, signal: AbortSignal): Promise<FoundCommits> {
+async function pathHistoryOf(
+  { version, path }: RepositoryView,
+  commitOid: string,
+  skip: number,
+  signal: AbortSignal,
+): Promise<FoundCommits> {
   const oids: string[] = [];
   const filter = { paths: [path], literalPaths: true, skip, maxCount: pageSize + 1 };
-  for await (const some of walkCommits(version, new Set([commitOid]), filter, signal)) oids.push(...some);
+  for await (const batch of walkCommits(version, new Set([commitOid]), filter, signal)) oids.push(...batch);
   return { oids, graph: undefined };
 }
 

@@ -2,10 +2,10 @@ import type { Child } from "hono/jsx";
 import { type ByteString, displayText, type RepositoryName } from "../../../base/index.ts";
 import type { RefView } from "../../../refs/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
-import { firstNames } from "../first-names.ts";
+import { firstRefNames } from "../first-names.ts";
 
-/** So many branches are offered. People may type the others. */
-const maxOffered = 200;
+/** The maximum number of suggested branches. Users may type the others. */
+const maxSuggestions = 200;
 
 interface CompareFormProps {
   readonly repository: RepositoryName;
@@ -26,7 +26,7 @@ export function CompareForm({ repository, refs, from, to }: CompareFormProps): C
       </label>
       <button type="submit">Compare</button>
       <datalist id="branches">
-        {firstNames(refs, "refs/heads/", maxOffered).map((name) => (
+        {firstRefNames(refs, "refs/heads/", maxSuggestions).map((name) => (
           <option value={displayText(name)} />
         ))}
       </datalist>

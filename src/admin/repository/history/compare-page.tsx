@@ -1,14 +1,14 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, displayText, toByteString } from "../../../base/index.ts";
 import { walkCommits } from "../../../content/index.ts";
-import { answerFrom, decodeBytes, type WebAnswer, type WebRequest } from "../../../web/index.ts";
-import { streamedAnswer } from "../../layout/document.tsx";
+import { decodeBytes, responseFrom, type WebRequest, type WebResponse } from "../../../web/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
-import { within } from "../../layout/within.ts";
+import { withTimeLimit } from "../../layout/within.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
-import { differenceParts } from "../differences/difference-parts.tsx";
-import { plainDifferences } from "../differences/plain-differences.ts";
+import { diffParts } from "../differences/difference-parts.tsx";
+import { plainDiffResponse } from "../differences/plain-differences.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView, repositoryOf } from "../repository-view.ts";
 import { CommitList, listedCommits } from "./commit-list.tsx";
@@ -16,27 +16,27 @@ import { CompareForm } from "./compare-form.tsx";
 import { type ComparedRange, comparedRange } from "./compared-range.ts";
 
 const maxCommits = 50;
-const walkMs = 2000;
+const walkTimeoutMs = 2000;
 
 /**
- * Compares two revisions. `A...B` shows what `B` has changed since it parted from `A`, `A..B` all differences between the two. The path of a file
- * may follow. Without both revisions, the page lets people choose them.
+ * Compares two revisions. `A...B` shows the diff from the merge base to `B`, `A..B` the diff from `A` to `B`. A file path may follow.
+ * Without both revisions, the page shows a form to choose them.
  */
-export async function comparePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebAnswer> {
+export async function comparePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   const { query, signal } = request;
   const repository = repositoryOf(request);
   const [from, to] = ["from", "to"].map((name) => toByteString(query.get(name) ?? ""));
   if (from && to) return { status: 303, headers: { Location: pageUrl(repository, "compare", `${from}...${to}`) }, body: "" };
   const text = decodeBytes(rest);
-  return await answerFrom(await openView(request, "", deps), async (view) => {
+  return await responseFrom(await openView(request, "", deps), async (view) => {
     const range = await comparedRange(view.version, text, signal);
     const format = query.get("format");
     if (range && (format === "diff" || format === "patch")) {
       const { fromCommit, toCommit, base = fromCommit, path } = range;
-      return plainDifferences(view.version, { oldCommit: base, newCommit: toCommit, format, path }, signal);
+      return plainDiffResponse(view.version, { oldCommit: base, newCommit: toCommit, format, path }, signal);
     }
     const title = `${range ? plainText(displayText(text)) : "Compare"} · ${repository.relativePath}`;
-    return streamedAnswer({ title, repository }, compareParts(view, range ?? text, request, deps));
+    return streamedResponse({ title, repository }, compareParts(view, range ?? text, request, deps));
   });
 }
 
@@ -61,7 +61,7 @@ async function* compareParts(
   if (base === undefined) yield <p class="notice">These revisions have no common history, so they are compared directly.</p>;
   if (path === "") yield await commitsBetween(view, range, deps, signal);
   const urlOf = (one: ByteString) => pageUrl(repository, "compare", `${from}${dots}${to}`, one);
-  const shown = {
+  const diffView = {
     repository,
     version,
     path,
@@ -71,7 +71,7 @@ async function* compareParts(
     isSplit: query.get("view") === "split",
     plainUrl: `${urlOf(path)}?format=diff`,
   };
-  yield* differenceParts(shown, deps, signal);
+  yield* diffParts(diffView, deps, signal);
 }
 
 async function commitsBetween(
@@ -80,13 +80,13 @@ async function commitsBetween(
   deps: PagesDeps,
   signal: AbortSignal,
 ): Promise<Child> {
-  const find = async (soon: AbortSignal) => {
+  const find = async (deadlineSignal: AbortSignal) => {
     const oids: string[] = [];
     const revisions = new Set([toCommit, `^${fromCommit}`]);
-    for await (const some of walkCommits(version, revisions, { maxCount: maxCommits + 1 }, soon)) oids.push(...some);
+    for await (const batch of walkCommits(version, revisions, { maxCount: maxCommits + 1 }, deadlineSignal)) oids.push(...batch);
     return oids;
   };
-  const oids = await within(deps, walkMs, find, signal);
+  const oids = await withTimeLimit(deps, walkTimeoutMs, find, signal);
   if (!oids) return <p class="notice">The search for commits between the two revisions timed out.</p>;
   if (oids.length === 0) return <p>The second revision has no additional commits.</p>;
   const listed = await listedCommits(version, oids.slice(0, maxCommits), signal);

@@ -2,9 +2,9 @@ import { type ByteString, CodedError } from "../../../base/index.ts";
 import { mergeBase, splitRefAndPath } from "../../../content/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 
-/** What `A...B` or `A..B` means, with a path that may follow `B`. */
+/** A resolved `A...B` or `A..B`, with a path that may follow `B`. */
 export interface ComparedRange {
-  /** As the text has them. */
+  /** As written in the input. */
   readonly from: ByteString;
   readonly dots: ByteString;
   readonly to: ByteString;
@@ -12,11 +12,11 @@ export interface ComparedRange {
   readonly path: ByteString;
   readonly fromCommit: string;
   readonly toCommit: string;
-  /** Where the changes begin: at `A`, or with `...` where the two histories part. Undefined if they have nothing in common. */
+  /** The old side of the diff: `A`, or with `...` the merge base. Undefined if there is no merge base. */
   readonly base: string | undefined;
 }
 
-/** Resolves a range. Undefined if the text is none. Errors: `not_found` if a revision names nothing. */
+/** Resolves a range. Undefined if the text is not one. Errors: `not_found` if a revision does not resolve. */
 export async function comparedRange(version: RepositoryVersion, text: ByteString, signal: AbortSignal): Promise<ComparedRange | undefined> {
   const [, from, dots = "", rest] = /^(.+?)(\.{2,3})(.+)$/s.exec(text) ?? [];
   if (from === undefined || rest === undefined) return undefined;

@@ -4,13 +4,13 @@ import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { eachRef } from "./refs-at.ts";
 
-/** More refs than this are in the order of their names, because their dates would take too long. */
-const maxDated = 1000;
+/** More refs than this are sorted by name, because reading their dates would take too long. */
+const maxSortedByDate = 1000;
 
 interface RefQuery {
   /** For example `refs/heads/`. */
   readonly prefix: ByteString;
-  /** A part of the names, in upper or lower case; "" for all. */
+  /** A case-insensitive substring of the names; "" for all. */
   readonly search: ByteString;
   /** A ref to leave out. */
   readonly except: ByteString | undefined;
@@ -21,7 +21,7 @@ interface RefQuery {
 /** One page of branches or tags. */
 export interface FoundRefs {
   readonly refs: readonly RefEntry[];
-  /** On all pages together. */
+  /** Across all pages. */
   readonly total: number;
   /** Whether the newest come first. */
   readonly isByDate: boolean;
@@ -33,17 +33,17 @@ export async function findRefs(
   { prefix, search, except, start, count }: RefQuery,
   signal: AbortSignal,
 ): Promise<FoundRefs> {
-  const part = foldCase(search);
+  const substring = foldCase(search);
   const first: RefEntry[] = [];
   const page: RefEntry[] = [];
   let total = 0;
   for await (const ref of eachRef(version.refs, prefix)) {
-    if (ref.name === except || !foldCase(ref.name.slice(prefix.length)).includes(part)) continue;
-    if (total < maxDated) first.push(ref);
+    if (ref.name === except || !foldCase(ref.name.slice(prefix.length)).includes(substring)) continue;
+    if (total < maxSortedByDate) first.push(ref);
     if (total >= start && total < start + count) page.push(ref);
     total++;
   }
-  if (total > maxDated) return { refs: page, total, isByDate: false };
+  if (total > maxSortedByDate) return { refs: page, total, isByDate: false };
   const sorted = await sortRefs(first, { by: "creator", descending: true }, version, signal);
   return { refs: sorted.slice(start, start + count), total, isByDate: true };
 }

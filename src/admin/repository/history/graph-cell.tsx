@@ -5,7 +5,7 @@ const laneWidth = 12;
 /** The rows of the list have this height in `pages.css`. */
 const rowHeight = 48;
 const middle = rowHeight / 2;
-/** Lanes beyond this one share its place. */
+/** Lanes beyond this one are drawn on top of it. */
 const lastLane = 11;
 const colours = 6;
 
@@ -17,12 +17,12 @@ export function GraphCell({ row, lanes }: { readonly row: GraphRow; readonly lan
     const known = lines.get(colour) ?? "";
     if (!known.includes(path)) lines.set(colour, known + path);
   };
-  const x = place(row.lane);
-  for (const lane of row.beside) add(lane, `M${place(lane)} 0V${rowHeight}`);
+  const x = laneX(row.lane);
+  for (const lane of row.beside) add(lane, `M${laneX(lane)} 0V${rowHeight}`);
   for (const lane of row.above)
-    add(lane, lane === row.lane ? `M${x} 0V${middle}` : `M${place(lane)} 0Q${place(lane)} ${middle} ${x} ${middle}`);
+    add(lane, lane === row.lane ? `M${x} 0V${middle}` : `M${laneX(lane)} 0Q${laneX(lane)} ${middle} ${x} ${middle}`);
   for (const lane of row.below) {
-    add(lane, lane === row.lane ? `M${x} ${middle}V${rowHeight}` : `M${x} ${middle}Q${place(lane)} ${middle} ${place(lane)} ${rowHeight}`);
+    add(lane, lane === row.lane ? `M${x} ${middle}V${rowHeight}` : `M${x} ${middle}Q${laneX(lane)} ${middle} ${laneX(lane)} ${rowHeight}`);
   }
   return (
     <svg class="graph" width={Math.min(lanes, lastLane + 1) * laneWidth + 4} height={rowHeight} aria-hidden="true">
@@ -39,6 +39,6 @@ export function lanesOf({ lane, above, below, beside }: GraphRow): number {
   return Math.max(lane, ...above, ...below, ...beside) + 1;
 }
 
-function place(lane: number): number {
+function laneX(lane: number): number {
   return Math.min(lane, lastLane) * laneWidth + 8;
 }

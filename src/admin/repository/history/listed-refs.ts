@@ -1,19 +1,19 @@
-import { ahead, readMailmap, toCommit } from "../../../content/index.ts";
+import { mapAhead, readMailmap, toCommit } from "../../../content/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { type ShownCommit, showCommit } from "./shown-commit.ts";
+import { type FormattedCommit, formatCommit } from "./shown-commit.ts";
 
 /** A branch or tag, with the commit or the annotated tag that it names. */
 export interface ListedRef {
   readonly ref: RefEntry;
   /** Undefined if it names something else, such as a file. */
-  readonly object: ShownCommit | undefined;
+  readonly object: FormattedCommit | undefined;
 }
 
-/** Larger commits and tags are listed without what they say. */
+/** Larger commits and tags are listed without their message. */
 const maxObjectBytes = 1024 * 1024;
 
-/** Reads what branches and tags name. */
+/** Reads the objects that branches and tags point to. */
 export async function listedRefs(
   version: RepositoryVersion,
   refs: readonly RefEntry[],
@@ -24,9 +24,9 @@ export async function listedRefs(
     const info = await version.describeObject(ref.oid, {}, signal);
     const isReadable = (info?.type === "commit" || info?.type === "tag") && info.sizeBytes <= maxObjectBytes;
     const object = isReadable ? await version.readObject(ref.oid, {}, signal) : undefined;
-    return { ref, object: object && showCommit(toCommit(object, mailmap)) };
+    return { ref, object: object && formatCommit(toCommit(object, mailmap)) };
   };
   const listed: ListedRef[] = [];
-  for await (const one of ahead(refs, read)) listed.push(one);
+  for await (const one of mapAhead(refs, read)) listed.push(one);
   return listed;
 }

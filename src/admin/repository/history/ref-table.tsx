@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, displayText, type RepositoryName } from "../../../base/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
-import { Moment } from "../../layout/moment.tsx";
+import { RelativeTime } from "../../layout/moment.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { TableHead } from "../../layout/table-head.tsx";
@@ -41,7 +41,7 @@ export function RefTable({ repository, refs, nowMs, columns, last }: RefTablePro
                   {object?.subject ?? ref.oid.slice(0, 10)}
                 </a>
               </td>
-              <td>{object && <Moment {...object.committer} nowMs={nowMs} />}</td>
+              <td>{object && <RelativeTime {...object.committer} nowMs={nowMs} />}</td>
               <td>{last(ref, name)}</td>
             </tr>
           );

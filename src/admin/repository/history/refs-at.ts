@@ -1,13 +1,13 @@
-import { type ByteString, endOfTurn } from "../../../base/index.ts";
+import { afterPollPhase, type ByteString } from "../../../base/index.ts";
 import type { RefEntry, RefView } from "../../../refs/index.ts";
 
-const refsPerTurn = 4096;
+const refsPerYield = 4096;
 
-/** Looks at refs in the order of their names. The node does other work between them, however many there are. */
+/** Iterates over refs in name order, yielding to the event loop periodically. */
 export async function* eachRef(refs: Pick<RefView, "withPrefix">, prefix: ByteString): AsyncGenerator<RefEntry> {
   let count = 0;
   for (const ref of refs.withPrefix(prefix)) {
-    if (++count % refsPerTurn === 0) await endOfTurn();
+    if (++count % refsPerYield === 0) await afterPollPhase();
     yield ref;
   }
 }

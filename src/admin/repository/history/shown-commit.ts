@@ -2,8 +2,8 @@ import { type ByteString, displayText } from "../../../base/index.ts";
 import type { Commit, Person } from "../../../content/index.ts";
 import { plainText } from "../../layout/plain-text.ts";
 
-/** A commit or an annotated tag as text for people. */
-export interface ShownCommit {
+/** A commit or annotated tag, decoded for display. */
+export interface FormattedCommit {
   readonly oid: string;
   readonly parents: readonly string[];
   readonly author: Person;
@@ -12,9 +12,9 @@ export interface ShownCommit {
   readonly subject: string;
   /** What follows it. */
   readonly body: string;
-  /** Whether `body` lacks the end of the message. */
-  readonly isCut: boolean;
-  /** As it stands in the commit. Nobody has verified it. */
+  /** Whether `body` is truncated. */
+  readonly isTruncated: boolean;
+  /** As in the commit. Not verified. */
   readonly signature: string | undefined;
 }
 
@@ -23,7 +23,7 @@ const maxBodyBytes = 32 * 1024;
 const maxSignatureBytes = 16 * 1024;
 
 /** Decodes and truncates a commit's texts. */
-export function showCommit({ oid, parents, author, committer, subject, message, encoding, signature }: Commit): ShownCommit {
+export function formatCommit({ oid, parents, author, committer, subject, message, encoding, signature }: Commit): FormattedCommit {
   const decode = decoderOf(encoding);
   const person = ({ name = "", email = "", seconds, timezone = "" }: Partial<Person> = {}): Person => ({
     name: decode(name.slice(0, maxSubjectBytes)) || "nobody",
@@ -42,12 +42,12 @@ export function showCommit({ oid, parents, author, committer, subject, message, 
     body: decode(body)
       .replace(/^\s*\n/, "")
       .trimEnd(),
-    isCut: message.length > maxBodyBytes + maxSubjectBytes,
+    isTruncated: message.length > maxBodyBytes + maxSubjectBytes,
     signature: signature && plainText(displayText(signature.slice(0, maxSignatureBytes))),
   };
 }
 
-/** Commits name their encoding if it is not UTF-8. Names that nobody knows are ignored. */
+/** Commits name their encoding if it is not UTF-8. Unknown encodings are ignored. */
 function decoderOf(encoding: string | undefined): (bytes: ByteString) => string {
   if (encoding !== undefined) {
     try {

@@ -2,7 +2,7 @@ import type { GitDeps } from "./run-git.ts";
 import type { ImportSource, OpenSource } from "./source.ts";
 import { readSourceRefs, type SourceRefs } from "./source-refs.ts";
 
-/** A git directory on this machine; it is only read. */
+/** A local git directory; it is only read. */
 export class DirectorySource implements ImportSource {
   readonly name: string;
   readonly isRemote = false;

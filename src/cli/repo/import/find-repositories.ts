@@ -3,39 +3,39 @@ import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { compareUtf8, errnoOf, Semaphore } from "../../../base/index.ts";
 
-/** A repository on this machine. */
+/** A local repository. */
 interface FoundRepository {
   /** Relative to the directory that was searched; "" for that directory itself. */
   readonly path: string;
   readonly gitDir: string;
 }
 
-/** Something that may hold a repository and cannot be imported. */
+/** A path that may hold a repository but cannot be imported. */
 interface FoundProblem {
   readonly path: string;
   readonly reason: string;
 }
 
-export interface Findings {
+export interface SearchResult {
   readonly repositories: readonly FoundRepository[];
   readonly problems: readonly FoundProblem[];
 }
 
-const maxDirectoriesAtOnce = 16;
+const maxConcurrentReads = 16;
 
 /**
- * Finds the repositories at and below `root`, bare and with a work tree, in byte order of their paths. It does not look for others inside of
- * them. A symbolic link counts where it leads to a repository; other linked directories are named as problems, so that no link can lead
- * the search in a circle.
+ * Finds the repositories at and below `root`, bare or with a work tree, in byte order of their paths. It does not descend into
+ * repositories. A symlink to a repository is followed; other symlinked directories are reported as problems, so that the search cannot
+ * loop.
  */
-export async function findRepositories(root: string, signal: AbortSignal): Promise<Findings> {
+export async function findRepositories(root: string, signal: AbortSignal): Promise<SearchResult> {
   const search = new Search(resolve(root), signal);
   await search.directory("");
   const inOrder = (a: { path: string }, b: { path: string }) => compareUtf8(a.path, b.path);
   return { repositories: search.repositories.sort(inOrder), problems: search.problems.sort(inOrder) };
 }
 
-/** What a single repository is called: the name of its directory, without the `.git` of a work tree. */
+/** The name of a single repository: that of its directory, without the `.git` of a work tree. */
 export function nameOfDirectory(directory: string): string {
   const full = resolve(directory);
   return basename(full) === ".git" ? basename(dirname(full)) : basename(full);
@@ -46,7 +46,7 @@ class Search {
   readonly problems: FoundProblem[] = [];
   readonly #root: string;
   readonly #signal: AbortSignal;
-  readonly #places = new Semaphore(maxDirectoriesAtOnce);
+  readonly #permits = new Semaphore(maxConcurrentReads);
 
   constructor(root: string, signal: AbortSignal) {
     this.#root = root;
@@ -99,7 +99,7 @@ class Search {
   }
 
   async #list(path: string): Promise<Dirent[] | undefined> {
-    using _place = await this.#places.acquire(this.#signal);
+    using _permit = await this.#permits.acquire(this.#signal);
     try {
       return await readdir(join(this.#root, path), { withFileTypes: true });
     } catch (error) {

@@ -5,8 +5,8 @@ import type { ImportReport } from "./report.ts";
 import { withRetries } from "./retry.ts";
 
 export interface ImportAllOptions extends ImportOptions {
-  /** Repositories at a time. */
-  readonly atOnce: number;
+  /** The number of repositories imported concurrently. */
+  readonly concurrency: number;
 }
 
 export interface ImportAllDeps extends ImportDeps {
@@ -15,8 +15,8 @@ export interface ImportAllDeps extends ImportDeps {
 }
 
 /**
- * Imports `jobs`, several at a time, and puts what becomes of each into the report. A repository that fails holds up no other; a node that
- * cannot be reached for long ends all: `node_unavailable`.
+ * Imports `jobs` concurrently and adds each outcome to the report. A failed repository does not affect the others; a node that stays
+ * unreachable aborts all of them with `node_unavailable`.
  */
 export async function importAll(
   jobs: readonly ImportJob[],
@@ -25,27 +25,27 @@ export async function importAll(
   signal: AbortSignal,
 ): Promise<void> {
   const { report, git } = deps;
-  const giveUp = sharedAbortController();
-  using linked = linkSignals(signal, giveUp.signal);
-  const waiting = jobs[Symbol.iterator]();
+  const abortAll = sharedAbortController();
+  using linked = linkSignals(signal, abortAll.signal);
+  const queue = jobs[Symbol.iterator]();
   const work = async () => {
-    for (const job of waiting) {
+    for (const job of queue) {
       linked.signal.throwIfAborted();
       try {
         report.done(job, await withRetries(() => importRepository(job, options, deps, linked.signal), git.clock, linked.signal));
       } catch (error) {
-        // What was interrupted has not failed.
+        // An interrupted job is not a failure.
         linked.signal.throwIfAborted();
-        if (CodedError.is(error, "node_unavailable") || CodedError.is(error, "redirect_exhausted")) giveUp.abort(error);
+        if (CodedError.is(error, "node_unavailable") || CodedError.is(error, "redirect_exhausted")) abortAll.abort(error);
         linked.signal.throwIfAborted();
         report.failed(job, reasonOf(error));
       }
       deps.onProgress();
     }
   };
-  const ends = await Promise.allSettled(Array.from({ length: options.atOnce }, work));
+  const results = await Promise.allSettled(Array.from({ length: options.concurrency }, work));
   linked.signal.throwIfAborted();
-  for (const end of ends) if (end.status === "rejected") throw end.reason;
+  for (const result of results) if (result.status === "rejected") throw result.reason;
 }
 
 function reasonOf(error: unknown): string {

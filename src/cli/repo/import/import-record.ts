@@ -3,21 +3,21 @@ import { appendFile, mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { errnoOf } from "../../../base/index.ts";
 
-/** What identifies one import: where from and where to. */
+/** Identifies one import: its source and destination. */
 export interface ImportPair {
   readonly relativePath: string;
   readonly source: { readonly name: string };
 }
 
 /**
- * Remembers on this machine how the imports of one cluster left its repositories: a line for each repository, the last one counts. It is
- * only ever added to, so that a killed process or a second one damages nothing. Without it a later import is more careful, never wrong.
+ * A local log of the state in which imports left one cluster's repositories: one line per repository, and the last one wins. It is
+ * append-only, so that a killed or concurrent process cannot damage it. Without it, a later import is more conservative but never wrong.
  */
 export class ImportRecord {
   readonly #file: string;
   readonly #digests: Map<string, string>;
   readonly #onFailure: (error: unknown) => void;
-  #isLost = false;
+  #hasFailed = false;
 
   private constructor(file: string, digests: Map<string, string>, onFailure: (error: unknown) => void) {
     this.#file = file;
@@ -25,13 +25,13 @@ export class ImportRecord {
     this.#onFailure = onFailure;
   }
 
-  /** Reads what `directory` has about `cluster`. `onFailure` is called once if the file cannot be read or written. */
+  /** Reads the file of `cluster` in `directory`. `onFailure` is called once if the file cannot be read or written. */
   static async open(directory: string, cluster: string, onFailure: (error: unknown) => void): Promise<ImportRecord> {
     const file = join(directory, `${hashOf(cluster)}.txt`);
     const digests = new Map<string, string>();
     const record = new ImportRecord(file, digests, onFailure);
     const text = await readFile(file, "latin1").catch((error: unknown) => {
-      if (errnoOf(error) !== "ENOENT") record.#lost(error);
+      if (errnoOf(error) !== "ENOENT") record.#fail(error);
       return "";
     });
     for (const [, key = "", digest = ""] of text.matchAll(/^([0-9a-f]{32}) ([0-9a-f]{32}|-)$/gm)) digests.set(key, digest);
@@ -43,23 +43,23 @@ export class ImportRecord {
     return this.#digests.get(keyOf(pair)) === digest;
   }
 
-  /** Notes the refs with which the repository equals its source; undefined where it does not. */
-  async note(pair: ImportPair, digest: string | undefined): Promise<void> {
+  /** Saves the digest of the refs if the repository equals its source; undefined if it does not. */
+  async save(pair: ImportPair, digest: string | undefined): Promise<void> {
     const key = keyOf(pair);
     if ((this.#digests.get(key) ?? "-") === (digest ?? "-")) return;
     this.#digests.set(key, digest ?? "-");
-    if (this.#isLost) return;
+    if (this.#hasFailed) return;
     try {
       await mkdir(dirname(this.#file), { recursive: true });
-      // The first line end completes a line that a killed process left half written.
+      // The leading newline terminates a line that a killed process left half written.
       await appendFile(this.#file, `\n${key} ${digest ?? "-"}\n`);
     } catch (error) {
-      this.#lost(error);
+      this.#fail(error);
     }
   }
 
-  #lost(error: unknown): void {
-    this.#isLost = true;
+  #fail(error: unknown): void {
+    this.#hasFailed = true;
     this.#onFailure(error);
   }
 }

@@ -11,7 +11,7 @@ import { SourceObjects } from "./source-objects.ts";
 import type { SourceRefs } from "./source-refs.ts";
 import type { Target, TargetRefs } from "./target.ts";
 
-/** One repository on its way into the cluster. */
+/** One repository to import. */
 export interface ImportJob {
   readonly relativePath: string;
   readonly source: ImportSource;
@@ -33,8 +33,8 @@ export interface ImportDeps {
 }
 
 /**
- * Brings one repository into the cluster, or what its source has changed since. The cluster's copy becomes equal to the source while nobody
- * else writes to it, or with `force`; otherwise refs are only created and fast-forwarded, and the rest is named as problems.
+ * Imports one repository, or its changes since the last import. The cluster's copy mirrors the source as long as nobody else writes to it,
+ * or with `force`; otherwise refs are only created and fast-forwarded, and the rest is reported as problems.
  */
 export async function importRepository(job: ImportJob, options: ImportOptions, deps: ImportDeps, signal: AbortSignal): Promise<Outcome> {
   const { source, relativePath } = job;
@@ -43,34 +43,37 @@ export async function importRepository(job: ImportJob, options: ImportOptions, d
   if (target && target.objectFormat !== refs.objectFormat) {
     throw new CodedError("failed_precondition", "the repository exists with another object format", { objectFormat: target.objectFormat });
   }
-  const differences = compareRefs(refs, target);
-  if (target && differences.count === 0 && (refs.head ?? target.head) === target.head) {
-    if (!options.dryRun) await deps.record.note(job, refsDigest(refs));
+  const diff = compareRefs(refs, target);
+  if (target && diff.count === 0 && (refs.head ?? target.head) === target.head) {
+    if (!options.dryRun) await deps.record.save(job, refsDigest(refs));
     return { result: "unchanged", changedRefs: 0, keptRefs: 0, problems: leftOut(refs) };
   }
   if (options.dryRun && source.isRemote) {
-    return { result: target ? "updated" : "created", changedRefs: differences.count, keptRefs: 0, problems: leftOut(refs) };
+    return { result: target ? "updated" : "created", changedRefs: diff.count, keptRefs: 0, problems: leftOut(refs) };
   }
   await using opened = await source.open(refs, signal);
   return await new Update(job, options, deps).run(opened, target, signal);
 }
 
 /** What an import changes in one repository. */
-interface Decision {
+interface UpdatePlan {
   readonly updates: readonly RefUpdate[];
-  /** The deletion of the branch that HEAD has named so far, which nodes refuse while HEAD names it, and what needs its room. */
+  /**
+   * Deferred until HEAD has moved: the deletion of its previous branch, which nodes reject before that, and updates whose names conflict
+   * with that branch.
+   */
   readonly afterHead: readonly RefUpdate[];
   /** Undefined where HEAD stays as it is. */
   readonly newHead: ByteString | undefined;
   /** Symbolic refs to remove first, since others may take their names. */
   readonly notSymbolic: readonly SymbolicRefChange[];
-  /** Symbolic refs to make in the end, when their targets exist. */
+  /** Symbolic refs to create last, when their targets exist. */
   readonly symbolic: readonly SymbolicRefChange[];
   readonly keptRefs: number;
   readonly problems: readonly Problem[];
 }
 
-const nothing: Decision = { updates: [], afterHead: [], newHead: undefined, notSymbolic: [], symbolic: [], keptRefs: 0, problems: [] };
+const emptyPlan: UpdatePlan = { updates: [], afterHead: [], newHead: undefined, notSymbolic: [], symbolic: [], keptRefs: 0, problems: [] };
 
 /** The import of a repository that differs from its source. */
 class Update {
@@ -88,7 +91,7 @@ class Update {
     const { scratch, git, record } = this.#deps;
     const objects = new SourceObjects({ gitDir, emptyGitDir: scratch.emptyGitDir(refs.objectFormat) }, git);
     const shared = await sharedTips(refs, target, objects, signal);
-    const { updates, afterHead, newHead, notSymbolic, symbolic, keptRefs, problems } = await this.#decide(
+    const { updates, afterHead, newHead, notSymbolic, symbolic, keptRefs, problems } = await this.#plan(
       refs,
       target,
       { shared, objects },
@@ -111,29 +114,29 @@ class Update {
     await push.update(afterHead, signal);
     await push.updateSymbolicRefs(symbolic, signal);
     const digest = refsDigest(push);
-    await record.note(this.#job, digest === refsDigest(refs) ? digest : undefined);
+    await record.save(this.#job, digest === refsDigest(refs) ? digest : undefined);
     return outcome(push.changedRefs + headMoves, push.problems);
   }
 
-  async #decide(
+  async #plan(
     refs: SourceRefs,
     target: TargetRefs | undefined,
     { shared, objects }: { shared: ReadonlySet<string>; objects: SourceObjects },
     signal: AbortSignal,
-  ): Promise<Decision> {
+  ): Promise<UpdatePlan> {
     const { created, moved, deleted, symbolic, notSymbolic } = compareRefs(refs, target);
-    if (!target) return { ...nothing, updates: created, symbolic };
+    if (!target) return { ...emptyPlan, updates: created, symbolic };
     const isOurs = target.refs.size === 0 || this.#deps.record.isOurs(this.#job, refsDigest(target));
     if (isOurs || this.#options.force) {
-      // Deletions first: a branch `a` makes room for `a/b`.
+      // Deletions first, because a branch `a` conflicts with `a/b`.
       const all = [...deleted, ...created, ...moved];
       const losesHead = deleted.some(({ ref }) => ref === target.head);
-      const waits = ({ ref }: RefUpdate) =>
+      const isDeferred = ({ ref }: RefUpdate) =>
         losesHead && (`${ref}/`.startsWith(`${target.head}/`) || `${target.head}/`.startsWith(`${ref}/`));
       return {
-        ...nothing,
-        updates: all.filter((update) => !waits(update)),
-        afterHead: all.filter(waits),
+        ...emptyPlan,
+        updates: all.filter((update) => !isDeferred(update)),
+        afterHead: all.filter(isDeferred),
         newHead: refs.head === target.head ? undefined : refs.head,
         notSymbolic,
         symbolic,
@@ -145,27 +148,27 @@ class Update {
     const { safe, problems } = await fastForwards(moved, shared, objects, signal);
     const missing = symbolic.filter(({ ref }) => !target.symbolicRefs.has(ref));
     const keptRefs = deleted.length + notSymbolic.length + symbolic.length - missing.length;
-    return { ...nothing, updates: [...created, ...safe], symbolic: missing, keptRefs, problems };
+    return { ...emptyPlan, updates: [...created, ...safe], symbolic: missing, keptRefs, problems };
   }
 }
 
-/** Values of the cluster's refs that the source knows. */
+/** The tips of the cluster's refs that the source also has. */
 async function sharedTips(
   { refs }: SourceRefs,
   target: TargetRefs | undefined,
   objects: SourceObjects,
   signal: AbortSignal,
 ): Promise<ReadonlySet<string>> {
-  const here = new Set(refs.values());
-  const there = [...new Set(target?.refs.values())];
-  const elsewhere = await objects.known(
-    there.filter((oid) => !here.has(oid)),
+  const sourceTips = new Set(refs.values());
+  const targetTips = [...new Set(target?.refs.values())];
+  const inSource = await objects.known(
+    targetTips.filter((oid) => !sourceTips.has(oid)),
     signal,
   );
-  return new Set(there.filter((oid) => here.has(oid) || elsewhere.has(oid)));
+  return new Set(targetTips.filter((oid) => sourceTips.has(oid) || inSource.has(oid)));
 }
 
-/** Those of `moved` that lose nothing; the others as problems. */
+/** Splits `moved` into fast-forwards and, for the others, problems. */
 async function fastForwards(moved: readonly RefUpdate[], shared: ReadonlySet<string>, objects: SourceObjects, signal: AbortSignal) {
   const safe: RefUpdate[] = [];
   const problems: Problem[] = [];

@@ -11,13 +11,13 @@ import type { Scratch } from "./scratch.ts";
 import { UrlSource } from "./url-source.ts";
 
 export interface NamingOptions {
-  /** Put before the path of each repository. */
+  /** Prepended to the path of each repository. */
   readonly prefix?: string;
   /** The path of the only repository. */
   readonly as?: string;
 }
 
-/** Something that was named or found and cannot be imported. */
+/** A source that was named or found but cannot be imported. */
 interface ImpossibleJob {
   readonly relativePath: string;
   readonly source: string;
@@ -35,7 +35,7 @@ export interface ListDeps {
   readonly git: GitDeps;
 }
 
-/** Finds what `names`, directories and URLs, stand for, and where each repository goes. Errors: {@link UsageError}. */
+/** Expands `names`, which are directories and URLs, to repositories and their destinations. Errors: {@link UsageError}. */
 export async function listJobs(names: readonly string[], naming: NamingOptions, deps: ListDeps, signal: AbortSignal): Promise<JobList> {
   const jobs: ImportJob[] = [];
   const impossible: ImpossibleJob[] = [];
@@ -76,7 +76,7 @@ function prefixed(path: string, prefix: string | undefined): string {
   return cleaned === "" ? path : `${cleaned}/${path}`;
 }
 
-/** What git takes for a URL: with a scheme, or HOST:PATH for SSH. */
+/** Accepts what git treats as a URL: with a scheme, or HOST:PATH for SSH. */
 function checkUrl(name: string): string {
   if (/^[a-z][a-z0-9+.-]*:\/\/[^/?#]*:[^/?#]*@/i.test(name)) {
     throw new UsageError("a password in a URL is visible to every user of this machine", "use a git credential helper");

@@ -1,11 +1,11 @@
 /** Something that was not copied, and why. */
 export interface Problem {
-  /** Undefined where it concerns the whole repository. */
+  /** Undefined if it concerns the whole repository. */
   readonly ref: string | undefined;
   readonly reason: string;
 }
 
-/** What the import of one repository came to. */
+/** The result of importing one repository. */
 export interface Outcome {
   readonly result: "created" | "updated" | "unchanged";
   /** Refs that were created, moved or deleted. */

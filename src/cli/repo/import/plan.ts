@@ -5,16 +5,16 @@ import type { SourceRefs } from "./source-refs.ts";
 import type { TargetRefs } from "./target.ts";
 
 /** What differs between a repository and its source. */
-export interface Differences {
+export interface RefDiff {
   /** Refs that the repository lacks. */
   readonly created: readonly RefUpdate[];
   /** Refs with another value. */
   readonly moved: readonly RefUpdate[];
   /** Refs that the source lacks. */
   readonly deleted: readonly RefUpdate[];
-  /** Symbolic refs that the repository lacks, or that lead to another ref there. */
+  /** Symbolic refs that the repository lacks, or that have a different target there. */
   readonly symbolic: readonly SymbolicRefChange[];
-  /** Symbolic refs that are none in the source. */
+  /** Symbolic refs that are not symbolic in the source. */
   readonly notSymbolic: readonly SymbolicRefChange[];
   readonly count: number;
 }
@@ -26,7 +26,7 @@ export interface SymbolicRefChange {
 }
 
 /** Compares the refs of both sides; without a target all are to be created. */
-export function compareRefs(source: SourceRefs, target: TargetRefs | undefined): Differences {
+export function compareRefs(source: SourceRefs, target: TargetRefs | undefined): RefDiff {
   const none = zeroOid(source.objectFormat);
   const created: RefUpdate[] = [];
   const moved: RefUpdate[] = [];
@@ -42,11 +42,11 @@ export function compareRefs(source: SourceRefs, target: TargetRefs | undefined):
   }
   const before = target?.symbolicRefs ?? noSymbolicRefs;
   const symbolic = Array.from(source.symbolicRefs, ([ref, to]) => ({ ref, target: to })).filter(
-    (made) => before.get(made.ref) !== made.target,
+    (change) => before.get(change.ref) !== change.target,
   );
   const notSymbolic = [...before.keys()].filter((ref) => !source.symbolicRefs.has(ref)).map((ref) => ({ ref, target: undefined }));
-  const differences = { created, moved, deleted, symbolic, notSymbolic };
-  return { ...differences, count: Object.values(differences).reduce((count, { length }) => count + length, 0) };
+  const diff = { created, moved, deleted, symbolic, notSymbolic };
+  return { ...diff, count: Object.values(diff).reduce((count, { length }) => count + length, 0) };
 }
 
 /** A digest that is equal for equal refs. */
@@ -57,21 +57,21 @@ export function refsDigest({ refs, symbolicRefs }: Pick<TargetRefs, "refs" | "sy
   return hash.digest("hex").slice(0, 32);
 }
 
-const maxUpdatesAtOnce = 50_000;
-const maxNameBytesAtOnce = 8 * 1024 * 1024;
+const maxBatchUpdates = 50_000;
+const maxBatchNameBytes = 8 * 1024 * 1024;
 
-/** Updates in portions that a node takes in one push. */
-export function* portions(updates: readonly RefUpdate[]): Generator<readonly RefUpdate[]> {
-  let portion: RefUpdate[] = [];
+/** Splits updates into batches that a node accepts in one push. */
+export function* updateBatches(updates: readonly RefUpdate[]): Generator<readonly RefUpdate[]> {
+  let batch: RefUpdate[] = [];
   let nameBytes = 0;
   for (const update of updates) {
-    if (portion.length === maxUpdatesAtOnce || nameBytes + update.ref.length > maxNameBytesAtOnce) {
-      yield portion;
-      portion = [];
+    if (batch.length === maxBatchUpdates || nameBytes + update.ref.length > maxBatchNameBytes) {
+      yield batch;
+      batch = [];
       nameBytes = 0;
     }
-    portion.push(update);
+    batch.push(update);
     nameBytes += update.ref.length;
   }
-  if (portion.length > 0) yield portion;
+  if (batch.length > 0) yield batch;
 }

@@ -1,7 +1,7 @@
 import { type ByteString, type Code, CodedError, displayText, linkSignals, sharedAbortController } from "../../../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../../../refs/index.ts";
 import type { Problem } from "./outcome.ts";
-import { portions, type SymbolicRefChange } from "./plan.ts";
+import { type SymbolicRefChange, updateBatches } from "./plan.ts";
 import type { SourceObjects } from "./source-objects.ts";
 import type { SourceRefs } from "./source-refs.ts";
 import type { Target, TargetRefs } from "./target.ts";
@@ -9,7 +9,7 @@ import type { Target, TargetRefs } from "./target.ts";
 export interface PushDeps {
   readonly target: Target;
   readonly objects: SourceObjects;
-  /** Called with the bytes of each piece that is sent. */
+  /** Called with the size of each chunk that is sent. */
   readonly onSent: (bytes: number) => void;
 }
 
@@ -18,16 +18,18 @@ export interface PushState {
   readonly source: SourceRefs;
   /** The cluster's copy, if there is one. */
   readonly target: TargetRefs | undefined;
-  /** Objects that both sides have with all that they lead to. */
+  /** Objects that both sides have, with everything reachable from them. */
   readonly shared: ReadonlySet<string>;
 }
 
-/** Why a node does not make a symbolic ref: other refs are in the way, there are too many, or the node is of an older version. */
+/**
+ * The codes with which a node rejects a symbolic ref: it conflicts with other refs, there are too many, or the node's version is too old.
+ */
 const refusals: ReadonlySet<Code> = new Set(["failed_precondition", "limit_exceeded", "not_built_yet"]);
 
 /** All the pushes that the import of one repository takes. */
 export class Push {
-  /** What the cluster has by now. */
+  /** The cluster's refs, as updated so far. */
   readonly refs: Map<ByteString, string>;
   readonly symbolicRefs: Map<ByteString, ByteString>;
   readonly problems: Problem[] = [];
@@ -52,24 +54,25 @@ export class Push {
     else await this.update(updates, signal, create);
   }
 
-  /** Pushes updates, in portions that a node takes. `whenReadable` is called once git has found all objects of the first portion. */
+  /** Pushes updates in batches that a node accepts. `whenReadable` is called once git has found all objects of the first batch. */
   async update(updates: readonly RefUpdate[], signal: AbortSignal, whenReadable?: () => Promise<void>): Promise<void> {
-    const over = sharedAbortController();
-    using linked = linkSignals(signal, over.signal);
+    const finished = sharedAbortController();
+    using linked = linkSignals(signal, finished.signal);
     try {
-      for (const [at, portion] of [...portions(updates)].entries()) {
-        const wanted = new Set(portion.map(({ newOid }) => newOid).filter((oid) => !isZeroOid(oid)));
-        const pack = wanted.size === 0 ? undefined : await begun(this.#deps.objects.pack([...wanted], this.#shared, linked.signal));
+      for (const [at, batch] of [...updateBatches(updates)].entries()) {
+        const wanted = new Set(batch.map(({ newOid }) => newOid).filter((oid) => !isZeroOid(oid)));
+        const pack =
+          wanted.size === 0 ? undefined : await awaitFirstChunk(this.#deps.objects.pack([...wanted], this.#shared, linked.signal));
         if (at === 0) await whenReadable?.();
-        await this.#push(portion, pack && this.#counted(pack), linked.signal);
+        await this.#push(batch, pack && this.#countBytes(pack), linked.signal);
       }
     } finally {
-      // Ends a git child whose pack nobody took.
-      over.abort(new CodedError("cancelled", "the push is over"));
+      // Stops a git child whose pack was not consumed.
+      finished.abort(new CodedError("cancelled", "the push is over"));
     }
   }
 
-  /** Makes, changes and removes symbolic refs, one after the other: there are few. */
+  /** Creates, changes and removes symbolic refs, sequentially: there are few. */
   async updateSymbolicRefs(changes: readonly SymbolicRefChange[], signal: AbortSignal): Promise<void> {
     const { relativePath } = this.#state;
     for (const { ref, target } of changes) {
@@ -86,10 +89,10 @@ export class Push {
     }
   }
 
-  async #push(portion: readonly RefUpdate[], pack: AsyncIterable<Uint8Array> | undefined, signal: AbortSignal): Promise<void> {
+  async #push(batch: readonly RefUpdate[], pack: AsyncIterable<Uint8Array> | undefined, signal: AbortSignal): Promise<void> {
     const { relativePath, source } = this.#state;
-    const refused = await this.#deps.target.push({ relativePath, objectFormat: source.objectFormat, updates: portion, pack }, signal);
-    for (const { ref, newOid } of portion) {
+    const refused = await this.#deps.target.push({ relativePath, objectFormat: source.objectFormat, updates: batch, pack }, signal);
+    for (const { ref, newOid } of batch) {
       const reason = refused.get(ref);
       if (reason !== undefined) {
         this.problems.push({ ref: displayText(ref), reason });
@@ -104,7 +107,7 @@ export class Push {
     }
   }
 
-  async *#counted(pack: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  async *#countBytes(pack: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const chunk of pack) {
       this.#deps.onSent(chunk.length);
       yield chunk;
@@ -113,7 +116,7 @@ export class Push {
 }
 
 /** Waits for the first chunk, which git writes once it has found all objects. */
-async function begun(chunks: AsyncGenerator<Uint8Array, void, undefined>): Promise<AsyncIterable<Uint8Array>> {
+async function awaitFirstChunk(chunks: AsyncGenerator<Uint8Array, void, undefined>): Promise<AsyncIterable<Uint8Array>> {
   const first = await chunks.next();
   return (async function* () {
     if (!first.done) yield first.value;

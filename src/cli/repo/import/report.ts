@@ -54,7 +54,6 @@ export class ImportReport {
     return { share: this.#entries.length / Math.max(1, this.#total), text: failed === 0 ? text : `${text}, ${failed} failed` };
   }
 
-  /** For scripts. */
   toJson(seconds: number): string {
     const repositories = this.#sorted().map((entry) => ({
       relative_path: entry.relativePath,
@@ -69,7 +68,6 @@ export class ImportReport {
     return formatJson({ complete: this.isComplete, dry_run: this.#dryRun, ...totals, repositories });
   }
 
-  /** For people. */
   toText(seconds: number): string {
     const [created, updated, unchanged, failed] = this.#counts();
     const parts = [`${created} created`, `${updated} updated`, `${unchanged} unchanged`, ...(failed > 0 ? [`${failed} failed`] : [])];

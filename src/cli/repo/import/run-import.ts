@@ -7,7 +7,7 @@ import { plain } from "../../output.ts";
 import { Progress } from "../../progress.ts";
 import { listenForStop } from "../../serve/stop-signals.ts";
 import { openNode } from "../../with-client.ts";
-import { askStorage, type RepoOptions } from "../storage.ts";
+import { type RepoOptions, resolveStorage } from "../storage.ts";
 import { importAll } from "./import-all.ts";
 import { ImportRecord } from "./import-record.ts";
 import { listJobs, type NamingOptions } from "./list-jobs.ts";
@@ -22,14 +22,14 @@ export interface RepoImportOptions extends RepoOptions, NamingOptions {
   readonly force?: boolean;
 }
 
-const maxAtOnce = 64;
+const maxConcurrency = 64;
 
-/** Imports repositories from directories and URLs, and prints what that came to; 1 where anything was not copied. */
+/** Imports repositories from directories and URLs, and prints the result. Returns 1 if anything was not copied. */
 export async function runRepoImport(names: readonly string[], options: RepoImportOptions, context: CliContext): Promise<number> {
   const { io, deps } = context;
   const { dryRun = false, force = false } = options;
-  const atOnce = /^\d{1,2}$/.test(options.jobs) ? Number(options.jobs) : 0;
-  if (atOnce < 1 || atOnce > maxAtOnce) throw new UsageError(`--jobs must be a number from 1 to ${maxAtOnce}`);
+  const concurrency = /^\d{1,2}$/.test(options.jobs) ? Number(options.jobs) : 0;
+  if (concurrency < 1 || concurrency > maxConcurrency) throw new UsageError(`--jobs must be a number from 1 to ${maxConcurrency}`);
   const startedMs = deps.clock.monotonic();
   const progress = new Progress(context);
   using stop = listenForStop(io, deps.clock);
@@ -39,7 +39,7 @@ export async function runRepoImport(names: readonly string[], options: RepoImpor
 
   const run = async (signal: AbortSignal) => {
     const git = { clock: deps.clock, env: io.env };
-    const storage = await askStorage(options, client, signal);
+    const storage = await resolveStorage(options, client, signal);
     const list = await listJobs(names, options, { cwd: io.cwd, scratch, git }, signal);
     const current = new ImportReport(list, dryRun);
     report = current;
@@ -49,18 +49,18 @@ export async function runRepoImport(names: readonly string[], options: RepoImpor
       onProgress();
     };
     const directory = recordDirectory(io);
-    const record = await ImportRecord.open(directory, storage.place, (error) =>
-      progress.say(
+    const record = await ImportRecord.open(directory, storage.scopeId, (error) =>
+      progress.log(
         `gitaly: ${plain(directory)} cannot be used (${errnoOf(error)}): a later import will not delete or rewind refs by itself`,
       ),
     );
     const all = { target: new Target(storage.name, client), record, scratch, git, onSent, onProgress, report: current };
-    await importAll(list.jobs, { atOnce, dryRun, force }, all, signal);
+    await importAll(list.jobs, { concurrency, dryRun, force }, all, signal);
   };
 
   let failure: unknown;
   try {
-    await abortable(run(stop.drain), stop.atOnce);
+    await abortable(run(stop.drain), stop.force);
   } catch (error) {
     if (!stop.drain.aborted) failure = error;
   }
@@ -76,7 +76,7 @@ export async function runRepoImport(names: readonly string[], options: RepoImpor
   return report.isComplete && !report.hasProblems ? 0 : 1;
 }
 
-/** Where this machine remembers its imports. */
+/** The local directory of the import records. */
 function recordDirectory({ env }: CliIo): string {
   return resolve(env["XDG_STATE_HOME"] || join(env["HOME"] || homedir(), ".local", "state"), "gitaly", "imports");
 }

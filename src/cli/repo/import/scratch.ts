@@ -40,7 +40,7 @@ export class Scratch implements AsyncDisposable {
   }
 }
 
-/** What `git init --bare` makes, without a child process. */
+/** The equivalent of `git init --bare`, without a child process. */
 async function makeGitDir(dir: string, format: ObjectFormat): Promise<void> {
   await mkdir(join(dir, "objects"), { recursive: true });
   await mkdir(join(dir, "refs"));

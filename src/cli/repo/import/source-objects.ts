@@ -21,16 +21,16 @@ export class SourceObjects {
     return new Set(text.split("\n").filter((line) => line !== "" && !line.includes(" ")));
   }
 
-  /** Whether everything that `oldOid` leads to belongs to the history of `newOid`. */
+  /** Whether `oldOid` is reachable from `newOid`. */
   async isFastForward(oldOid: string, newOid: string, signal: AbortSignal): Promise<boolean> {
     const args = ["rev-list", "--max-count=1", oldOid, `^${newOid}`];
     return (await this.#output(args, "", signal)) === "";
   }
 
-  /** A pack with what `wanted` lead to and `had` do not. */
-  pack(wanted: readonly string[], had: Iterable<string>, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
+  /** A pack of the objects reachable from `wants` but not from `haves`. */
+  pack(wants: readonly string[], haves: Iterable<string>, signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     const args = ["pack-objects", "--revs", "--stdout", "--thin", "--delta-base-offset", "--quiet"];
-    return runGit(this.#run(args, lines([...wanted, ...Array.from(had, (oid) => `^${oid}`)])), this.#git, signal);
+    return runGit(this.#run(args, lines([...wants, ...Array.from(haves, (oid) => `^${oid}`)])), this.#git, signal);
   }
 
   #output(args: readonly string[], input: string, signal: AbortSignal): Promise<string> {

@@ -1,28 +1,28 @@
 import { readdir, readFile, readlink } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, CodedError, errnoOf } from "../../../base/index.ts";
-import { isRefName, isZeroOid, maxSymbolicRefs, mayLeadTo, type ObjectFormat, type SymbolicRefs } from "../../../refs/index.ts";
+import { isRefName, isZeroOid, maxSymbolicRefs, mayPointAt, type ObjectFormat, type SymbolicRefs } from "../../../refs/index.ts";
 import { type GitDeps, gitOutput } from "./run-git.ts";
 
 /** A ref that cannot be copied, and why. */
-interface LeftOut {
+interface SkippedRef {
   readonly ref: ByteString;
   readonly reason: string;
 }
 
-/** What the refs of a repository are at one moment. */
+/** A snapshot of a repository's refs. */
 export interface SourceRefs {
   readonly objectFormat: ObjectFormat;
-  /** The full name of the branch that HEAD names, born or not; undefined where it names something else. */
+  /** The full name of the branch that HEAD points to, which may be unborn; undefined if it points to something else. */
   readonly head: ByteString | undefined;
   /** Object ids by full name; what a push can create. */
   readonly refs: ReadonlyMap<ByteString, string>;
-  /** Symbolic refs that lead to one of `refs`. */
+  /** Symbolic refs that point to one of `refs`. */
   readonly symbolicRefs: SymbolicRefs;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly SkippedRef[];
 }
 
-const maxFilesAtOnce = 32;
+const maxConcurrentReads = 32;
 const maxSymbolicHops = 5;
 const objectId = /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/;
 const symbolic = /^ref:\s*(\S.*?)\s*$/;
@@ -32,15 +32,15 @@ const symbolic = /^ref:\s*(\S.*?)\s*$/;
  * `failed_precondition` for a shallow repository, `corrupt`, `git_failed`, and those of the file system.
  */
 export async function readSourceRefs(gitDir: string, git: GitDeps, signal: AbortSignal): Promise<SourceRefs> {
-  const extensions = configSection((await readIfAny(join(gitDir, "config"))) ?? "", "extensions");
-  if (((await readIfAny(join(gitDir, "shallow"))) ?? "") !== "") {
+  const extensions = configSection((await readIfExists(join(gitDir, "config"))) ?? "", "extensions");
+  if (((await readIfExists(join(gitDir, "shallow"))) ?? "") !== "") {
     throw new CodedError("failed_precondition", "the repository is shallow: complete it with git fetch --unshallow first");
   }
   const objectFormat = extensions.get("objectformat")?.toLowerCase() === "sha256" ? "sha256" : "sha1";
   const { values, head } =
     (extensions.get("refstorage") ?? "files").toLowerCase() === "files"
       ? await readRefFiles(gitDir, signal)
-      : await askGitForRefs(gitDir, git, signal);
+      : await readRefsWithGit(gitDir, git, signal);
   return { objectFormat, ...resolveRefs(values, head) };
 }
 
@@ -54,19 +54,19 @@ async function readRefFiles(gitDir: string, signal: AbortSignal): Promise<{ valu
   for (let directory = directories.pop(); directory !== undefined; directory = directories.pop()) {
     signal.throwIfAborted();
     const files: ByteString[] = [];
-    for (const entry of await readdir(bytePath(gitDir, directory), { withFileTypes: true, encoding: "latin1" }).catch(emptyIfGone)) {
+    for (const entry of await readdir(bytePath(gitDir, directory), { withFileTypes: true, encoding: "latin1" }).catch(emptyIfMissing)) {
       const name = `${directory}/${entry.name}`;
       if (entry.isDirectory()) directories.push(name);
       else if (!name.endsWith(".lock")) files.push(name);
     }
-    for (let at = 0; at < files.length; at += maxFilesAtOnce) {
-      const some = files.slice(at, at + maxFilesAtOnce);
-      const texts = await Promise.all(some.map((name) => readIfAny(bytePath(gitDir, name))));
-      for (const [index, text] of texts.entries()) if (text !== undefined) loose.set(some[index] as ByteString, text.trim());
+    for (let at = 0; at < files.length; at += maxConcurrentReads) {
+      const batch = files.slice(at, at + maxConcurrentReads);
+      const texts = await Promise.all(batch.map((name) => readIfExists(bytePath(gitDir, name))));
+      for (const [index, text] of texts.entries()) if (text !== undefined) loose.set(batch[index] as ByteString, text.trim());
     }
   }
-  // After the loose refs: one that git packs meanwhile is in either place.
-  const packed = parsePackedRefs((await readIfAny(join(gitDir, "packed-refs"))) ?? "");
+  // Read after the loose refs, so that a ref that git packs concurrently is found in one of the two.
+  const packed = parsePackedRefs((await readIfExists(join(gitDir, "packed-refs"))) ?? "");
   return { values: new Map([...packed, ...loose]), head };
 }
 
@@ -77,7 +77,7 @@ async function readHead(path: string): Promise<string> {
 }
 
 /** Repositories whose refs are not files, for example in the reftable format. */
-async function askGitForRefs(gitDir: string, git: GitDeps, signal: AbortSignal): Promise<{ values: RawRefs; head: string }> {
+async function readRefsWithGit(gitDir: string, git: GitDeps, signal: AbortSignal): Promise<{ values: RawRefs; head: string }> {
   const run = (...args: string[]) =>
     gitOutput({ args: ["-c", "safe.directory=*", `--git-dir=${gitDir}`, ...args], environment: "sealed" }, git, signal);
   const lines = (await run("for-each-ref", "--format=%(objectname) %(refname) %(symref)")).split("\n");
@@ -88,7 +88,7 @@ async function askGitForRefs(gitDir: string, git: GitDeps, signal: AbortSignal):
   }
   const head = await run("symbolic-ref", "--quiet", "HEAD").then(
     (target) => `ref: ${target.trim()}`,
-    // HEAD names a commit.
+    // HEAD is detached.
     () => run("rev-parse", "HEAD"),
   );
   return { values, head: head.trim() };
@@ -115,19 +115,19 @@ function parsePackedRefs(text: string): Map<ByteString, string> {
 export function resolveRefs(values: ReadonlyMap<ByteString, string>, rawHead: string): Omit<SourceRefs, "objectFormat"> {
   const refs = new Map<ByteString, string>();
   const targets = new Map<ByteString, ByteString>();
-  const leftOut: LeftOut[] = [];
+  const leftOut: SkippedRef[] = [];
   for (const [name, raw] of values) {
     const { target, value } = follow(values, raw);
     if (target !== undefined) targets.set(name, target);
-    // git passes over a symbolic ref that leads nowhere.
+    // Git ignores a dangling symbolic ref.
     if (value === undefined) continue;
     if (!objectId.test(value) || isZeroOid(value)) leftOut.push({ ref: name, reason: "its value is damaged" });
     else if (!isRefName(name)) leftOut.push({ ref: name, reason: "git rejects this ref name in a push" });
     else refs.set(name, value);
   }
-  const leads = [...targets].filter(([name, target]) => refs.has(target) && mayLeadTo(name, target));
-  // A repository takes no more. The others become ordinary refs.
-  const symbolicRefs = new Map(leads.sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maxSymbolicRefs));
+  const validSymbolicRefs = [...targets].filter(([name, target]) => refs.has(target) && mayPointAt(name, target));
+  // A repository accepts no more than this. The others become ordinary refs.
+  const symbolicRefs = new Map(validSymbolicRefs.sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maxSymbolicRefs));
   for (const name of symbolicRefs.keys()) refs.delete(name);
   const named = symbolic.exec(rawHead)?.[1];
   const target = named === undefined ? undefined : (symbolicRefs.get(named) ?? named);
@@ -139,7 +139,7 @@ export function resolveRefs(values: ReadonlyMap<ByteString, string>, rawHead: st
   return { head, refs, symbolicRefs, leftOut };
 }
 
-/** The value at the end of symbolic refs, and the ref that has it. */
+/** Follows symbolic refs to the final value, and the ref that has it. */
 function follow(values: RawRefs, raw: string): { readonly target?: ByteString | undefined; readonly value?: string } {
   let value: string | undefined = raw;
   let target: ByteString | undefined;
@@ -169,7 +169,7 @@ function bytePath(gitDir: string, name: ByteString): Buffer {
   return Buffer.concat([Buffer.from(`${gitDir}/`, "utf8"), Buffer.from(name, "latin1")]);
 }
 
-async function readIfAny(path: string | Buffer): Promise<string | undefined> {
+async function readIfExists(path: string | Buffer): Promise<string | undefined> {
   try {
     return await readFile(path, "latin1");
   } catch (error) {
@@ -178,7 +178,7 @@ async function readIfAny(path: string | Buffer): Promise<string | undefined> {
   }
 }
 
-function emptyIfGone(error: unknown): never[] {
+function emptyIfMissing(error: unknown): never[] {
   if (errnoOf(error) === "ENOENT") return [];
   throw error;
 }

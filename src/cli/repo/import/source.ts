@@ -6,14 +6,14 @@ export interface ImportSource {
   readonly name: string;
   /** Whether `open` copies the repository over a network first. */
   readonly isRemote: boolean;
-  /** The refs at this moment; cheap. */
+  /** The current refs; cheap. */
   readRefs(signal: AbortSignal): Promise<SourceRefs>;
-  /** Makes the objects readable that `refs` lead to. */
+  /** Makes the objects reachable from `refs` readable. */
   open(refs: SourceRefs, signal: AbortSignal): Promise<OpenSource>;
 }
 
 export interface OpenSource extends AsyncDisposable {
-  /** As they are by now. */
+  /** The refs at the time of opening. */
   readonly refs: SourceRefs;
   /** A git directory on this machine with the objects. */
   readonly gitDir: string;

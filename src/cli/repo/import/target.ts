@@ -1,10 +1,10 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import type { ObjectFormat, RefUpdate, SymbolicRefs } from "../../../refs/index.ts";
 import type { CliClient } from "../../client.ts";
-import { type PushVerdicts, parsePushReport, pushCommands } from "./push-protocol.ts";
+import { type PushRejections, parsePushReport, pushCommands } from "./push-protocol.ts";
 import type { SourceRefs } from "./source-refs.ts";
 
-/** What a repository of the cluster has. */
+/** The refs of a repository in the cluster. */
 export interface TargetRefs {
   readonly objectFormat: ObjectFormat;
   /** The ref that HEAD names. */
@@ -18,12 +18,12 @@ export interface PushRequest {
   readonly relativePath: string;
   readonly objectFormat: ObjectFormat;
   readonly updates: readonly RefUpdate[];
-  /** Undefined where all updates are deletions. */
+  /** Undefined if all updates are deletions. */
   readonly pack: AsyncIterable<Uint8Array> | undefined;
 }
 
 const branches = "refs/heads/";
-/** Of a report: a line for each ref. */
+/** A report has one line per ref. */
 const maxReportBytes = 1024 * 1024 * 1024;
 
 /** The repositories of one storage, as an import sees them. */
@@ -36,7 +36,7 @@ export class Target {
     this.#client = client;
   }
 
-  /** Undefined where there is no such repository. */
+  /** Undefined if there is no such repository. */
   async read(relativePath: string, signal: AbortSignal): Promise<TargetRefs | undefined> {
     const repository = { storageName: this.#storageName, relativePath };
     const info = await this.#client.cluster.getRepository({ repository }, { signal }).catch(undefinedIfMissing);
@@ -70,22 +70,22 @@ export class Target {
     );
   }
 
-  /** Makes HEAD name another branch. */
+  /** Points HEAD at another branch. */
   async setHead(relativePath: string, head: ByteString, signal: AbortSignal): Promise<void> {
     const repository = { storageName: this.#storageName, relativePath };
     const defaultBranch = Buffer.from(head.slice(branches.length), "latin1");
     await this.#client.cluster.setDefaultBranch({ repository, defaultBranch }, { signal });
   }
 
-  /** Lets a symbolic ref lead to `target`; without one, removes it. */
+  /** Points a symbolic ref at `target`; without one, removes it. */
   async setSymbolicRef(relativePath: string, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<void> {
     const repository = { storageName: this.#storageName, relativePath };
     const symbolicRef = { name: Buffer.from(ref, "latin1"), target: Buffer.from(target ?? "", "latin1") };
     await this.#client.cluster.setSymbolicRef({ repository, symbolicRef }, { signal });
   }
 
-  /** Pushes updates with the pack that they need. @returns why refs did not move. */
-  async push({ relativePath, objectFormat, updates, pack }: PushRequest, signal: AbortSignal): Promise<PushVerdicts> {
+  /** Pushes updates with the pack that they need. @returns the reasons for rejected refs. */
+  async push({ relativePath, objectFormat, updates, pack }: PushRequest, signal: AbortSignal): Promise<PushRejections> {
     const repository = { storageName: this.#storageName, relativePath };
     const requests = async function* () {
       yield { repository, glId: "gitaly-import" };

@@ -5,8 +5,8 @@ import type { Scratch } from "./scratch.ts";
 import type { ImportSource, OpenSource } from "./source.ts";
 import { readSourceRefs, resolveRefs, type SourceRefs } from "./source-refs.ts";
 
-/** Gives up a server that sends less than a byte per second for five minutes. */
-const patience = ["-c", "http.lowSpeedLimit=1", "-c", "http.lowSpeedTime=300"];
+/** Aborts if a server sends less than a byte per second for five minutes. */
+const lowSpeedOptions = ["-c", "http.lowSpeedLimit=1", "-c", "http.lowSpeedTime=300"];
 
 /** A repository that git can fetch, with the configuration and credentials of the user. */
 export class UrlSource implements ImportSource {
@@ -27,9 +27,9 @@ export class UrlSource implements ImportSource {
     let head = "";
     for (const line of text.split("\n")) {
       const [value = "", name = ""] = line.split("\t");
-      // The line that says where a symbolic ref leads comes before the one with its commit.
+      // The line with a symbolic ref's target comes before the one with its commit.
       if (name === "HEAD") head ||= value;
-      // What an annotated tag leads to has a line of its own.
+      // The peeled value of an annotated tag has its own line.
       else if (name.startsWith("refs/") && !name.endsWith("^{}") && !values.has(name)) values.set(name, value);
     }
     const objectFormat = [...values.values()].some((value) => /^[0-9a-f]{64}$/.test(value)) ? "sha256" : "sha1";
@@ -56,6 +56,6 @@ export class UrlSource implements ImportSource {
   }
 
   #run(args: readonly string[], signal: AbortSignal): Promise<string> {
-    return gitOutput({ args: [...patience, ...args], environment: "user" }, this.#git, signal);
+    return gitOutput({ args: [...lowSpeedOptions, ...args], environment: "user" }, this.#git, signal);
   }
 }

@@ -2,8 +2,8 @@ import type { FileHandle } from "node:fs/promises";
 import { CodedError } from "../../../base/index.ts";
 import { blockBytes, FileBlocks, readFully } from "./file-blocks.ts";
 
-/** What all logs hold together. The logs keep it up to date. */
-export class AnswerUsage {
+/** The total memory and disk usage of all logs, which keep it up to date. */
+export class ResponseUsage {
   memoryBytes = 0;
   diskBytes = 0;
   readonly blocks = new FileBlocks();
@@ -11,25 +11,25 @@ export class AnswerUsage {
   logs = 0;
 }
 
-interface Piece {
+interface Chunk {
   readonly at: number;
   readonly bytes: Uint8Array;
 }
 
 const nothing = new Uint8Array();
 
-/** The bytes of an answer in their order: the first ones in a file, the others in memory. */
-export class AnswerLog {
-  readonly #usage: AnswerUsage;
+/** The bytes of a response in order: the first ones in a file, the others in memory. */
+export class ResponseLog {
+  readonly #usage: ResponseUsage;
   readonly #id: number;
   #file: FileHandle | undefined;
-  #pieces: Piece[] = [];
+  #chunks: Chunk[] = [];
   #endAt = 0;
-  #isForgetting = false;
+  #isDiscarding = false;
   memoryBytes = 0;
   diskBytes = 0;
 
-  constructor(usage: AnswerUsage) {
+  constructor(usage: ResponseUsage) {
     this.#usage = usage;
     this.#id = usage.logs++;
   }
@@ -40,12 +40,12 @@ export class AnswerLog {
   }
 
   append(bytes: Uint8Array): void {
-    this.#pieces.push({ at: this.#endAt, bytes });
+    this.#chunks.push({ at: this.#endAt, bytes });
     this.#endAt += bytes.length;
     this.#count(bytes.length, 0);
   }
 
-  /** The bytes from `at` on, as many as are at hand; none at the end. With `isShared`, others will soon read the same. */
+  /** The available bytes from `at` on; empty at the end. With `isShared`, others will soon read the same. */
   async read(at: number, isShared: boolean): Promise<Uint8Array> {
     if (this.#file && at < this.diskBytes) {
       const index = Math.floor(at / blockBytes);
@@ -53,21 +53,23 @@ export class AnswerLog {
       if (isShared && isWhole) return (await this.#usage.blocks.read(this.#id, this.#file, index)).subarray(at - index * blockBytes);
       return await readFully(this.#file, at, Buffer.allocUnsafeSlow(Math.min(blockBytes, this.diskBytes - at)));
     }
-    const piece = this.#pieces.findLast((candidate) => candidate.at <= at);
-    return piece?.bytes.subarray(at - piece.at) ?? nothing;
+    const chunk = this.#chunks.findLast((candidate) => candidate.at <= at);
+    return chunk?.bytes.subarray(at - chunk.at) ?? nothing;
   }
 
-  /** Frees the memory that only served to read the file once for several readers. */
-  rest(): void {
-    this.#usage.blocks.forget(this.#id, Math.floor(this.diskBytes / blockBytes));
+  /** Evicts the cached blocks of the file, which only serve concurrent readers. */
+  evictBlocks(): void {
+    this.#usage.blocks.evict(this.#id, Math.floor(this.diskBytes / blockBytes));
   }
 
-  /** Moves what is in memory into a file, which `open` gives for the first time. One call at a time. Errors: those of `open` and of the disk. */
+  /**
+   * Spills the bytes in memory to a file, which `open` provides on first use. One call at a time. Errors: those of `open` and of the disk.
+   */
   async write(open: () => Promise<FileHandle>): Promise<void> {
     const file = this.#file ?? (await open());
-    if (this.#isForgetting) return file === this.#file ? undefined : await file.close();
+    if (this.#isDiscarding) return file === this.#file ? undefined : await file.close();
     this.#file = file;
-    const moved = [...this.#pieces];
+    const moved = [...this.#chunks];
     const sizeBytes = moved.reduce((sum, { bytes }) => sum + bytes.length, 0);
     const { bytesWritten } = await file.writev(
       moved.map(({ bytes }) => bytes),
@@ -76,21 +78,21 @@ export class AnswerLog {
     if (bytesWritten < sizeBytes) throw new CodedError("limit_exceeded", "no disk space left for a response", { sizeBytes });
     // All readers may have passed the file meanwhile.
     if (this.#file !== file) return;
-    this.#pieces.splice(0, moved.length);
+    this.#chunks.splice(0, moved.length);
     this.#count(-sizeBytes, sizeBytes);
   }
 
   /** Drops what ends at `at` or before. From then on, nothing more goes to the file. */
-  forget(at: number): void {
-    this.#isForgetting = true;
-    for (let [first] = this.#pieces; first && first.at + first.bytes.length <= at; [first] = this.#pieces) {
-      this.#pieces.shift();
+  discardUpTo(at: number): void {
+    this.#isDiscarding = true;
+    for (let [first] = this.#chunks; first && first.at + first.bytes.length <= at; [first] = this.#chunks) {
+      this.#chunks.shift();
       this.#count(-first.bytes.length, 0);
     }
     if (!this.#file || this.diskBytes > at) return;
-    this.rest();
+    this.evictBlocks();
     this.#count(0, -this.diskBytes);
-    // The file has no name, so this removes it. Closing waits for reads and writes that still run.
+    // The file is unlinked, so this removes it. Closing waits for pending reads and writes.
     this.#file.close().catch(() => {});
     this.#file = undefined;
   }

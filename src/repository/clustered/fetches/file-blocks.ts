@@ -2,21 +2,21 @@ import type { FileHandle } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
 import { CodedError } from "../../../base/index.ts";
 
-/** Blocks have this size, because each piece of an answer costs a reader about the same. */
+/** Blocks are large, because each chunk of a response costs a reader about the same. */
 export const blockBytes = 1024 * 1024;
 
-/** So many blocks are kept. */
+/** The maximum number of cached blocks. */
 const maxBlocks = 64;
-/** So many blocks may be in memory that the garbage collector does not see. */
-const maxUnseen = maxBlocks;
+/** The maximum number of blocks in shared memory, which the garbage collector does not account for. */
+const maxSharedBuffers = maxBlocks;
 
 /** Blocks of files that several clients read at about the same time, so that each block is read once. */
 export class FileBlocks {
   readonly #blocks = new LRUCache<string, Promise<Uint8Array>>({ max: maxBlocks });
   readonly #collected = new FinalizationRegistry<undefined>(() => {
-    this.#unseen--;
+    this.#sharedBuffers--;
   });
-  #unseen = 0;
+  #sharedBuffers = 0;
 
   get size(): number {
     return this.#blocks.size;
@@ -25,16 +25,16 @@ export class FileBlocks {
   /** Reads the whole block `index` of a file, which has the number `id`. */
   read(id: number, file: FileHandle, index: number): Promise<Uint8Array> {
     const key = `${id}.${index}`;
-    const known = this.#blocks.get(key);
-    if (known) return known;
+    const cached = this.#blocks.get(key);
+    if (cached) return cached;
     const block = readFully(file, index * blockBytes, this.#allocate());
     this.#blocks.set(key, block);
     block.catch(() => this.#blocks.delete(key));
     return block;
   }
 
-  /** Forgets the first `count` blocks of a file. */
-  forget(id: number, count: number): void {
+  /** Evicts the first `count` blocks of a file. */
+  evict(id: number, count: number): void {
     for (let index = 0; index < count; index++) this.#blocks.delete(`${id}.${index}`);
   }
 
@@ -43,9 +43,9 @@ export class FileBlocks {
    * sending them. It does not count shared memory, so the number of such blocks is limited here.
    */
   #allocate(): Uint8Array {
-    if (this.#unseen >= maxUnseen) return Buffer.allocUnsafeSlow(blockBytes);
+    if (this.#sharedBuffers >= maxSharedBuffers) return Buffer.allocUnsafeSlow(blockBytes);
     const memory = new SharedArrayBuffer(blockBytes);
-    this.#unseen++;
+    this.#sharedBuffers++;
     this.#collected.register(memory, undefined);
     return Buffer.from(memory);
   }

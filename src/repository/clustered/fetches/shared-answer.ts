@@ -1,18 +1,18 @@
 import { abortable, CodedError, sharedAbortController } from "../../../base/index.ts";
-import { AnswerLog, type AnswerUsage } from "./answer-log.ts";
+import { ResponseLog, type ResponseUsage } from "./answer-log.ts";
 import { blockBytes } from "./file-blocks.ts";
 
-export interface SharedAnswerDeps {
-  /** Computes the answer. It is called once, and its signal aborts when nobody reads any more. */
+export interface SharedResponseDeps {
+  /** Computes the response. Called once; its signal aborts when no readers are left. */
   readonly compute: (signal: AbortSignal) => AsyncIterable<Uint8Array>;
-  readonly usage: AnswerUsage;
-  /** Called after each piece that was added. It may move pieces to the disk. */
+  readonly usage: ResponseUsage;
+  /** Called after each added chunk. It may spill chunks to the disk. */
   readonly onGrown: () => Promise<void>;
-  /** Called once, when the answer has ended or nobody reads it any more. */
+  /** Called once, when the response has ended or no readers are left. */
   readonly onEnd: (outcome: "complete" | "failed" | "abandoned") => void;
 }
 
-/** A larger chunk is a part of a pack, so more will follow soon. Smaller ones tell a person about progress. */
+/** A larger chunk is pack data, so more will follow soon. Smaller ones are progress messages. */
 const packChunkBytes = 4096;
 
 interface Reader {
@@ -20,12 +20,12 @@ interface Reader {
 }
 
 /**
- * An answer that is computed once for any number of readers, each from its beginning. It is computed as fast as the fastest of them reads, and the
- * others read what is kept.
+ * A response that is computed once for any number of readers, each from its beginning. The fastest reader sets the pace, and the others
+ * read from the log.
  */
-export class SharedAnswer {
-  readonly log: AnswerLog;
-  readonly #deps: SharedAnswerDeps;
+export class SharedResponse {
+  readonly log: ResponseLog;
+  readonly #deps: SharedResponseDeps;
   readonly #source: AsyncIterator<Uint8Array>;
   readonly #stop = sharedAbortController();
   readonly #readers = new Set<Reader>();
@@ -36,14 +36,13 @@ export class SharedAnswer {
   #wasShared = false;
   #onMoved = () => {};
 
-  constructor(deps: SharedAnswerDeps) {
+  constructor(deps: SharedResponseDeps) {
     this.#deps = deps;
-    this.log = new AnswerLog(deps.usage);
+    this.log = new ResponseLog(deps.usage);
     this.#source = deps.compute(this.#stop.signal)[Symbol.asyncIterator]();
   }
 
-  /** Whether somebody reads now. */
-  get isRead(): boolean {
+  get hasReaders(): boolean {
     return this.#readers.size > 0;
   }
 
@@ -52,17 +51,17 @@ export class SharedAnswer {
     return this.#wasShared;
   }
 
-  /** Yields the answer from its beginning. Not allowed after `close`. Errors: those of the computation, the signal's reason. */
+  /** Yields the response from its beginning. Not allowed after `close`. Errors: those of the computation, the signal's reason. */
   async *read(signal: AbortSignal): AsyncGenerator<Uint8Array, void, undefined> {
     const reader: Reader = { at: 0 };
-    this.#wasShared ||= this.log.endAt > 0 || this.isRead;
+    this.#wasShared ||= this.log.endAt > 0 || this.hasReaders;
     this.#readers.add(reader);
     try {
       for (;;) {
-        const piece = await this.log.read(reader.at, this.#readers.size > 1);
-        reader.at += piece.length;
+        const chunk = await this.log.read(reader.at, this.#readers.size > 1);
+        reader.at += chunk.length;
         this.#moved();
-        if (piece.length > 0) yield piece;
+        if (chunk.length > 0) yield chunk;
         else if (this.#end === undefined) await abortable(this.#next(), signal);
         else if (reader.at === this.log.endAt) break;
       }
@@ -70,8 +69,8 @@ export class SharedAnswer {
     } finally {
       this.#readers.delete(reader);
       this.#moved();
-      if (!this.isRead) this.log.rest();
-      if (!this.isRead && this.#end === undefined) this.#abandon();
+      if (!this.hasReaders) this.log.evictBlocks();
+      if (!this.hasReaders && this.#end === undefined) this.#abandon();
     }
   }
 
@@ -83,7 +82,7 @@ export class SharedAnswer {
 
   #moved(): void {
     if (this.#isOpen) return;
-    this.log.forget(this.#slowestAt());
+    this.log.discardUpTo(this.#slowestAt());
     this.#onMoved();
   }
 
@@ -93,7 +92,7 @@ export class SharedAnswer {
     return at;
   }
 
-  /** Adds the next piece, once for all readers that wait for it. */
+  /** Adds the next chunk, once for all readers that wait for it. */
   #next(): Promise<void> {
     this.#step ??= this.#grow().finally(() => {
       this.#step = undefined;

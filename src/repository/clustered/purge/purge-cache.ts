@@ -1,10 +1,10 @@
 import { CodedError } from "../../../base/index.ts";
 import type { RepositoryCache } from "../../../cache/index.ts";
-import { artifactsOf, type RepositoryStorage, type StorageUpkeep } from "../../../storage/index.ts";
+import { artifactsOf, type RepositoryStorage, type StorageHousekeeping } from "../../../storage/index.ts";
 import type { SharedFetches } from "../fetches/shared-fetches.ts";
 
 export interface PurgeCacheDeps {
-  readonly storage: Pick<RepositoryStorage, "newest"> & Pick<StorageUpkeep, "purge">;
+  readonly storage: Pick<RepositoryStorage, "newest"> & Pick<StorageHousekeeping, "purge">;
   readonly cache: RepositoryCache;
   readonly fetches?: SharedFetches | undefined;
 }
@@ -17,7 +17,7 @@ export async function purgeCache(path: string, { storage, cache, fetches }: Purg
     for (const pool of pools) for (const item of await list(pool)) all.add(item);
     return all;
   };
-  const repoIds = await ofAllPools((pool) => storage.purge.lives(pool, signal));
+  const repoIds = await ofAllPools((pool) => storage.purge.incarnations(pool, signal));
   // A file of the newest generation stays even if the store has lost it: this may be its last copy.
   const newest = await storage.newest(path, signal);
   const needed = new Set(newest ? artifactsOf(newest).map(({ name }) => name) : []);
@@ -25,7 +25,7 @@ export async function purgeCache(path: string, { storage, cache, fetches }: Purg
   const storedNames = async (limited: AbortSignal) =>
     new Set([...needed, ...(await ofAllPools((pool) => storage.purge.storedNames(pool, limited)))]);
   const files = await cache.purge({ repoIds, storedNames }, signal);
-  fetches?.forgetAllOf(repoIds);
+  fetches?.evictRepositories(repoIds);
   if (files > 0)
     throw new CodedError("conflict", "files that the store no longer has are still in use; try again", { relativePath: path, files });
 }

@@ -1,13 +1,19 @@
 import { CodedError } from "../../../base/index.ts";
 import { oidLength } from "../../../refs/index.ts";
-import { type HeldArtifact, parseArtifactName, type RepositoryStorage, type StorageUpkeep, type UsedPool } from "../../../storage/index.ts";
+import {
+  type HeldArtifact,
+  parseArtifactName,
+  type RepositoryStorage,
+  type StorageHousekeeping,
+  type UsedPool,
+} from "../../../storage/index.ts";
 import type { PurgeRequest, PurgeResult } from "../../generations.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../clustered-version.ts";
 import { IndexSearch } from "./index-search.ts";
 import { purgeCache } from "./purge-cache.ts";
 
 export interface PurgeDeps extends ClusteredVersionDeps {
-  readonly storage: RepositoryStorage & StorageUpkeep;
+  readonly storage: RepositoryStorage & StorageHousekeeping;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
   /** Has every other node purge its cache. Resolves with one line for each that did not. Default: there are no other nodes. */
@@ -43,7 +49,7 @@ export async function purgeRepository(path: string, request: PurgeRequest, deps:
   };
 }
 
-/** Giving up the earlier generations would gain nothing while the newest one has the object. */
+/** Deleting the earlier generations would gain nothing while the newest one has the object. */
 async function checkUnreachable(path: string, oids: readonly string[], deps: PurgeDeps, signal: AbortSignal): Promise<void> {
   await using version = new ClusteredVersion(await deps.cache.acquire(path, signal), deps);
   for (const oid of oids) {
@@ -61,23 +67,23 @@ async function purgePool(
   pool: UsedPool,
   { objects, lfsObjects }: PurgeRequest,
   indexes: IndexSearch,
-  storage: StorageUpkeep,
+  storage: StorageHousekeeping,
   signal: AbortSignal,
 ): Promise<PurgedPool> {
   await storage.purge.mark(pool, signal);
   const before = await storage.purge.artifacts(pool, signal);
   await indexes.search(pool, before, signal);
-  const large = await storage.purge.deleteLargeFiles(pool, lfsObjects, signal);
+  const lfs = await storage.purge.deleteLfsObjects(pool, lfsObjects, signal);
   const { deleted } = await storage.collect(pool.poolId, { atOnce: true, purgedPath: pool.path }, signal);
   const after = await storage.purge.artifacts(pool, signal);
   const hits = await indexes.search(pool, after, signal);
   const keyOf = ({ name }: HeldArtifact) => `pools/${pool.poolId}/p/${name}`;
-  const strayKeys = [...hits.filter(({ holders }) => holders.length === 0).map(keyOf), ...large.strayKeys];
+  const strayKeys = [...hits.filter(({ holders }) => holders.length === 0).map(keyOf), ...lfs.strayKeys];
   const unsearched = objects.length === 0 ? [] : packsWithoutIndex(before, after).map(keyOf);
   return {
-    deletedFiles: deleted + large.contentKeys.length + large.markKeys.length,
-    foundLfsObjects: large.found,
-    holders: [...hits.flatMap(({ holders }) => holders), ...large.holders],
+    deletedFiles: deleted + lfs.contentKeys.length + lfs.markKeys.length,
+    foundLfsObjects: lfs.found,
+    holders: [...hits.flatMap(({ holders }) => holders), ...lfs.holders],
     problems: [
       ...strayKeys.map((key) => `the store keeps ${key}, which may contain the objects although no repository uses it`),
       ...unsearched.map((key) => `the store keeps ${key}, which may contain the objects and cannot be searched without its index`),

@@ -55,27 +55,27 @@ async function checkLive(
   const stored = mergeFindings([checked, artifacts, { problems: await deps.attachments.problems(newest, signal), repairs: [] }]);
   const counts = { generations: checked.generations, artifacts: artifactsOf(newest).length };
   try {
-    const { complaints, repairedFiles } = await checkLocal(artifacts.generation, deps, signal);
-    return { ...counts, ...stored, problems: [...stored.problems, ...complaints], repairedFiles };
+    const { fsckFindings, repairedFiles } = await checkLocal(artifacts.generation, deps, signal);
+    return { ...counts, ...stored, problems: [...stored.problems, ...fsckFindings], repairedFiles };
   } catch (error) {
     if (signal.aborted) throw error;
     // Without `content`, only the download shows a damaged artifact.
     if (!options.content && CodedError.is(error, "corrupt"))
       return await checkLive(newest, { ...options, content: true }, nodes, deps, signal);
-    // Git cannot look at a repository of which the store has lost something. The problems say what.
+    // Git cannot check a repository of which the store has lost something. The problems say what.
     if (stored.problems.length === 0) throw error;
     return { ...counts, ...stored, repairedFiles: 0 };
   }
 }
 
-/** Replaces damaged files of this node, and has git check every object and reference. */
+/** Replaces damaged files of this node, and runs `git fsck`. */
 async function checkLocal(
   newest: Generation,
   deps: CheckRepositoryDeps,
   signal: AbortSignal,
-): Promise<{ complaints: readonly string[]; repairedFiles: number }> {
-  await using lease = await deps.cache.acquireGeneration(newest, signal);
-  const repairedFiles = await deps.cache.reportDamage(lease, signal);
-  const complaints = await new ClusteredVersion(lease, deps).complaints(signal);
-  return { complaints: complaints.split("\n").filter((line) => line !== ""), repairedFiles };
+): Promise<{ fsckFindings: readonly string[]; repairedFiles: number }> {
+  await using pin = await deps.cache.acquireGeneration(newest, signal);
+  const repairedFiles = await deps.cache.reportDamage(pin, signal);
+  const fsckOutput = await new ClusteredVersion(pin, deps).fsck(signal);
+  return { fsckFindings: fsckOutput.split("\n").filter((line) => line !== ""), repairedFiles };
 }

@@ -37,11 +37,11 @@ export class CopyHolders {
 
   /** Has every node compare its newest known record with the store, and release the copies that the store has again. */
   async checkRecords(repair: boolean, signal: AbortSignal): Promise<Findings> {
-    const ask = (node: CopyHolder, writes: boolean) => this.#ask(node, { artifacts: [], repair: writes }, signal);
-    const results = await Promise.all(this.#nodes.map(async (node) => ({ node, found: await ask(node, false) })));
+    const checkNode = (node: CopyHolder, writes: boolean) => this.#request(node, { artifacts: [], repair: writes }, signal);
+    const results = await Promise.all(this.#nodes.map(async (node) => ({ node, found: await checkNode(node, false) })));
     const findings: Findings[] = [];
-    // Repairs run in turn, so that two nodes do not race for one slot.
-    for (const { node, found } of results) findings.push(repair && found.problems.length > 0 ? await ask(node, true) : found);
+    // Repairs run sequentially, so that two nodes do not race for one slot.
+    for (const { node, found } of results) findings.push(repair && found.problems.length > 0 ? await checkNode(node, true) : found);
     return mergeFindings(findings);
   }
 
@@ -51,14 +51,14 @@ export class CopyHolders {
     for (const node of this.#nodes) {
       const artifacts = repair ? names.filter((name) => !holders.has(name)) : names;
       if (artifacts.length === 0) break;
-      for (const name of (await this.#ask(node, { artifacts, repair }, signal)).artifacts) {
+      for (const name of (await this.#request(node, { artifacts, repair }, signal)).artifacts) {
         if (!holders.has(name)) holders.set(name, node.name);
       }
     }
     return holders;
   }
 
-  async #ask(node: CopyHolder, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult> {
+  async #request(node: CopyHolder, request: CopiesRequest, signal: AbortSignal): Promise<CopiesResult> {
     const nothing = { problems: [], repairs: [], artifacts: [] };
     if (node === this.#own) return await node.checkCopies(this.#path, request, signal);
     if (this.#failures.has(node)) return nothing;

@@ -1,9 +1,9 @@
 import type { RepositoryCache } from "../../../cache/index.ts";
-import { type Artifact, artifactsOf, type Generation, type StorageUpkeep } from "../../../storage/index.ts";
+import { type Artifact, artifactsOf, type Generation, type StorageHousekeeping } from "../../../storage/index.ts";
 import type { CopiesRequest, CopiesResult } from "../../generations.ts";
 
 export interface LocalCopiesDeps {
-  readonly storage: Pick<StorageUpkeep, "repair">;
+  readonly storage: Pick<StorageHousekeeping, "repair">;
   readonly cache: Pick<RepositoryCache, "onlyCopies">;
 }
 
@@ -17,19 +17,19 @@ export async function checkLocalCopies(
   const store = deps.storage.repair;
   const { onlyCopies } = deps.cache;
   const findings = await store.checkKnownRecord(path, repair, signal);
-  const [wanted, kept] = [new Set(artifacts), new Set(onlyCopies.of(path))];
-  const newest = wanted.size + kept.size === 0 ? undefined : await store.storedNewest(path, signal);
+  const [wanted, retained] = [new Set(artifacts), new Set(onlyCopies.of(path))];
+  const newest = wanted.size + retained.size === 0 ? undefined : await store.storedNewest(path, signal);
   if (!newest || "problems" in newest) return { ...findings, artifacts: [] };
   const found: string[] = [];
   for (const artifact of artifactsOf(newest)) {
     const { name } = artifact;
     if (wanted.has(name)) {
-      kept.delete(name);
+      retained.delete(name);
       if (await rescue(newest, artifact, repair, deps, signal)) found.push(name);
-    } else if (kept.has(name) && (await store.artifactDamage(newest, artifact, true, signal))) kept.delete(name);
+    } else if (retained.has(name) && (await store.artifactDamage(newest, artifact, true, signal))) retained.delete(name);
   }
   // The store has these again, or the repository no longer needs them.
-  for (const name of kept) await onlyCopies.release(path, name);
+  for (const name of retained) await onlyCopies.release(path, name);
   return { ...findings, artifacts: found };
 }
 

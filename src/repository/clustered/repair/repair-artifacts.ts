@@ -11,12 +11,12 @@ import {
   isOptional,
   parseArtifactName,
   type RepositoryStorage,
-  type StorageUpkeep,
+  type StorageHousekeeping,
 } from "../../../storage/index.ts";
 import type { CopyHolders } from "./copy-holders.ts";
 
 export interface RepairArtifactsDeps {
-  readonly storage: Pick<RepositoryStorage & StorageUpkeep, "repair" | "fetchArtifact">;
+  readonly storage: Pick<RepositoryStorage & StorageHousekeeping, "repair" | "fetchArtifact">;
   readonly cache: Pick<RepositoryCache, "quarantine">;
   readonly git: Git;
 }

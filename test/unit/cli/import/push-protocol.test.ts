@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { portions } from "../../../../src/cli/repo/import/plan.ts";
+import { updateBatches } from "../../../../src/cli/repo/import/plan.ts";
 import { parsePushReport, pushCommands } from "../../../../src/cli/repo/import/push-protocol.ts";
 
 const zero = "0".repeat(40);
@@ -32,9 +32,9 @@ test("a ref that the report does not name has not moved, and a report that ends 
 
 test("many refs are pushed in portions below the limits of a node", () => {
   const many = Array.from({ length: 120_001 }, (_, at) => ({ ref: `refs/heads/${at}`, oldOid: zero, newOid: one }));
-  const sizes = [...portions(many)].map((portion) => portion.length);
+  const sizes = [...updateBatches(many)].map((portion) => portion.length);
   expect(Math.max(...sizes)).toBeLessThan(100_000);
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBe(120_001);
   const long = Array.from({ length: 10_000 }, (_, at) => ({ ref: `refs/heads/${at}${"x".repeat(4000)}`, oldOid: zero, newOid: one }));
-  expect([...portions(long)].length).toBeGreaterThan(4);
+  expect([...updateBatches(long)].length).toBeGreaterThan(4);
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import { type DifferenceLimits, fileDifferences } from "../../../../src/content/index.ts";
+import { type DiffLimits, fileDiffs } from "../../../../src/content/index.ts";
 import { type ChangedRepo, createChangedRepo, patchesOf } from "../../../support/changed-repo.ts";
 import { readAll } from "../../../support/read-all.ts";
 
@@ -14,7 +14,7 @@ beforeAll(async () => {
 afterAll(() => changed[Symbol.asyncDispose]());
 
 /** Reads git's output in pieces of `chunkBytes`. */
-async function differences(chunkBytes: number, limits: DifferenceLimits = {}) {
+async function differences(chunkBytes: number, limits: DiffLimits = {}) {
   const version = {
     ...{ objectFormat: "sha1" as const, describeObject: async () => undefined },
     async *output() {
@@ -22,7 +22,7 @@ async function differences(chunkBytes: number, limits: DifferenceLimits = {}) {
     },
   };
   const trees = { oldTree: changed.left, newTree: changed.right };
-  return await readAll(fileDifferences(version, trees, { limits }, neverAborted));
+  return await readAll(fileDiffs(version, trees, { limits }, neverAborted));
 }
 
 test.each([1, 2, 3, 7, 11, 64, 1000, 1_000_000])(

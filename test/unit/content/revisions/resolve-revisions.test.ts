@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { checkRevisions, resolveRevisions } from "../../../../src/content/index.ts";
-import type { ObjectWish } from "../../../../src/git/index.ts";
+import type { ReadObjectOptions } from "../../../../src/git/index.ts";
 import { failureOf } from "../../../support/failure-of.ts";
 import { refViewOf } from "../../../support/git-fixture.ts";
 
@@ -25,7 +25,7 @@ const version = {
     { name: "refs/heads/x/topic", oid: topic },
     { name: "refs/tags/v1", oid: tag },
   ]),
-  describeObject: async (revision: string, { as, path = "" }: ObjectWish) => {
+  describeObject: async (revision: string, { as, path = "" }: ReadObjectOptions) => {
     const oid = objects[as === "tree" ? `${revision}:${path}` : revision];
     return oid === undefined ? undefined : { oid, type: "commit" as const, sizeBytes: 1 };
   },

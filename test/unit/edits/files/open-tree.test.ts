@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { OpenTree } from "../../../../src/edits/files/open-tree.ts";
+import { MutableTree } from "../../../../src/edits/files/open-tree.ts";
 import { type NewObject, objectIdOf, parseTree, type TreeEntry, treeContent } from "../../../../src/git/index.ts";
 
 const oid = (seed: number) => seed.toString(16).padStart(40, "0");
@@ -13,13 +13,13 @@ function inOrder(entries: readonly TreeEntry[]): TreeEntry[] {
   return [...entries].sort((a, b) => Buffer.compare(key(a), key(b)));
 }
 
-function opened(entries: readonly TreeEntry[]): OpenTree {
+function opened(entries: readonly TreeEntry[]): MutableTree {
   const object: NewObject = { type: "tree", content: treeContent(inOrder(entries)) };
-  return new OpenTree({ oid: objectIdOf(object, "sha1"), content: object.content });
+  return new MutableTree({ oid: objectIdOf(object, "sha1"), content: object.content });
 }
 
 /** What the tree object has that stands for a changed tree. */
-async function written(tree: OpenTree): Promise<readonly TreeEntry[]> {
+async function written(tree: MutableTree): Promise<readonly TreeEntry[]> {
   tree.oid = undefined;
   const trees = new Map<string, NewObject>();
   const made = trees.get(await tree.write("sha1", trees));
@@ -55,7 +55,7 @@ test("a tree in which nothing has changed keeps its id, and one below it is writ
   const tree = opened([file("a"), directory("b")]);
   const trees = new Map<string, NewObject>();
   expect([await tree.write("sha1", trees), trees.size]).toEqual([tree.oid, 0]);
-  const below = new OpenTree();
+  const below = new MutableTree();
   below.set("c", file("c"));
   tree.set("b", below);
   const [, second] = await written(tree);
@@ -64,7 +64,7 @@ test("a tree in which nothing has changed keeps its id, and one below it is writ
 
 test("a mode with a zero before it is written as git writes it today, and a damaged end is left out", async () => {
   const content = Buffer.concat([Buffer.from("040000 d\0"), Buffer.alloc(20, 1), Buffer.from("100644 torn\0"), Buffer.alloc(19, 1)]);
-  const tree = new OpenTree({ oid: oid(1), content });
+  const tree = new MutableTree({ oid: oid(1), content });
   tree.set("e", file("e"));
   expect((await written(tree)).map(({ name, mode }) => [name, mode])).toEqual([
     ["d", 0o040000],
@@ -77,7 +77,7 @@ test("a mode with a zero before it is written as git writes it today, and a dama
 });
 
 test("of two entries with one name the first stays, which is the one that git reads", async () => {
-  expect(await written(new OpenTree({ oid: oid(1), content: treeContent([file("a", 1), file("a", 2)]) }))).toEqual([file("a", 1)]);
+  expect(await written(new MutableTree({ oid: oid(1), content: treeContent([file("a", 1), file("a", 2)]) }))).toEqual([file("a", 1)]);
 });
 
 test("entries that another program wrote out of order or twice are found, and a deleted one is gone", async () => {
@@ -85,7 +85,7 @@ test("entries that another program wrote out of order or twice are found, and a 
     fc.asyncProperty(fc.array(name, { minLength: 1, maxLength: 6 }), fc.boolean(), async (names, isSorted) => {
       const [gone = "", ...others] = new Set(names);
       const entries = [gone, ...names].slice(isSorted ? 0 : 1).map((one) => file(one));
-      const tree = new OpenTree({ oid: oid(1), content: treeContent(isSorted ? inOrder(entries) : entries) });
+      const tree = new MutableTree({ oid: oid(1), content: treeContent(isSorted ? inOrder(entries) : entries) });
       expect(tree.get(gone)).toEqual(file(gone));
       tree.delete(gone);
       expect(await written(tree)).toEqual(inOrder(others.map((one) => file(one))));

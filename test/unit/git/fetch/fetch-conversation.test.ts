@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { FetchConversation } from "../../../../src/git/fetch/fetch-conversation.ts";
+import { FetchSession } from "../../../../src/git/fetch/fetch-conversation.ts";
 import { encodePkt, flushPkt } from "../../../../src/git/protocol/pkt-line.ts";
 
 const oid = "1".repeat(40);
 
-function conversation(version: 0 | 2, answer: readonly (string | Uint8Array)[], request: readonly string[] = []): FetchConversation {
-  const made = new FetchConversation(version);
+function conversation(version: 0 | 2, answer: readonly (string | Uint8Array)[], request: readonly string[] = []): FetchSession {
+  const made = new FetchSession(version);
   for (const packet of request) made.onRequest(encodePkt(packet));
-  for (const packet of answer) made.onAnswer(typeof packet === "string" ? encodePkt(packet) : packet);
+  for (const packet of answer) made.onResponse(typeof packet === "string" ? encodePkt(packet) : packet);
   return made;
 }
 
 function ending(version: 0 | 2, ...answer: readonly (string | Uint8Array)[]): string | undefined {
-  const packets = conversation(version, answer).ending("why");
+  const packets = conversation(version, answer).errorPackets("why");
   return packets && Buffer.concat([...packets]).toString("latin1");
 }
 
@@ -52,13 +52,13 @@ test("before version 2, a client that asked for a depth may leave after the shal
 test("an invalid request is the client's mistake; damage and a full disk are not", () => {
   const silent = conversation(2, []);
   for (const text of ["Invalid deepen: deepen 0", "invalid filter-spec 'x'", "protocol error, expected to get oid, not 'want x'"]) {
-    expect(silent.isClientMistake(text)).toBe(true);
+    expect(silent.isClientError(text)).toBe(true);
   }
   for (const text of ["packed object 12 (stored in x) is corrupt", "Out of memory, malloc failed", "", "unable to parse commit 12"]) {
-    expect(silent.isClientMistake(text)).toBe(false);
+    expect(silent.isClientError(text)).toBe(false);
   }
   const aborting = "aborting due to possible repository corruption on the remote side.";
   const blamed = ["packfile\n", "\x02fatal: unable to access sparse blob in 'main:x'\n", `\x03${aborting}`];
-  expect(conversation(2, blamed).isClientMistake(aborting)).toBe(true);
-  expect(conversation(2, ["packfile\n", "\x02fatal: bad object\n", `\x03${aborting}`]).isClientMistake(aborting)).toBe(false);
+  expect(conversation(2, blamed).isClientError(aborting)).toBe(true);
+  expect(conversation(2, ["packfile\n", "\x02fatal: bad object\n", `\x03${aborting}`]).isClientError(aborting)).toBe(false);
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { feed } from "../../../../src/git/processes/feed.ts";
 import { abortOnReturn } from "../../../../src/git/protocol/abort-on-return.ts";
 import { untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
-import { Outbox } from "../../../../src/git/push/outbox.ts";
+import { MessageQueue } from "../../../../src/git/push/outbox.ts";
 import { progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 
@@ -68,7 +68,7 @@ test("a read from a silent source rejects when the signal aborts", async () => {
 });
 
 test("only progress lines pass while index-pack runs", () => {
-  const outbox = new Outbox();
+  const outbox = new MessageQueue();
   const filter = progressFilter(outbox);
   for (const piece of [
     "Resolving del",
@@ -85,7 +85,7 @@ test("only progress lines pass while index-pack runs", () => {
 
 test("a waiting client gets messages at once, and a keep-alive packet if there are none", async () => {
   const clock = new SimClock();
-  const outbox = new Outbox();
+  const outbox = new MessageQueue();
   let finish = () => {};
   const work = new Promise<void>((resolve) => {
     finish = resolve;

@@ -142,7 +142,7 @@ test("a peer that never ends its side of a stream loses it after a while", async
 });
 
 test("closing a session ends its streams and the connection", async () => {
-  const { client, server, connection } = start({ goodbyeMs: 100 });
+  const { client, server, connection } = start({ lingerMs: 100 });
   const stream = client.open();
   server.close();
   await Promise.all([closed(stream), closed(connection)]);

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import type { RepositoryLease } from "../../../../src/cache/index.ts";
+import type { RepositoryPin } from "../../../../src/cache/index.ts";
 import { acquireToPush } from "../../../../src/repository/clustered/acquire-to-push.ts";
 import type { Pack } from "../../../../src/storage/index.ts";
 import { fakeGeneration } from "../../../support/services-fixture.ts";
@@ -19,11 +19,11 @@ beforeEach(() => {
   seen = [];
 });
 
-function acquire(step: "advertise" | "receive" = "receive"): Promise<RepositoryLease> {
+function acquire(step: "advertise" | "receive" = "receive"): Promise<RepositoryPin> {
   const lease = async () => {
     open++;
     const generation = fakeGeneration("a", { packs: Array.from({ length: packs }, () => pack) });
-    return { generation, [Symbol.asyncDispose]: async () => void open-- } as unknown as RepositoryLease;
+    return { generation, [Symbol.asyncDispose]: async () => void open-- } as unknown as RepositoryPin;
   };
   const onUsed = (generation: { readonly packs: readonly unknown[] }) => void seen.push(generation.packs.length);
   return acquireToPush("a", step, { cache: { acquire: lease }, clock, onUsed }, neverAborted);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { runSteps } from "../../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, mergeUpdates, RefOverlay, type SymbolicRefs, zeroOid } from "../../../../src/refs/index.ts";
-import { arrangePushes } from "../../../../src/repository/clustered/arrange-pushes.ts";
+import { planBatch } from "../../../../src/repository/clustered/arrange-pushes.ts";
 
 const oid = (digit: string) => digit.repeat(40);
 const zero = zeroOid("sha1");
@@ -20,7 +20,7 @@ const symbolic = (...refs: readonly string[]): SymbolicRefs =>
   new Map(refs.map((text) => text.split(" ").map((name) => `refs/heads/${name}`) as [string, string]));
 
 function arrange(refs: ReturnType<typeof table>, members: readonly ReturnType<typeof member>[], symbolicRefs = symbolic()) {
-  const { together, later, refused, alone } = arrangePushes({ refs, symbolicRefs, objectFormat: "sha1" }, members);
+  const { together, later, refused, alone } = planBatch({ refs, symbolicRefs, objectFormat: "sha1" }, members);
   const names = (some: Iterable<ReturnType<typeof member>>) => [...some].map(({ commands }) => commands.join());
   return { together: names(together), later: names(later), refused: names(refused.keys()), alone: names(alone) };
 }
@@ -63,7 +63,7 @@ test("every push gets a place, and the chosen ones succeed as one atomic push", 
   const symbolicRefsOf = fc.constantFrom(symbolic(), symbolic("d b"), symbolic("d a", "e a"));
   fc.assert(
     fc.property(refsOf, symbolicRefsOf, fc.array(pushOf, { minLength: 1, maxLength: 8 }), (refs, symbolicRefs, members) => {
-      const { together, later, refused, alone } = arrangePushes({ refs, symbolicRefs, objectFormat: "sha1" }, members);
+      const { together, later, refused, alone } = planBatch({ refs, symbolicRefs, objectFormat: "sha1" }, members);
       expect(new Set([...together, ...later, ...refused.keys(), ...alone])).toEqual(new Set(members));
       expect(together.length + later.length + refused.size + alone.length).toBe(members.length);
       // Otherwise a group could wait for ever.

@@ -3,7 +3,7 @@ import { neverAborted, quarantinePath, systemClock, systemRandom } from "../../.
 import { Hooks } from "../../../../src/hooks/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { type ClusteredHooksDeps, clusteredHooks } from "../../../../src/repository/clustered/clustered-hooks.ts";
-import { ShownPushes } from "../../../../src/repository/shown-pushes.ts";
+import { QuarantineRegistry } from "../../../../src/repository/shown-pushes.ts";
 import { nodesWithoutRelay } from "../../../../src/server/membership/relay-support.ts";
 import { pusher } from "../../../support/hook-scenes.ts";
 import { memberInfo, memberView } from "../../../support/member-view.ts";
@@ -33,7 +33,7 @@ test.each([
   // The check uses neither the store nor the cache.
   const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "cache">;
   const stored = { directoryToRun: async () => undefined, warnIfSkipped: async () => {} };
-  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, shown: new ShownPushes() });
+  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, shown: new QuarantineRegistry() });
   const push = await pushHooks.begin({
     repository: { storageName: "default", relativePath: "a.git" },
     caller: pusher,

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom, unknownCaller } from "../../../../src/base/index.ts";
-import type { Notice } from "../../../../src/hooks/index.ts";
+import type { OutboxEntry } from "../../../../src/hooks/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import type { RefUpdate } from "../../../../src/refs/index.ts";
-import { StoredNotices } from "../../../../src/repository/clustered/stored-notices.ts";
+import { StoredOutbox } from "../../../../src/repository/clustered/stored-notices.ts";
 import { createRepositoryStorage, type ProbedRepositoryStorage } from "../../../../src/storage/index.ts";
 import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
 import { readAll } from "../../../support/read-all.ts";
@@ -27,14 +27,14 @@ beforeEach(async () => {
 });
 
 const noticesOf = (self: string, nodes: Readonly<Record<string, boolean>>, isMine = true) =>
-  new StoredNotices({
+  new StoredOutbox({
     ...{ store, storage, logger: silentLogger, clock: { ...systemClock, now: () => nowMs } },
     cluster: { self, nodes: () => new Map(Object.entries(nodes)), isMine: () => isMine },
   });
 
 const command = (name: string, oldOid: string, newOid: string): RefUpdate => ({ ref: `refs/heads/${name}`, oldOid, newOid });
 
-const notice = (change: Partial<Notice> = {}): Notice => ({
+const notice = (change: Partial<OutboxEntry> = {}): OutboxEntry => ({
   ...{ id: "1", node: "n1", base: 1, writtenAtMs: nowMs, listeners: ["scripts"], moved: false },
   ...{ repository: { storageName: "default", relativePath: path }, caller: unknownCaller, pushOptions: [] },
   commands: [command("a", zero, one)],
@@ -50,7 +50,7 @@ async function push(...updates: RefUpdate[]): Promise<void> {
 test("a node looks after what it left itself, and after what dead nodes left if the repository is its own", async () => {
   await noticesOf("n1", {}).put(notice(), neverAborted);
   const left = async (...args: Parameters<typeof noticesOf>) => {
-    const found = await readAll(noticesOf(...args).left((id) => id === "busy", neverAborted));
+    const found = await readAll(noticesOf(...args).pending((id) => id === "busy", neverAborted));
     return (await Promise.all(found.map((read) => read(neverAborted)))).flatMap((read) => read?.id ?? []);
   };
   expect(await left("n1", { n1: true })).toEqual(["1"]);
@@ -68,8 +68,8 @@ test("a node looks after what it left itself, and after what dead nodes left if 
 });
 
 test("the generations after the base show which refs a push has moved, also when others have pushed since", async () => {
-  const moved = async (change: Partial<Notice> = {}) =>
-    (await noticesOf("n2", {}).moved(notice(change), neverAborted))?.map(({ ref }) => ref);
+  const moved = async (change: Partial<OutboxEntry> = {}) =>
+    (await noticesOf("n2", {}).appliedCommands(notice(change), neverAborted))?.map(({ ref }) => ref);
   expect(await moved()).toBeUndefined();
   await push(command("other", zero, two));
   expect(await moved()).toBeUndefined();
@@ -95,12 +95,12 @@ test("each generation is looked at once, however often a push is looked for", as
   const refTable: typeof storage.refTable = (...args) => storage.refTable(...args);
   const clock = { ...systemClock, now: () => nowMs };
   const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true };
-  const notices = new StoredNotices({ store, storage: { historyPastDamage, refTable }, logger: silentLogger, clock, cluster });
+  const notices = new StoredOutbox({ store, storage: { historyPastDamage, refTable }, logger: silentLogger, clock, cluster });
   for (let i = 0; i < 5; i++) await push(command(`other${i}`, zero, two));
-  expect(await notices.moved(notice(), neverAborted)).toBeUndefined();
+  expect(await notices.appliedCommands(notice(), neverAborted)).toBeUndefined();
   looks = 0;
-  expect(await notices.moved(notice(), neverAborted)).toBeUndefined();
+  expect(await notices.appliedCommands(notice(), neverAborted)).toBeUndefined();
   expect(looks).toBe(1);
   await push(command("a", zero, one));
-  for (let i = 0; i < 2; i++) expect(await notices.moved(notice(), neverAborted)).toHaveLength(1);
+  for (let i = 0; i < 2; i++) expect(await notices.appliedCommands(notice(), neverAborted)).toHaveLength(1);
 });

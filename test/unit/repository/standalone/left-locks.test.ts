@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { systemClock } from "../../../../src/base/index.ts";
 import { type Logger, silentLogger } from "../../../../src/observability/index.ts";
-import { identifyLocks, locksOf, removeLeftLocks } from "../../../../src/repository/standalone/left-locks.ts";
+import { identifyLocks, locksOf, removeStaleLocks } from "../../../../src/repository/standalone/left-locks.ts";
 import { RefJournal, readJournals } from "../../../../src/repository/standalone/ref-journal.ts";
 
 const zero = "0".repeat(40);
@@ -34,14 +34,14 @@ const left = () => names.filter((name) => existsSync(join(gitDir, name)));
 const clean = async (meanwhile = () => {}) => {
   const logger: Logger = { ...silentLogger, warn: (_message, fields) => void warned.push(fields?.["file"]) };
   const clock = { ...systemClock, sleep: async () => meanwhile() };
-  for (const entry of await readJournals(join(root, "journal"))) await removeLeftLocks(gitDir, entry, { clock, logger });
+  for (const entry of await readJournals(join(root, "journal"))) await removeStaleLocks(gitDir, entry, { clock, logger });
   return left();
 };
 
 test("locks that were noted go, with the file that their holder was writing", async () => {
   const journal = await begin();
   for (const name of names) write(name);
-  await journal.note(await identifyLocks(gitDir, journal.entry.locks));
+  await journal.recordLocks(await identifyLocks(gitDir, journal.entry.locks));
   expect(await clean()).toEqual([]);
 });
 
@@ -49,7 +49,7 @@ test("a lock that another process took after a noted one was released stays and 
   const journal = await begin();
   write("refs/heads/a.lock", `${one}\n`);
   write("refs/heads/b.lock");
-  await journal.note(await identifyLocks(gitDir, journal.entry.locks));
+  await journal.recordLocks(await identifyLocks(gitDir, journal.entry.locks));
   // The new file must not get the inode of the old one.
   linkSync(join(gitDir, "refs/heads/a.lock"), join(gitDir, "kept"));
   rmSync(join(gitDir, "refs/heads/a.lock"));

@@ -6,8 +6,8 @@ import { tempDir } from "../../../support/temp-dir.ts";
 test("a storage takes reads and writes while it is checked again", async () => {
   await using dir = await tempDir();
   const storage = new StorageDirectory({ name: "default", path: dir.path }, systemRandom);
-  await storage.look();
-  const looking = storage.look();
+  await storage.probe();
+  const looking = storage.probe();
   expect(storage.status).toMatchObject({ readable: true, writeable: true });
   expect(() => storage.checkWriteable()).not.toThrow();
   await looking;

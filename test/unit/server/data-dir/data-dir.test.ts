@@ -4,10 +4,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { identify, isRunning, systemRandom } from "../../../../src/base/index.ts";
+import { identifyProcess, isRunning, systemRandom } from "../../../../src/base/index.ts";
 import { chooseDataDir, defaultDataDir } from "../../../../src/server/data-dir/choose-data-dir.ts";
 import { lockDataDir } from "../../../../src/server/data-dir/data-dir-lock.ts";
-import { chooseNodeName, keepNodeName } from "../../../../src/server/data-dir/node-name.ts";
+import { chooseNodeName, persistNodeName } from "../../../../src/server/data-dir/node-name.ts";
 
 let root: string;
 beforeEach(() => {
@@ -48,7 +48,7 @@ test("a released directory can be locked again, and no temporary file is left", 
 
 test("the lock of a process that was killed is taken over", async () => {
   const child = spawn("sleep", ["60"]);
-  const dead = identify(child.pid as number);
+  const dead = identifyProcess(child.pid as number);
   child.kill("SIGKILL");
   await once(child, "exit");
   writeFileSync(join(root, "lock"), JSON.stringify(dead));
@@ -58,7 +58,7 @@ test("the lock of a process that was killed is taken over", async () => {
 
 test("when two nodes take over a dead lock at the same time, only one gets it", () => {
   const dead = JSON.stringify({ pid: 999_999_999, startTime: "1" });
-  const living = JSON.stringify(identify(process.pid));
+  const living = JSON.stringify(identifyProcess(process.pid));
   const file = join(root, "lock");
   writeFileSync(file, dead);
   const kill = vi.spyOn(process, "kill").mockImplementation((pid) => {
@@ -111,12 +111,12 @@ test("the default directory follows XDG_DATA_HOME", () => {
 
 test("a node keeps the name of its first start", () => {
   const choose = (given: string | undefined, grpcPort: number) => chooseNodeName({ given, dataDir: root, hostname: "host_1!", grpcPort });
-  expect(choose(undefined, 8075)).toEqual({ name: "host_1-:8075", made: true });
-  expect(choose(undefined, 9999)).toEqual({ name: "host_1-:9999", made: true });
-  keepNodeName(root, "host_1-:8075");
-  expect(choose(undefined, 9999)).toEqual({ name: "host_1-:8075", made: false });
-  expect(choose("other", 9999)).toEqual({ name: "other", made: false });
-  keepNodeName(root, "other");
-  expect(choose(undefined, 1)).toEqual({ name: "other", made: false });
+  expect(choose(undefined, 8075)).toEqual({ name: "host_1-:8075", isGenerated: true });
+  expect(choose(undefined, 9999)).toEqual({ name: "host_1-:9999", isGenerated: true });
+  persistNodeName(root, "host_1-:8075");
+  expect(choose(undefined, 9999)).toEqual({ name: "host_1-:8075", isGenerated: false });
+  expect(choose("other", 9999)).toEqual({ name: "other", isGenerated: false });
+  persistNodeName(root, "other");
+  expect(choose(undefined, 1)).toEqual({ name: "other", isGenerated: false });
   expect(() => choose("a b", 1)).toThrowError(expect.objectContaining({ code: "bad_config" }));
 });

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { keepPeers, readKeptPeers } from "../../../../src/server/data-dir/kept-peers.ts";
+import { persistPeers, readPersistedPeers } from "../../../../src/server/data-dir/kept-peers.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 
 let dir: string;
@@ -22,18 +22,18 @@ afterEach(() => {
 test("the file lists at most sixteen live members of one cluster, and keeps the last ones when this node is alone", async () => {
   let live: string[] = Array.from({ length: 20 }, (_, i) => `10.0.0.${i}:7946`);
   let recordFormat = 2;
-  const loop = keepPeers(dir, "c1", () => ({ gossip: live, recordFormat }), { clock, logger: silentLogger }, stop.signal);
+  const loop = persistPeers(dir, "c1", () => ({ gossip: live, recordFormat }), { clock, logger: silentLogger }, stop.signal);
   await clock.advance(1000);
-  expect(readKeptPeers(dir, "c1")).toMatchObject({ gossip: { length: 16 } });
-  expect(readKeptPeers(dir, "c2")).toBeUndefined();
+  expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: { length: 16 } });
+  expect(readPersistedPeers(dir, "c2")).toBeUndefined();
   live = ["10.0.0.7:7946"];
   await clock.advance(1000);
   live = [];
   await clock.advance(5000);
-  expect(readKeptPeers(dir, "c1")).toMatchObject({ gossip: ["10.0.0.7:7946"], recordFormat: 2 });
+  expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: ["10.0.0.7:7946"], recordFormat: 2 });
   recordFormat = 3;
   await clock.advance(1000);
-  expect(readKeptPeers(dir, "c1")).toMatchObject({ gossip: ["10.0.0.7:7946"], recordFormat: 3 });
+  expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: ["10.0.0.7:7946"], recordFormat: 3 });
   stop.abort();
   await loop;
 });
@@ -43,19 +43,19 @@ test("a failed write is logged once, and the next change is written", async () =
   let live = ["a:1"];
   mkdirSync(join(dir, "peers.json"));
   const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
-  const loop = keepPeers(dir, "c1", () => ({ gossip: live, recordFormat: 3 }), { clock, logger }, stop.signal);
+  const loop = persistPeers(dir, "c1", () => ({ gossip: live, recordFormat: 3 }), { clock, logger }, stop.signal);
   await clock.advance(3000);
   expect(warnings).toHaveLength(1);
   rmdirSync(join(dir, "peers.json"));
   live = ["b:1"];
   await clock.advance(1000);
-  expect(readKeptPeers(dir, "c1")).toMatchObject({ gossip: ["b:1"] });
+  expect(readPersistedPeers(dir, "c1")).toMatchObject({ gossip: ["b:1"] });
   stop.abort();
   await loop;
 });
 
 test("a node that never knew another member writes no file", async () => {
-  const loop = keepPeers(dir, "c1", () => ({ gossip: [], recordFormat: 3 }), { clock, logger: silentLogger }, stop.signal);
+  const loop = persistPeers(dir, "c1", () => ({ gossip: [], recordFormat: 3 }), { clock, logger: silentLogger }, stop.signal);
   await clock.advance(10_000);
   expect(existsSync(join(dir, "peers.json"))).toBe(false);
   stop.abort();

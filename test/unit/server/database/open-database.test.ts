@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Late } from "../../../../src/base/index.ts";
+import { LateInit } from "../../../../src/base/index.ts";
 import { loadConfig } from "../../../../src/config/index.ts";
 import type { LoadBalancer } from "../../../../src/db/index.ts";
 import { createMetrics, silentLogger } from "../../../../src/observability/index.ts";
@@ -28,7 +28,7 @@ test("a node tries again to open its embedded database, and reports each failure
     },
   };
   const metrics = createMetrics();
-  const database = new Late<LoadBalancer>();
+  const database = new LateInit<LoadBalancer>();
   const deps = {
     clock,
     random: simRandom(1),

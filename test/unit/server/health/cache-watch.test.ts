@@ -12,7 +12,7 @@ test("a full cache and a frozen disk both show in the status, and a frozen disk 
   const thawed = deferred();
   let checks = 0;
   const trouble = async () => (++checks === 1 ? "no room" : checks === 2 ? "" : await thawed.promise.then(() => ""));
-  const running = new CacheWatch({ clock, status, logger: silentLogger, trouble }).run(stop.signal);
+  const running = new CacheWatch({ clock, status, logger: silentLogger, probe: trouble }).run(stop.signal);
   await clock.advance(4000);
   expect(status.cacheTrouble).toBe("no room");
   await clock.advance(16_000);

@@ -59,11 +59,11 @@ function running({ warmUpMs = 0 } = {}) {
 test("a node withdraws at once, and returns after ten healthy seconds and its warm-up", async () => {
   const { status, changes, world, during } = running({ warmUpMs: 7000 });
   await during(20, "no store");
-  expect(status.trouble).toBe("no store");
+  expect(status.notReadyReason).toBe("no store");
   await during(16, "");
-  expect([status.trouble, world.warmUps]).toEqual(["no store", 1]);
+  expect([status.notReadyReason, world.warmUps]).toEqual(["no store", 1]);
   await during(5, "");
-  expect([status.trouble, changes.map(([owner]) => owner)]).toEqual(["", [false, true]]);
+  expect([status.notReadyReason, changes.map(([owner]) => owner)]).toEqual(["", [false, true]]);
 });
 
 test("a warm-up that does not end holds the node back no longer than its timeout", async () => {
@@ -131,7 +131,7 @@ test("a node that drains announces no withdrawal", async () => {
   const { status, changes, during } = running();
   status.state = "draining";
   await during(5, "no room");
-  expect([changes, status.trouble]).toEqual([[], "draining"]);
+  expect([changes, status.notReadyReason]).toEqual([[], "draining"]);
 });
 
 test("a node does not withdraw on a peer's response from before the fault", async () => {

@@ -2,14 +2,14 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
 import type { JoinAddress } from "../../../../src/config/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { type AskPeersDeps, askOnce, askPeer, type PeerAnswer } from "../../../../src/server/joining/ask-peers.ts";
+import { type PeerResponse, type QueryPeersDeps, queryOnce, queryPeer } from "../../../../src/server/joining/ask-peers.ts";
 import { findCluster } from "../../../../src/server/joining/find-cluster.ts";
 import { JoinLoop } from "../../../../src/server/joining/join-loop.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 import { simRandom } from "../../../support/sim-random.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
-const answer: PeerAnswer = {
+const answer: PeerResponse = {
   clusterId,
   node: "founder",
   storageName: "default",
@@ -30,9 +30,9 @@ const refuse = () => Promise.reject(new CodedError("node_unavailable", "connecti
 let clock: SimClock;
 let stop: AbortController;
 /** host -> how it answers; a host that is not listed does not resolve. */
-let hosts: Map<string, () => Promise<PeerAnswer>>;
+let hosts: Map<string, () => Promise<PeerResponse>>;
 let asked: string[];
-let deps: AskPeersDeps;
+let deps: QueryPeersDeps;
 
 beforeEach(() => {
   clock = new SimClock();
@@ -51,7 +51,7 @@ beforeEach(() => {
     resolveServices: async () => [],
     bootstrap: async ({ host }) => {
       asked.push(host);
-      return (hosts.get(host) as () => Promise<PeerAnswer>)();
+      return (hosts.get(host) as () => Promise<PeerResponse>)();
     },
     gossipMembers: async () => [{ host: "a", port: 8075, tls: false }],
   };
@@ -73,10 +73,10 @@ test("a node without a store keeps trying while connections are refused and name
 test("the addresses of a name are tried until one answers, at most five of them", async () => {
   for (let i = 0; i < 4; i++) hosts.set(`many/${i}`, refuse);
   hosts.set("many/live", async () => answer);
-  expect(await askPeer(target("many"), deps, stop.signal)).toEqual(answer);
+  expect(await queryPeer(target("many"), deps, stop.signal)).toEqual(answer);
   asked = [];
   for (let i = 0; i < 200; i++) hosts.set(`crowd/${i}`, refuse);
-  await expect(askPeer(target("crowd"), deps, stop.signal)).rejects.toMatchObject({ code: "node_unavailable" });
+  await expect(queryPeer(target("crowd"), deps, stop.signal)).rejects.toMatchObject({ code: "node_unavailable" });
   expect(asked).toHaveLength(5);
 });
 
@@ -99,12 +99,12 @@ test("a service name leads to the hosts and ports of its records, the preferred 
       return host === "far" ? answer : refuse();
     },
   };
-  expect(await askPeer(target("_grpc._tcp.gitaly.test"), deps, stop.signal)).toEqual(answer);
+  expect(await queryPeer(target("_grpc._tcp.gitaly.test"), deps, stop.signal)).toEqual(answer);
   expect(peers).toEqual([
     ["near", 1, "near"],
     ["far", 2, "far"],
   ]);
-  await expect(askPeer(target("_none._tcp.gitaly.test"), deps, stop.signal)).rejects.toMatchObject({ code: "node_unavailable" });
+  await expect(queryPeer(target("_none._tcp.gitaly.test"), deps, stop.signal)).rejects.toMatchObject({ code: "node_unavailable" });
 });
 
 test("after two seconds without an answer from a peer that accepted the connection, the next address is asked", async () => {
@@ -116,14 +116,14 @@ test("after two seconds without an answer from a peer that accepted the connecti
         : Promise.resolve(answer),
   };
   hosts.set("pair/silent", refuse).set("pair/live", refuse);
-  const found = askPeer(target("pair"), deps, stop.signal);
+  const found = queryPeer(target("pair"), deps, stop.signal);
   await clock.advance(2000);
   expect(await found).toEqual(answer);
 });
 
 test("a start fails if a join address belongs to another cluster, and the error has both ids", async () => {
   hosts.set("other", async () => ({ ...answer, clusterId: "ff".repeat(16) }));
-  await expect(askOnce([target("other")], clusterId, deps, stop.signal)).rejects.toMatchObject({
+  await expect(queryOnce([target("other")], clusterId, deps, stop.signal)).rejects.toMatchObject({
     code: "cluster_mismatch",
     fields: { theirs: "ff".repeat(16), ours: clusterId, target: "other" },
   });
@@ -241,7 +241,7 @@ test("an address that never responds is only a note for a node with peers, and d
 });
 
 test("a silent name server is named after six seconds", async () => {
-  const asking = askPeer(target("a"), { ...deps, resolve: () => new Promise(() => {}) }, stop.signal).catch(String);
+  const asking = queryPeer(target("a"), { ...deps, resolve: () => new Promise(() => {}) }, stop.signal).catch(String);
   await clock.advance(6000);
   expect(await asking).toContain("the name server does not respond");
 });
@@ -255,7 +255,7 @@ test("a node that is stopped ends its search for a cluster at once", async () =>
 });
 
 test("a node that waits for a silent name server can be stopped", async () => {
-  const asking = askPeer(target("a"), { ...deps, resolve: () => new Promise(() => {}) }, stop.signal);
+  const asking = queryPeer(target("a"), { ...deps, resolve: () => new Promise(() => {}) }, stop.signal);
   stop.abort(new Error("stopped"));
   await expect(asking).rejects.toThrow("stopped");
 });

@@ -1,7 +1,7 @@
 import { createServer, type Server } from "node:net";
 import { afterEach, expect, test } from "vitest";
 import { listenOnFree } from "../../../../src/server/listeners/free-port.ts";
-import { settleGrpcPort, wantedAddress } from "../../../../src/server/listeners/listeners.ts";
+import { findGrpcPort, wantedAddress } from "../../../../src/server/listeners/listeners.ts";
 
 const taken = new Set<number>();
 const inUse = () => Promise.reject(new Error("cannot listen", { cause: Object.assign(new Error("in use"), { code: "EADDRINUSE" }) }));
@@ -45,7 +45,7 @@ test("the port that is chosen for the node's name is free afterwards and can be 
   servers.push(server);
   await new Promise((resolve) => server.once("listening", resolve));
   const { port } = server.address() as { port: number };
-  const settled = await settleGrpcPort(wanted(port), new Set());
+  const settled = await findGrpcPort(wanted(port), new Set());
   expect(settled).toBeGreaterThan(port);
-  expect(await settleGrpcPort(wanted(settled, true), new Set())).toBe(settled);
+  expect(await findGrpcPort(wanted(settled, true), new Set())).toBe(settled);
 });

@@ -18,7 +18,7 @@ function metered(files: Record<string, string>, more: Partial<Machine> = {}) {
   const clock = new SimClock();
   const given = { files, packs: 0, loop: { busyMs: 0, idleMs: 0 }, times: { busyMs: 0, idleMs: 0 } };
   const machine: Machine = {
-    processors: 1,
+    cpuCount: 1,
     readFile: (path) => given.files[path],
     times: () => given.times,
     loopTimes: () => given.loop,

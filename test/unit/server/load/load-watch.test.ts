@@ -35,7 +35,7 @@ function watched(options: Partial<LoadWatchOptions> = {}, othersPercent = 20, mo
       logger: { ...silentLogger, info: (message, fields) => void lines.push([message, fields]) },
       views: { current: memberView("self", members, ["self", "other"]) },
       membership: { setLoad: (load) => void announced.push(load) },
-      giveAway: async (weight) => void given.push({ weight, announced: announced.at(-1)?.weightShare ?? 1 }),
+      shed: async (weight) => void given.push({ weight, announced: announced.at(-1)?.weightShare ?? 1 }),
       read: () => machine.figures,
     },
   );

@@ -27,7 +27,7 @@ test("the newest events come first, and old ones are dropped", async () => {
   const clock = new SimClock();
   const log = new MemberLog(clock);
   for (let i = 0; i < 150; i++) {
-    log.note([memberInfo("a", { status: i % 2 === 0 ? "ready" : "suspect" })]);
+    log.record([memberInfo("a", { status: i % 2 === 0 ? "ready" : "suspect" })]);
     await clock.advance(10);
   }
   expect(log.events).toHaveLength(100);

@@ -20,15 +20,15 @@ test("members are asked while somebody reads, and one that hangs does not hide t
     if (answers && name !== "hangs") return Promise.resolve(`${name} ${asked.length}`);
     return new Promise<string>((_resolve, reject) => onAbort(signal, () => reject(signal.reason)));
   };
-  await using reports = new MemberReports({ ask, clock });
+  await using reports = new MemberReports({ fetchReport: ask, clock });
   await clock.advance(60_000);
   expect(asked).toEqual([]);
 
   expect(reports.read(members).size).toBe(0);
   await clock.advance(100);
-  expect([...reports.read(members)]).toEqual([["a", { answers: true, report: "a 1" }]]);
+  expect([...reports.read(members)]).toEqual([["a", { isResponding: true, report: "a 1" }]]);
   await clock.advance(1000);
-  expect(reports.read(members).get("hangs")).toEqual({ answers: false, report: undefined });
+  expect(reports.read(members).get("hangs")).toEqual({ isResponding: false, report: undefined });
   expect(asked).toEqual(["a", "hangs"]);
 
   // What a member said last stays known when it stops answering.
@@ -36,7 +36,7 @@ test("members are asked while somebody reads, and one that hangs does not hide t
   await clock.advance(5000);
   reports.read(members);
   await clock.advance(2000);
-  expect(reports.read(members).get("a")).toEqual({ answers: false, report: "a 1" });
+  expect(reports.read(members).get("a")).toEqual({ isResponding: false, report: "a 1" });
   expect(asked).toHaveLength(4);
   await clock.advance(5000);
   expect([...reports.read([]).keys()]).toEqual([]);
@@ -45,8 +45,8 @@ test("members are asked while somebody reads, and one that hangs does not hide t
 test("closing ends the questions that still run", async () => {
   const ask = (_member: unknown, signal: AbortSignal) =>
     new Promise<string>((_resolve, reject) => onAbort(signal, () => reject(signal.reason)));
-  const reports = new MemberReports({ ask, clock: new SimClock() });
+  const reports = new MemberReports({ fetchReport: ask, clock: new SimClock() });
   reports.read(members);
   await reports[Symbol.asyncDispose]();
-  expect(reports.read(members).get("a")).toEqual({ answers: false, report: undefined });
+  expect(reports.read(members).get("a")).toEqual({ isResponding: false, report: undefined });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { KeptProcess } from "../../../../src/server/processes/kept-process.ts";
+import { SupervisedProcess } from "../../../../src/server/processes/kept-process.ts";
 import { ScriptedProcess } from "../../../support/scripted-process.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 import { simRandom } from "../../../support/sim-random.ts";
@@ -8,7 +8,7 @@ import { simRandom } from "../../../support/sim-random.ts";
 function setUp() {
   const clock = new SimClock();
   const started: ScriptedProcess[] = [];
-  const kept = new KeptProcess(
+  const kept = new SupervisedProcess(
     { number: 2, drainTimeoutMs: 60_000 },
     {
       clock,
@@ -51,7 +51,7 @@ test("a process that cannot be started is tried again", async () => {
     if (++tries < 3) throw Object.assign(new Error("spawn"), { code: "ENOMEM" });
     return new ScriptedProcess();
   };
-  const kept = new KeptProcess({ number: 2, drainTimeoutMs: 1000 }, { clock, random: simRandom(1), logger: silentLogger, start });
+  const kept = new SupervisedProcess({ number: 2, drainTimeoutMs: 1000 }, { clock, random: simRandom(1), logger: silentLogger, start });
   await clock.advance(1);
   expect(kept.waitingFor).toBe("process 2, which has ended: it does not start: ENOMEM");
   while (tries < 3) await clock.advance(100);

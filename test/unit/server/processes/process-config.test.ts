@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../../src/config/index.ts";
-import { furtherProcessConfig } from "../../../../src/server/processes/process-config.ts";
+import { childProcessConfig } from "../../../../src/server/processes/process-config.ts";
 import { configInput } from "../../../support/config-input.ts";
 
 const first = { dataDir: "/data", port: 8075 };
 const third = (flags: Record<string, string>, toml = "") => {
   const config = loadConfig(configInput({ toml, flags: { processes: "4", ...flags } }));
-  return furtherProcessConfig(config, 3, first);
+  return childProcessConfig(config, 3, first);
 };
 
 test("a further process has its own directory, free ports after the others', and joins through the first", () => {

@@ -24,7 +24,7 @@ test("problems of the store and complaints of git are in one list, of at most 1,
   const fixture = new ServicesFixture();
   fixture.add("a.git");
   storeHas(fixture, ["x is missing"]);
-  fixture.git = { findComplaints: async () => "bad tree\n".repeat(2000) };
+  fixture.git = { fsck: async () => "bad tree\n".repeat(2000) };
   const { problems, ...counts } = await checkRepository(fixture.deps)({ repository, content: false, repair: false }, fixture.call());
   expect(problems?.slice(0, 2)).toEqual(["x is missing", "bad tree"]);
   expect(problems).toHaveLength(1000);
@@ -40,7 +40,7 @@ test("a check names what the store lost, although git can then not look at the r
   const fixture = new ServicesFixture();
   fixture.add("a.git");
   const lost = () => Promise.reject(new CodedError("artifact_missing", "an artifact is not in the store"));
-  fixture.git = { findComplaints: lost };
+  fixture.git = { fsck: lost };
   storeHas(fixture, ["the store lacks x"]);
   expect((await checkRepository(fixture.deps)({ repository, content: false, repair: false }, fixture.call())).problems).toEqual([
     "the store lacks x",

@@ -53,7 +53,7 @@ test("failed checks are reported, and the node's own check replaces the general 
 
 test("a store that was proven and has stopped answering is reported as failed", async () => {
   const fixture = new ServicesFixture();
-  fixture.storeHealth = { state: "proven", message: "", trouble: "the object store's directory is gone" };
+  fixture.storeHealth = { state: "proven", message: "", lastError: "the object store's directory is gone" };
   const { checks } = await status(fixture.deps)();
   expect(checks).toContainEqual({ name: "object_storage", ok: false, message: "the object store's directory is gone" });
 });

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import type { Generation } from "../../../../src/storage/index.ts";
-import { largeFileKey } from "../../../../src/storage/large-files/large-file-keys.ts";
-import { LargeFiles } from "../../../../src/storage/large-files/large-files.ts";
+import { lfsObjectKey } from "../../../../src/storage/large-files/large-file-keys.ts";
+import { LfsObjects } from "../../../../src/storage/large-files/large-files.ts";
 import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
 import { localPack, provenStorage, push } from "../../../support/scratch-storage.ts";
 import { tempDir } from "../../../support/temp-dir.ts";
@@ -15,7 +15,7 @@ class Scene {
   nowMs = 100 * day;
   readonly store = new MemoryObjectStore({ now: () => this.nowMs });
   readonly storage = provenStorage(this.store);
-  readonly files = new LargeFiles({ store: this.store, clock: systemClock, random: systemRandom });
+  readonly files = new LfsObjects({ store: this.store, clock: systemClock, random: systemRandom });
 
   /** A repository with one push. */
   async create(path: string): Promise<Generation> {
@@ -29,7 +29,7 @@ class Scene {
   }
 
   async upload(life: Generation, content: string): Promise<void> {
-    await this.store.put(largeFileKey(life, sha(content)), Buffer.from(content), neverAborted);
+    await this.store.put(lfsObjectKey(life, sha(content)), Buffer.from(content), neverAborted);
     await this.files.accept(life, sha(content), neverAborted);
   }
 
@@ -108,7 +108,7 @@ test("a check of the content finds a damaged large file", async () => {
   await scene.upload(source, "damaged");
   const check = async (content = false) => (await scene.storage.repair.check(source, { content, repair: false }, neverAborted)).problems;
   expect(await check(true)).toEqual([]);
-  const key = largeFileKey(source, sha("damaged"));
+  const key = lfsObjectKey(source, sha("damaged"));
   await scene.store.put(key, Buffer.from("dAmaged"), neverAborted);
   expect(await check(true)).toEqual([`LFS object ${sha("damaged")} is damaged: delete ${key} from the store and push the file again`]);
   expect(await check()).toEqual([]);

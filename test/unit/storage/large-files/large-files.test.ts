@@ -3,33 +3,33 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import type { ListedObject } from "../../../../src/storage/index.ts";
-import { largeFileKey, largeFilesPrefix, type PoolLife } from "../../../../src/storage/large-files/large-file-keys.ts";
-import { LargeFiles } from "../../../../src/storage/large-files/large-files.ts";
-import { type PoolMember, unneededLargeFiles } from "../../../../src/storage/large-files/unneeded-large-files.ts";
+import { lfsObjectKey, lfsPrefix, type PoolIncarnation } from "../../../../src/storage/large-files/large-file-keys.ts";
+import { LfsObjects } from "../../../../src/storage/large-files/large-files.ts";
+import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/large-files/unneeded-large-files.ts";
 import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
 
 const poolId = "f".repeat(32);
-const lifeOf = (n: number): PoolLife => ({ poolId, repoId: n.toString(16).padStart(32, "0") });
+const lifeOf = (n: number): PoolIncarnation => ({ poolId, repoId: n.toString(16).padStart(32, "0") });
 const sha = (text: string) => createHash("sha256").update(text).digest("hex");
 
 class Scene {
   readonly store = new MemoryObjectStore();
   /** Another node each time: nothing may depend on what one node remembers. */
-  get files(): LargeFiles {
-    return new LargeFiles({ store: this.store, clock: systemClock, random: systemRandom });
+  get files(): LfsObjects {
+    return new LfsObjects({ store: this.store, clock: systemClock, random: systemRandom });
   }
 
-  async upload(life: PoolLife, content: string): Promise<void> {
-    await this.store.put(largeFileKey(life, sha(content)), Buffer.from(content), neverAborted);
+  async upload(life: PoolIncarnation, content: string): Promise<void> {
+    await this.store.put(lfsObjectKey(life, sha(content)), Buffer.from(content), neverAborted);
     await this.files.accept(life, sha(content), neverAborted);
   }
 
-  async reads(life: PoolLife, content: string): Promise<boolean> {
+  async reads(life: PoolIncarnation, content: string): Promise<boolean> {
     return (await this.files.find(life, sha(content), neverAborted)) !== undefined;
   }
 
   async listed(): Promise<ListedObject[]> {
-    return [...(await this.store.list({ prefix: largeFilesPrefix(poolId) }, neverAborted)).objects];
+    return [...(await this.store.list({ prefix: lfsPrefix(poolId) }, neverAborted)).objects];
   }
 }
 
@@ -43,7 +43,7 @@ test("a fork reads what its source had, wherever it lies, and nothing that came 
   await scene.files.inherit(fork, forkOfFork.repoId, neverAborted);
   await scene.upload(fork, "later in the fork");
   const all = ["before", "later in the source", "in the fork", "later in the fork"];
-  const read = async (life: PoolLife) => (await Promise.all(all.map((content) => scene.reads(life, content)))).map(Number).join("");
+  const read = async (life: PoolIncarnation) => (await Promise.all(all.map((content) => scene.reads(life, content)))).map(Number).join("");
   expect([await read(source), await read(fork), await read(forkOfFork)]).toEqual(["1100", "1011", "1010"]);
 });
 
@@ -57,7 +57,7 @@ test("a file that a source accepts again after a fork stays readable in the fork
 
 test("a file whose acceptance was interrupted is known to its own repository alone", async () => {
   const scene = new Scene();
-  await scene.store.put(largeFileKey(lifeOf(1), sha("content")), Buffer.from("content"), neverAborted);
+  await scene.store.put(lfsObjectKey(lifeOf(1), sha("content")), Buffer.from("content"), neverAborted);
   expect(await scene.files.find(lifeOf(1), sha("content"), neverAborted)).toMatchObject({ sizeBytes: 7, accepted: false });
   await scene.files.inherit(lifeOf(1), lifeOf(2).repoId, neverAborted);
   expect(await scene.reads(lifeOf(2), "content")).toBe(false);
@@ -91,7 +91,7 @@ test("in any order of uploads, forks, removals and collections, each repository 
           const members: PoolMember[] = lives
             .filter(({ gone }) => !gone)
             .map(({ life, ancestors }) => ({ repoId: life.repoId, ancestors }));
-          deletions.push(...unneededLargeFiles(await scene.listed(), members, 0).map(({ key }) => key));
+          deletions.push(...unneededLfsObjects(await scene.listed(), members, 0).map(({ key }) => key));
         } else if (one.gone) {
         } else if (action === "upload") {
           await scene.upload(one.life, content);

@@ -3,23 +3,23 @@ import {
   acceptedKey,
   forksPrefix,
   inheritanceKey,
-  largeFileKey,
-  largeFileLocksPrefix,
-  largeFileUploadsPrefix,
-  parseLargeFileKey,
+  lfsLocksPrefix,
+  lfsObjectKey,
+  lfsUploadsPrefix,
+  parseLfsKey,
 } from "../../../../src/storage/large-files/large-file-keys.ts";
-import { unneededLargeFiles } from "../../../../src/storage/large-files/unneeded-large-files.ts";
+import { unneededLfsObjects } from "../../../../src/storage/large-files/unneeded-large-files.ts";
 
 const life = { poolId: "a".repeat(32), repoId: "b".repeat(32) };
 const sha256 = "c".repeat(64);
 const day = 24 * 3_600_000;
-const files = [largeFileKey(life, sha256), acceptedKey(life, sha256, 3), inheritanceKey(life), `${forksPrefix(life)}1ffffffffffffe`];
-const lock = `${largeFileLocksPrefix(life)}1ffffffffffffe`;
-const upload = `${largeFileUploadsPrefix(life, sha256)}${"d".repeat(32)}`;
+const files = [lfsObjectKey(life, sha256), acceptedKey(life, sha256, 3), inheritanceKey(life), `${forksPrefix(life)}1ffffffffffffe`];
+const lock = `${lfsLocksPrefix(life)}1ffffffffffffe`;
+const upload = `${lfsUploadsPrefix(life, sha256)}${"d".repeat(32)}`;
 
-function unneeded(members: Parameters<typeof unneededLargeFiles>[1], nowMs = day): string[] {
+function unneeded(members: Parameters<typeof unneededLfsObjects>[1], nowMs = day): string[] {
   const objects = [...files, lock, upload, "pools/other/p/x"].map((key) => ({ key, sizeBytes: 1, lastModifiedMs: 0 }));
-  return unneededLargeFiles(objects, members, nowMs).map(({ key }) => key);
+  return unneededLfsObjects(objects, members, nowMs).map(({ key }) => key);
 }
 
 test("keys of large files never change", () => {
@@ -32,7 +32,7 @@ test("keys of large files never change", () => {
     `${own}/locks/1ffffffffffffe`,
     `${own}/uploads/${sha256}.${"d".repeat(32)}`,
   ]);
-  expect(files.map((key) => parseLargeFileKey(key))).toEqual(files.map(() => ({ kind: "file", repoId: life.repoId })));
+  expect(files.map((key) => parseLfsKey(key))).toEqual(files.map(() => ({ kind: "file", repoId: life.repoId })));
 });
 
 test("all that a repository has is needed while it exists, except for uploads that were abandoned a week ago", () => {

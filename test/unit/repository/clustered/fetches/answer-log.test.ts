@@ -2,7 +2,7 @@ import { open } from "node:fs/promises";
 import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { AnswerLog, AnswerUsage } from "../../../../../src/repository/clustered/fetches/answer-log.ts";
+import { ResponseLog, ResponseUsage } from "../../../../../src/repository/clustered/fetches/answer-log.ts";
 import { blockBytes } from "../../../../../src/repository/clustered/fetches/file-blocks.ts";
 import { tempDir } from "../../../../support/temp-dir.ts";
 
@@ -18,8 +18,8 @@ test("a log yields what was appended, from any place, however much of it is on t
   });
   await fc.assert(
     fc.asyncProperty(steps, fc.array(fc.double({ min: 0, max: 1, noNaN: true })), fc.boolean(), async (parts, places, isShared) => {
-      const usage = new AnswerUsage();
-      const log = new AnswerLog(usage);
+      const usage = new ResponseUsage();
+      const log = new ResponseLog(usage);
       const whole = Buffer.concat(parts.map(({ sizeBytes }, seed) => chunk(sizeBytes, seed)));
       for (const [seed, { sizeBytes, writes }] of parts.entries()) {
         log.append(chunk(sizeBytes, seed));
@@ -36,7 +36,7 @@ test("a log yields what was appended, from any place, however much of it is on t
         }
       }
       expect(await log.read(whole.length, isShared)).toHaveLength(0);
-      log.forget(whole.length);
+      log.discardUpTo(whole.length);
       expect([usage.memoryBytes, usage.diskBytes, usage.blocks.size]).toEqual([0, 0, 0]);
     }),
     { numRuns: 30 },
@@ -45,12 +45,12 @@ test("a log yields what was appended, from any place, however much of it is on t
 
 test("what is forgotten while it is written leaves no bytes and no open file behind", async () => {
   await using dir = await tempDir();
-  const usage = new AnswerUsage();
-  const log = new AnswerLog(usage);
+  const usage = new ResponseUsage();
+  const log = new ResponseLog(usage);
   log.append(chunk(10, 1));
   const file = await open(join(dir.path, "a"), "wx+");
   const writing = log.write(async () => file);
-  log.forget(10);
+  log.discardUpTo(10);
   await writing;
   expect([usage.memoryBytes, usage.diskBytes]).toEqual([0, 0]);
   await expect(file.stat()).rejects.toThrow();

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../../../src/base/index.ts";
-import { AnswerUsage } from "../../../../../src/repository/clustered/fetches/answer-log.ts";
-import { SharedAnswer } from "../../../../../src/repository/clustered/fetches/shared-answer.ts";
+import { ResponseUsage } from "../../../../../src/repository/clustered/fetches/answer-log.ts";
+import { SharedResponse } from "../../../../../src/repository/clustered/fetches/shared-answer.ts";
 
 /** An answer of the numbers from 0 to `length` - 1, a byte each. */
 function answerOf(length: number, failure?: Error) {
-  const usage = new AnswerUsage();
+  const usage = new ResponseUsage();
   const seen = { computed: 0, ends: [] as string[], signal: neverAborted };
   const compute = async function* (signal: AbortSignal) {
     seen.signal = signal;
     for (; seen.computed < length; seen.computed++) yield Uint8Array.of(seen.computed);
     if (failure) throw failure;
   };
-  const answer = new SharedAnswer({ compute, usage, onGrown: async () => {}, onEnd: (end) => seen.ends.push(end) });
+  const answer = new SharedResponse({ compute, usage, onGrown: async () => {}, onEnd: (end) => seen.ends.push(end) });
   return { answer, seen, usage };
 }
 
-const start = (answer: SharedAnswer, signal = neverAborted) => answer.read(signal)[Symbol.asyncIterator]();
+const start = (answer: SharedResponse, signal = neverAborted) => answer.read(signal)[Symbol.asyncIterator]();
 
 async function rest(reader: AsyncIterator<Uint8Array>): Promise<number[]> {
   const bytes: number[] = [];
@@ -63,7 +63,7 @@ test("a reader whose signal aborts leaves at once, while the others wait on", as
       finish = resolve;
     });
   };
-  const answer = new SharedAnswer({ compute, usage: new AnswerUsage(), onGrown: async () => {}, onEnd: () => {} });
+  const answer = new SharedResponse({ compute, usage: new ResponseUsage(), onGrown: async () => {}, onEnd: () => {} });
   const [first, second] = [start(answer, controller.signal).next(), rest(start(answer))];
   const gone = expect(first).rejects.toThrow("gone");
   controller.abort(new CodedError("cancelled", "gone"));

@@ -4,7 +4,7 @@ import type { RepositoryCache } from "../../../../../src/cache/index.ts";
 import type { FetchCommand, Git } from "../../../../../src/git/index.ts";
 import { encodePkt } from "../../../../../src/git/protocol/pkt-line.ts";
 import { noMetrics, silentLogger } from "../../../../../src/observability/index.ts";
-import { answerKey } from "../../../../../src/repository/clustered/fetches/answer-key.ts";
+import { responseKey } from "../../../../../src/repository/clustered/fetches/answer-key.ts";
 import { SharedFetches } from "../../../../../src/repository/clustered/fetches/shared-fetches.ts";
 import { deferred } from "../../../../support/deferred.ts";
 import { readAll } from "../../../../support/read-all.ts";
@@ -77,7 +77,7 @@ test("a key changes with the refs that the command depends on, and with a prune"
   const keys = (refs: Record<string, string>, content = {}) => {
     fixture.add("a.git", refs, content);
     const lease = fixture.lease("a.git");
-    return (["none", "tags", "all"] as const).map((kind) => answerKey(lease, command(kind)));
+    return (["none", "tags", "all"] as const).map((kind) => responseKey(lease, command(kind)));
   };
   const before = keys({ "refs/heads/main": oid });
   const same = (after: string[]) => after.map((key, i) => key === before[i]);
