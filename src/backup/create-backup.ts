@@ -1,5 +1,5 @@
 import { type ByteString, type Clock, CodedError, displayText, type RepositoryName } from "../base/index.ts";
-import { hookArchive, objectTypes } from "../content/index.ts";
+import { hookArchive, objectTypes } from "../operations/read/index.ts";
 import type { RefView } from "../refs/index.ts";
 import type { Repositories, RepositoryVersion } from "../repository/index.ts";
 import { type BackupLocation, nextStep, readLatestManifest, readManifest, type Step, writeManifest } from "./manifest.ts";

@@ -1,8 +1,8 @@
 import { type ByteString, CodedError, toByteString } from "../base/index.ts";
-import { objectTypes, readHookArchive } from "../content/index.ts";
-import { Draft, knownTips } from "../edits/index.ts";
 import { openBundle } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
+import { objectTypes, readHookArchive } from "../operations/read/index.ts";
+import { Draft, knownTips } from "../operations/write/index.ts";
 import { defaultHead } from "../refs/index.ts";
 import { type HookFile, type Replica, type ReplicaTarget, replicate } from "../repository/index.ts";
 import { type BackupLocation, type Manifest, readLatestManifest, readManifest, type Step } from "./manifest.ts";

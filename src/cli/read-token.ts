@@ -1,5 +1,5 @@
-import { secretInFile } from "../access/index.ts";
 import { errnoOf } from "../base/index.ts";
+import { secretInFile } from "../policy/auth/index.ts";
 import type { CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 

@@ -1,5 +1,4 @@
 import { Metadata, type ServiceError, status } from "@grpc/grpc-js";
-import { grpcToken } from "../access/index.ts";
 import {
   abortable,
   type Clock,
@@ -11,6 +10,7 @@ import {
   sharedAbortController,
   startDeadline,
 } from "../base/index.ts";
+import { grpcToken } from "../policy/auth/index.ts";
 import { readerFirst } from "../ring/index.ts";
 import type { Address } from "./address.ts";
 import { Attempt } from "./attempt.ts";
@@ -21,7 +21,7 @@ import { type ClientMethod, repositoryIn } from "./client-method.ts";
 import type { CallOptions, ClientOptions } from "./client-options.ts";
 import { type Consistency, consistencyKey } from "./consistency.ts";
 import { type CallRoutingOptions, ownersIn } from "./known-nodes.ts";
-import type { OwnerCache } from "./owner-memory.ts";
+import type { OwnerCache } from "./owner-cache.ts";
 import type { RingWatch } from "./ring-watch.ts";
 import { RunningCalls } from "./running-calls.ts";
 

@@ -15,7 +15,7 @@ import { ChannelPool } from "./channel-pool.ts";
 import { type ClientMethod, methodsOf } from "./client-method.ts";
 import { type CallOptions, type ClientOptions, defaultClientOptions } from "./client-options.ts";
 import { Consistency } from "./consistency.ts";
-import { OwnerCache } from "./owner-memory.ts";
+import { OwnerCache } from "./owner-cache.ts";
 import { RingWatch } from "./ring-watch.ts";
 import type { TypedService } from "./typed-service.ts";
 

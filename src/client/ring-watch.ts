@@ -2,7 +2,7 @@ import { Backoff, type Clock, CodedError, linkSignals, type Random, sharedAbortC
 import type { WatchRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/WatchRingResponse.ts";
 import type { Address } from "./address.ts";
 import { KnownRing } from "./known-ring.ts";
-import type { OwnerCache } from "./owner-memory.ts";
+import type { OwnerCache } from "./owner-cache.ts";
 
 export interface RingWatchDeps {
   readonly clock: Clock;

@@ -1,9 +1,9 @@
-import type { HttpAuth } from "../access/index.ts";
 import type { DiscoveryOptions, GivenLoadBalancerOptions, RoleEndpointOptions, SwitchSettings } from "../db/index.ts";
 import type { CgroupsOptions, SignerOptions } from "../git/index.ts";
-import type { CallLimitsOptions } from "../limits/index.ts";
 import type { TlsOptions } from "../network/index.ts";
 import type { TracingOptions } from "../observability/index.ts";
+import type { HttpAuth } from "../policy/auth/index.ts";
+import type { CallLimitsOptions } from "../policy/limits/index.ts";
 import type { GitSettings } from "./git-settings.ts";
 
 /** The address of a listener. */

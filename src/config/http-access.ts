@@ -1,4 +1,4 @@
-import type { HttpAuth } from "../access/index.ts";
+import type { HttpAuth } from "../policy/auth/index.ts";
 import type { Config } from "./config.ts";
 import type { KeyName, Values } from "./keys.ts";
 import type { Merged } from "./merge.ts";

@@ -1,5 +1,5 @@
-import { secretInFile } from "../access/index.ts";
 import { CodedError, configFileVariable, errnoOf } from "../base/index.ts";
+import { secretInFile } from "../policy/auth/index.ts";
 import { emptyIsUnset, ignoredEnv } from "./ignored-keys.ts";
 import type { KeyKind, KeySpec, RawValue } from "./key-spec.ts";
 import { envName, type KeyName, keys } from "./keys.ts";

@@ -1,10 +1,10 @@
 export { readArchiveRequest } from "./archive/upload-archive.ts";
 export { createGit, defaultGitOptions, type GitDeps, type GitOptions } from "./create-git.ts";
-export { isReportedToClient } from "./fetch/answered-failure.ts";
-export { emptyPack, packfileUrisResponse, type RemotePack } from "./fetch/clone-answer.ts";
 export { type CloneRequest, openRequest } from "./fetch/clone-request.ts";
+export { emptyPack, packfileUrisResponse, type RemotePack } from "./fetch/clone-response.ts";
 export { type FetchCommand, readFetchRequest } from "./fetch/fetch-request.ts";
 export { Negotiation, type NegotiationStatistics } from "./fetch/negotiation.ts";
+export { isReportedToClient } from "./fetch/reported-failure.ts";
 export type { HistoryFilter } from "./filter-history.ts";
 export type {
   AdvertiseOptions,
@@ -34,13 +34,13 @@ export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";
 export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
+export type { GcOptions } from "./packing/gc.ts";
 export type { PacksToReplace, Repacked } from "./packing/packer.ts";
-export type { GcOptions } from "./packing/tidy.ts";
 export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
-export type { ProgramOutput } from "./processes/talk.ts";
+export type { ProgramOutput } from "./processes/run-interactive.ts";
 export { refusal } from "./protocol/refusal.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";
 export { sideBand } from "./protocol/side-band.ts";

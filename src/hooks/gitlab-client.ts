@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import type { z } from "zod";
-import type { HttpPost, HttpRoute } from "../access/index.ts";
 import { type Caller, type Clock, CodedError, parseJson, startDeadline } from "../base/index.ts";
+import type { HttpPost, HttpRoute } from "../policy/auth/index.ts";
 
 export interface GitlabOptions {
   /** `http://`, `https://`, or `http+unix://` with the escaped path of a socket. */

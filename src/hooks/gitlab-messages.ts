@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { messageText } from "./shown-text.ts";
+import { messageText } from "./message-text.ts";
 
 /** GitLab's post-receive response. Message types other than `basic` and `alert` are formatted like `basic`. */
 export const messagesSchema = z.object({

@@ -14,7 +14,7 @@ import {
   type Refusal,
   undecidedRefusal,
 } from "./hooked-push.ts";
-import { messageText } from "./shown-text.ts";
+import { messageText } from "./message-text.ts";
 
 const allowedSchema = z.object({ status: z.boolean(), message: messageText.nullish() });
 const refusalSchema = z.object({ message: messageText });

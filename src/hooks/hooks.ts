@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import type { HttpPost } from "../access/index.ts";
 import { type Clock, CodedError, startDeadline } from "../base/index.ts";
 import type { Git, WriteToClient } from "../git/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
+import type { HttpPost } from "../policy/auth/index.ts";
 import { boundedOutput } from "./bounded-output.ts";
 import { gitlabAccess, gitlabCounter, gitlabListener } from "./gitlab.ts";
 import { GitlabClient, type GitlabOptions } from "./gitlab-client.ts";

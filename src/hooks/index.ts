@@ -1,7 +1,7 @@
 export type { GitlabOptions } from "./gitlab-client.ts";
-export { GitlabLfs } from "./gitlab-large-files.ts";
+export { GitlabLfs } from "./gitlab-lfs.ts";
 export type { ExposedObjects, RefusalWithOutput } from "./hooked-push.ts";
 export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { HooksRefused } from "./hooks-refused.ts";
-export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./notices.ts";
+export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./outbox.ts";
 export { type HookedRepositories, PushHooks } from "./push-hooks.ts";

@@ -15,7 +15,7 @@ import type { WriteToClient } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
-import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./notices.ts";
+import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./outbox.ts";
 import { type PushNotifier, type PushOrigin, PushThroughHooks } from "./push-through-hooks.ts";
 
 /** What hooks need of the repositories of a node. */

@@ -4,7 +4,7 @@ import { followSymbolicRefs, type RefResult, type RefUpdate, type Rejection, typ
 import type { ExposedObjects, HookedPush, Refusal } from "./hooked-push.ts";
 import type { RepositoryHooks } from "./hooks.ts";
 import { HooksRefused } from "./hooks-refused.ts";
-import { type OutboxEntry, splitForNotices } from "./notices.ts";
+import { type OutboxEntry, splitForNotices } from "./outbox.ts";
 
 /** Where a push comes from and where it goes. */
 export interface PushOrigin {

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { type HttpPost, type HttpPostResponse, webhookSignature } from "../access/index.ts";
 import { type Clock, CodedError, displayText, parseJson } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
+import { type HttpPost, type HttpPostResponse, webhookSignature } from "../policy/auth/index.ts";
 import {
   type HookedPush,
   type HookPhase,
@@ -11,7 +11,7 @@ import {
   nonUtf8Reason,
   undecidedRefusal,
 } from "./hooked-push.ts";
-import { messageText } from "./shown-text.ts";
+import { messageText } from "./message-text.ts";
 
 export interface WebhooksOptions {
   /** The URL for each hook phase. */

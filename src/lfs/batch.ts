@@ -1,6 +1,6 @@
 import { CodedError } from "../base/index.ts";
+import type { LfsObjectLocation, LfsStore } from "./lfs-store.ts";
 import type { Action, BatchObject, Pointer } from "./messages.ts";
-import type { LfsObjectLocation, LfsStore } from "./shelf.ts";
 
 /** How long a signed URL is valid. */
 const signedUrlTtlMs = 3_600_000;

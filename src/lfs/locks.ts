@@ -1,7 +1,7 @@
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import type { ChainRecord } from "../storage/index.ts";
+import type { LfsStore } from "./lfs-store.ts";
 import type { LockMessage } from "./messages.ts";
-import type { LfsStore } from "./shelf.ts";
 
 /** Maximum locks of one repository. */
 const maxLocks = 10_000;

@@ -1,7 +1,7 @@
 import type { SecureContextOptions } from "node:tls";
 import { type Clock, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Counter, Logger, Metrics } from "../observability/index.ts";
-import { certificateExpiry } from "./certificate-end.ts";
+import { certificateExpiry } from "./certificate-expiry.ts";
 import {
   type CertificateFiles,
   checkCertificateFiles,

@@ -1,6 +1,6 @@
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { ClientTls } from "./client-tls.ts";
-import { systemCas } from "./system-authorities.ts";
+import { systemCas } from "./system-cas.ts";
 
 interface CachedContext {
   readonly ca: string | undefined;

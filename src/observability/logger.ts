@@ -1,5 +1,5 @@
 import pino from "pino";
-import { LineBuffer } from "./gathered-lines.ts";
+import { LineBuffer } from "./line-buffer.ts";
 
 export type LogLevel = "debug" | "info" | "warn" | "error";
 export type LogFields = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import { Counter as PromCounter, Gauge as PromGauge, Histogram as PromHistogram, Registry } from "prom-client";
-import { CounterBuffer } from "./sums.ts";
+import { CounterBuffer } from "./counter-buffer.ts";
 
 export type Labels = Readonly<Record<string, string | number>>;
 

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { Span as ApiSpan, Context, SpanOptions } from "@opentelemetry/api";
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import type { Logger } from "./logger.ts";
-import { loggingExporter } from "./reported-exporter.ts";
+import { loggingExporter } from "./logging-exporter.ts";
 import type { Span, SpanFields, TracedCall, Tracer } from "./tracer.ts";
 
 export interface TracingOptions {

@@ -1,5 +1,5 @@
-export { defaultHead, initialHead } from "./first-head.ts";
 export { hiddenRefMatcher, type IsHidden, visibleRefs, withoutHidden } from "./hidden-refs.ts";
+export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack } from "./local-pack.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";

@@ -1,4 +1,3 @@
-import type { AuditEvent, AuditLog } from "../audit/index.ts";
 import {
   type ByteString,
   type Caller,
@@ -9,6 +8,7 @@ import {
   zoneText,
 } from "../base/index.ts";
 import type { CatalogCaller, CatalogToken } from "../catalog/index.ts";
+import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
 import { AuditedWrite } from "./audited-write.ts";
 import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";

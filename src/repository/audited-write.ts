@@ -1,5 +1,5 @@
-import type { AuditEvent, AuditLog } from "../audit/index.ts";
 import { type CheckedPush, type PushReport, reportOf, type ServerPush } from "../git/index.ts";
+import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
 import type { RefResult, RefUpdate } from "../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 

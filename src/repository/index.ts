@@ -1,22 +1,23 @@
 export { HooksRefused } from "../hooks/index.ts";
 export { AuditedRepositories } from "./audited-repositories.ts";
 export { createFromBundle, fetchBundle } from "./bundles.ts";
+export { ClusteredHousekeeping, type ClusteredHousekeepingDeps } from "./clustered/clustered-housekeeping.ts";
 export {
   ClusteredRepositories,
   type ClusteredRepositoriesDeps,
   type ClusteredRepositoriesOptions,
 } from "./clustered/clustered-repositories.ts";
-export { ClusteredHousekeeping, type ClusteredHousekeepingDeps } from "./clustered/clustered-upkeep.ts";
 export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/shared-fetches.ts";
 export { LinkedPacks } from "./clustered/linked-packs.ts";
 export { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "./clustered/recently-used.ts";
 export { type CopyHolder, recordsLostToStore } from "./clustered/repair/copy-holders.ts";
 export { createRepositorySource } from "./clustered/repository-source.ts";
-export type { OutboxCluster } from "./clustered/stored-notices.ts";
-export { createGitSessions, type FetchRequest, type GitSessions } from "./conversations.ts";
+export type { OutboxCluster } from "./clustered/stored-outbox.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
+export { createGitSessions, type FetchRequest, type GitSessions } from "./git-sessions.ts";
+export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./housekeeping.ts";
 export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
 export { openForRead, openForWrite } from "./open-for-caller.ts";
@@ -43,6 +44,5 @@ export {
   type StandaloneRepositoriesDeps,
   type StandaloneRepositoriesOptions,
 } from "./standalone/standalone-repositories.ts";
-export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./upkeep.ts";
 export { writeRef } from "./write-ref.ts";
 export { type WantedRef, writeRefs } from "./write-refs.ts";

@@ -1,5 +1,5 @@
 import { checkRepositoryId, type KnownRepository, type LateInit, type RequestedRepository } from "../base/index.ts";
-import type { RequestContext } from "../policy/index.ts";
+import type { RequestContext } from "../policy/admission/index.ts";
 import type { OpenOptions, Repositories, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 interface OpenDeps {

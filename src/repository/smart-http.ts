@@ -1,9 +1,9 @@
 import { type ByteString, type CodedError, type KnownRepository, type LateInit, onePerTurn } from "../base/index.ts";
 import type { GitService } from "../git/index.ts";
-import type { CallLimits } from "../limits/index.ts";
-import { withRelease } from "./held.ts";
+import type { CallLimits } from "../policy/limits/index.ts";
 import { type OpenContext, openForRead, openForWrite } from "./open-for-caller.ts";
 import type { Repositories } from "./repositories.ts";
+import { withRelease } from "./with-release.ts";
 
 export interface SmartHttpRequest extends OpenContext {
   readonly name: KnownRepository;

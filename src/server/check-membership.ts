@@ -2,28 +2,41 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { type Clock, CodedError, type Random, randomHex } from "../base/index.ts";
 import { GitalyClient } from "../client/index.ts";
+import {
+  type BoundSchemes,
+  cannotJoin,
+  checkNotOnLoopback,
+  clusterIdCodec,
+  explainInbound,
+  explainOutbound,
+  failuresOf,
+  InboundTest,
+  isOwnAddress,
+  joinProblems,
+  joinTargets,
+  maxAddressesPerTarget,
+  type OwnEndpoints,
+  type PeerCredentials,
+  type PeerNetwork,
+  parsePeerAddress,
+  peerCalls,
+  peerNetwork,
+  type QueryPeersDeps,
+  queryAddress,
+  reservedPorts,
+  resolveTarget,
+  testPaths,
+} from "../cluster/index.ts";
 import { type Config, type JoinAddress, type ListenAddress, localGrpcUrl } from "../config/index.ts";
 import { createClusterGuard } from "../gossip/index.ts";
 import { type ListenerAddress, NodeTls } from "../network/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import { CloseStack } from "./close-stack.ts";
-import { cannotJoin, maxAddressesPerTarget, type QueryPeersDeps, queryAddress, resolveTarget } from "./joining/ask-peers.ts";
-import { type BoundSchemes, checkNotOnLoopback, isOwnAddress } from "./joining/join-seed.ts";
-import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
-import { peerCalls } from "./joining/peer-calls.ts";
+import { openGossip } from "./clustered/open-gossip.ts";
 import { Advertisement } from "./listeners/advertisement.ts";
 import { listenOnFree } from "./listeners/free-port.ts";
+import { NodeEndpoints } from "./listeners/node-endpoints.ts";
 import { OwnHost } from "./listeners/own-host.ts";
-import { joinProblems } from "./membership/membership-check.ts";
-import { clusterIdCodec } from "./membership/node-meta.ts";
-import { openGossip } from "./membership/open-gossip.ts";
-import { type PeerCredentials, parsePeerAddress } from "./peer-client.ts";
-import { explainInbound, explainOutbound } from "./reachability/explain-failure.ts";
-import { InboundTest, type OwnEndpoints } from "./reachability/inbound-test.ts";
-import { NodeEndpoints } from "./reachability/node-endpoints.ts";
-import { failuresOf } from "./reachability/paths.ts";
-import { type PeerNetwork, peerNetwork } from "./reachability/peer-network.ts";
-import { testPaths } from "./reachability/test-paths.ts";
 
 interface CheckMembershipDeps {
   readonly clock: Clock;

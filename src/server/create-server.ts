@@ -1,8 +1,6 @@
 import { rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { type HttpAccess, RepositoryTokens } from "../access/index.ts";
-import { FileAuditLog } from "../audit/index.ts";
 import {
   type Clock,
   CodedError,
@@ -14,40 +12,39 @@ import {
   systemClock,
   systemRandom,
 } from "../base/index.ts";
+import { joinTargets, MemberViews, NodeStatus, readPersistedHost, readPersistedPorts, reservedPorts } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
-import { storageUrl } from "../gateway/index.ts";
 import { createGit, defaultGitOptions } from "../git/index.ts";
+import type { DrainProgress, NodeFacts, PeerProbes, ServicesDeps } from "../grpc/services/index.ts";
+import { storageUrl } from "../http/server/index.ts";
 import type { LfsService } from "../lfs/index.ts";
-import { CallLimits } from "../limits/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
+import { FileAuditLog } from "../policy/audit/index.ts";
+import { type HttpAccess, RepositoryTokens } from "../policy/auth/index.ts";
+import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp, type Repositories } from "../repository/index.ts";
 import { ReadSpread } from "../routing/index.ts";
-import type { DrainProgress, NodeFacts, PeerProbes, ServicesDeps } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import { checkStorages } from "./check-storages.ts";
 import { CloseStack, disposeAsync } from "./close-stack.ts";
+import { startClustered } from "./clustered/start-clustered.ts";
 import { chooseDataDir, dataDirInStorage, defaultDataDir } from "./data-dir/choose-data-dir.ts";
 import type { DataDirLock } from "./data-dir/data-dir-lock.ts";
-import { readPersistedHost, readPersistedPorts } from "./data-dir/kept-addresses.ts";
 import { chooseNodeName, persistNodeName } from "./data-dir/node-name.ts";
 import { DiskWatch, disksOf } from "./disk-watch.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
-import { joinTargets, reservedPorts } from "./joining/join-targets.ts";
 import { findGrpcPort, openListeners, wantedAddress } from "./listeners/listeners.ts";
 import { OwnHost } from "./listeners/own-host.ts";
-import { MemberViews } from "./membership/member-view.ts";
-import { NodeStatus } from "./node-status.ts";
 import { openBackupSink } from "./open-backup-sink.ts";
-import { lfsObjectFinder } from "./open-large-files.ts";
+import { lfsObjectFinder } from "./open-lfs.ts";
 import { openMemoryBudget } from "./open-memory-budget.ts";
 import { forkNode } from "./processes/node-process.ts";
 import { childProcessConfig, firstProcessConfig } from "./processes/process-config.ts";
 import { ProcessGroup } from "./processes/process-group.ts";
 import { RunningNode } from "./running-node.ts";
-import { startClustered } from "./start-clustered.ts";
 import { startStandalone } from "./start-standalone.ts";
 import { storageClient } from "./storage-client.ts";
 

@@ -1,6 +1,6 @@
-import { readPasswords } from "../access/index.ts";
 import { CodedError, hostPort } from "../base/index.ts";
 import { type Config, isLoopback } from "../config/index.ts";
+import { readPasswords } from "../policy/auth/index.ts";
 import { describePrincipals } from "./describe-access.ts";
 
 /** Describes who can read and write over HTTP. Errors: `bad_config` if the password file cannot be read or has invalid lines. */

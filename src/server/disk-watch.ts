@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { abortable, type Clock, CodedError, sharedAbortController } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
+import type { DiskSpace } from "../grpc/services/index.ts";
 import type { Gauge, Logger, Metrics } from "../observability/index.ts";
-import type { DiskSpace } from "../services/index.ts";
 
 export interface DiskWatchOptions {
   /** The directories whose disks are watched, by their names in metrics. */

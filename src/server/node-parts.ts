@@ -1,20 +1,18 @@
-import type { FileAuditLog } from "../audit/index.ts";
 import type { Clock, LateInit, Random } from "../base/index.ts";
+import type { MemberViews, NodeStatus, PersistedPorts } from "../cluster/index.ts";
 import type { JoinAddress } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import type { Git } from "../git/index.ts";
+import type { PeerProbes } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import type { NodeTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
+import type { FileAuditLog } from "../policy/audit/index.ts";
 import type { Repositories } from "../repository/index.ts";
-import type { PeerProbes } from "../services/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import type { CloseStack } from "./close-stack.ts";
-import type { PersistedPorts } from "./data-dir/kept-addresses.ts";
 import type { Listeners } from "./listeners/listeners.ts";
-import type { MemberViews } from "./membership/member-view.ts";
-import type { NodeStatus } from "./node-status.ts";
 
 /** What a node starts with: its listeners, and holders for the components that it creates once it has found its repositories. */
 export interface NodeParts {

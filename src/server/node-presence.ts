@@ -1,7 +1,7 @@
 import type { Placement } from "../base/index.ts";
+import type { NodeState } from "../cluster/index.ts";
 import type { BootstrapResponse } from "../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { RepositoryCheck } from "../repository/index.ts";
-import type { NodeState } from "./membership/node-meta.ts";
 
 /** The part of a started node that differs between clustered and standalone mode. */
 export interface NodePresence {

@@ -1,11 +1,11 @@
 import { readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { rootCertificates } from "node:tls";
-import { postJson } from "../access/index.ts";
 import { CodedError, errnoOf } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
 import { systemCas } from "../network/index.ts";
+import { postJson } from "../policy/auth/index.ts";
 
 /** Opens the hooks of a node. Errors: `bad_config` if a file that GitLab's settings name cannot be read. */
 export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitlab">, deps: Omit<HooksDeps, "post">): Promise<Hooks> {

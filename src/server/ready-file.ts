@@ -1,5 +1,4 @@
-import { CodedError, errnoOf } from "../base/index.ts";
-import { writeFileAtomic } from "./data-dir/atomic-file.ts";
+import { CodedError, errnoOf, writeFileAtomic } from "../base/index.ts";
 import type { NodeAddresses } from "./gitaly-server.ts";
 
 /**

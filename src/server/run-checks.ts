@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { CodedError, errnoOf, neverAborted, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
+import { isMarked } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
@@ -10,7 +11,6 @@ import { openObjectStore, probeStore, redactStoreUrl } from "../storage/index.ts
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
-import { isMarked } from "./data-dir/cluster-id-file.ts";
 import { withoutUserInfo } from "./database/open-database.ts";
 import { describeAccess } from "./describe-access.ts";
 import { describeHttpAccess } from "./describe-http-access.ts";

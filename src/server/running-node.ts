@@ -1,7 +1,7 @@
 import { abortable, CodedError, packageVersion, sharedAbortController, startDeadline } from "../base/index.ts";
+import { persistPorts } from "../cluster/index.ts";
 import type { Config } from "../config/index.ts";
-import type { DrainProgress } from "../services/index.ts";
-import { persistPorts } from "./data-dir/kept-addresses.ts";
+import type { DrainProgress } from "../grpc/services/index.ts";
 import type { GitalyServer } from "./gitaly-server.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";

@@ -6,7 +6,7 @@ import { disposeAsync } from "./close-stack.ts";
 import type { NodeParts } from "./node-parts.ts";
 import type { NodePresence } from "./node-presence.ts";
 import { openHooks } from "./open-hooks.ts";
-import { openLfsService } from "./open-large-files.ts";
+import { openLfsService } from "./open-lfs.ts";
 
 /**
  * Opens the storages of a standalone node. It has no object store, cache, gossip or database. Errors: `bad_config`, the signal's reason.

@@ -1,8 +1,8 @@
 import { type ByteString, CodedError, toByteString } from "../base/index.ts";
 import { GitalyClient } from "../client/index.ts";
 import { openBundle } from "../git/index.ts";
+import type { RemoteName, RemoteRepository } from "../grpc/services/index.ts";
 import type { ClientTls } from "../network/index.ts";
-import type { RemoteName, RemoteRepository } from "../services/index.ts";
 
 /** Gitaly sends no response header before its first message, for which git may have to count a large repository's objects. */
 const answerTimeoutMs = 30 * 60_000;

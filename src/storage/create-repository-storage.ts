@@ -9,35 +9,36 @@ import {
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
-import { addChecksums } from "./add-checksums.ts";
-import { fetchArtifactFile } from "./artifacts.ts";
-import type { ChangeDeps } from "./change-repository.ts";
-import { changeSymbolicRef } from "./change-symbolic-ref.ts";
+import { fetchArtifactFile } from "./artifacts/artifacts.ts";
+import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
+import { recentArtifacts } from "./artifacts/recent-artifacts.ts";
+import { RefTables } from "./artifacts/ref-tables.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
-import type { CollectResult } from "./collect/collected.ts";
+import type { CollectResult } from "./collect/collect-result.ts";
 import { MarkerCheck } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
-import { ifDamaged } from "./damage-error.ts";
-import { type ForkRequest, forkRepository } from "./fork.ts";
-import type { Artifact, Generation } from "./generation.ts";
-import { checksumFormat, encodeGeneration, newestRecordFormat } from "./generation-codec.ts";
-import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./generation-reader.ts";
-import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./history.ts";
-import { poolsPrefix } from "./keys.ts";
-import { changeExpiry, changeHead, changeSettings, createRepository, draftRepository, removeRepository } from "./life.ts";
-import { listPaths } from "./list-paths.ts";
-import { mergeStoredRefTables } from "./merge-ref-tables.ts";
+import type { ChangeDeps } from "./commit/change-repository.ts";
+import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
+import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
+import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
+import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
+import { changeExpiry, changeHead, changeSettings, createRepository, draftRepository, removeRepository } from "./lifecycle/lifecycle.ts";
+import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { type ProbeOptions, probeStore } from "./probe.ts";
-import { Publisher, type PublisherOptions } from "./publisher.ts";
 import { createStorePurge } from "./purge/create-store-purge.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
-import { recentArtifacts } from "./recent-artifacts.ts";
-import { RefTables } from "./ref-tables.ts";
+import { addChecksums } from "./records/add-checksums.ts";
+import { ifDamaged } from "./records/damage-error.ts";
+import type { Artifact, Generation } from "./records/generation.ts";
+import { checksumFormat, encodeGeneration, newestRecordFormat } from "./records/generation-codec.ts";
+import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
+import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./records/history.ts";
+import { poolsPrefix } from "./records/keys.ts";
+import type { RecordEncoder } from "./records/slot.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
-import { type PackReplacement, replacePacks } from "./replace-packs.ts";
 import type {
   CollectRequest,
   CreateOptions,
@@ -47,8 +48,7 @@ import type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
-import { type RestoreRequest, restoreRepository } from "./restore.ts";
-import type { RecordEncoder } from "./slot.ts";
+import { listPaths } from "./scan/list-paths.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 
 /** Limits and timeouts of a repository storage. */

@@ -1,5 +1,8 @@
-export { attachmentKey } from "./attachment-key.ts";
-export type { CollectResult } from "./collect/collected.ts";
+export { digestOfBytes } from "./artifacts/digest-of-bytes.ts";
+export { openPublicObjects, type PublicObject, type PublicObjects } from "./artifacts/public-objects.ts";
+export { hasManyRefTables } from "./artifacts/store-refs.ts";
+export type { CollectResult } from "./collect/collect-result.ts";
+export type { PackReplacement } from "./commit/replace-packs.ts";
 export {
   createRepositoryStorage,
   defaultRepositoryStorageOptions,
@@ -7,18 +10,13 @@ export {
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
 } from "./create-repository-storage.ts";
-export { digestOfBytes } from "./digest-of-bytes.ts";
-export { FilesystemStore, openFilesystemStore } from "./filesystem.ts";
-export type { ForkRequest } from "./fork.ts";
-export type { Artifact, Change, Generation, Pack } from "./generation.ts";
-export { artifactsOf } from "./generation-artifacts.ts";
-export { newestRecordFormat } from "./generation-codec.ts";
-export type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
-export { type ArtifactExt, type ArtifactNameParts, outboxPrefix, parseArtifactName } from "./keys.ts";
-export { digestOfObject } from "./large-files/digest-of-object.ts";
-export type { PoolIncarnation } from "./large-files/large-file-keys.ts";
-export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./large-files/large-file-keys.ts";
-export { LfsObjects } from "./large-files/large-files.ts";
+export { FilesystemStore, openFilesystemStore } from "./drivers/filesystem.ts";
+export { digestOfObject } from "./lfs/digest-of-object.ts";
+export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
+export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
+export { LfsObjects } from "./lfs/lfs-objects.ts";
+export type { ForkRequest } from "./lifecycle/fork.ts";
+export type { RestoreRequest } from "./lifecycle/restore.ts";
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
 export type {
   ByteRange,
@@ -35,15 +33,18 @@ export type {
 } from "./object-store.ts";
 export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
 export { type ProbeDeps, type ProbeOptions, probeStore } from "./probe.ts";
-export { openPublicObjects, type PublicObject, type PublicObjects } from "./public-objects.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
-export { type ChainRecord, RecordChain } from "./record-chain.ts";
-export { readClusterId, readOrCreateClusterId } from "./recorded-id.ts";
+export { attachmentKey } from "./records/attachment-key.ts";
+export type { Artifact, Change, Generation, Pack } from "./records/generation.ts";
+export { artifactsOf } from "./records/generation-artifacts.ts";
+export { newestRecordFormat } from "./records/generation-codec.ts";
+export type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./records/history.ts";
+export { type ArtifactExt, type ArtifactNameParts, outboxPrefix, parseArtifactName } from "./records/keys.ts";
+export { type ChainRecord, RecordChain } from "./records/record-chain.ts";
+export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export { type Findings, mergeFindings } from "./repair/findings.ts";
 export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
-export type { PackReplacement } from "./replace-packs.ts";
-export { RepositoryScan, type ScannedRepository } from "./repository-scan.ts";
 export type {
   CollectRequest,
   CreateOptions,
@@ -53,5 +54,4 @@ export type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
-export type { RestoreRequest } from "./restore.ts";
-export { hasManyRefTables } from "./store-refs.ts";
+export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

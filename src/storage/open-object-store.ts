@@ -1,11 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { type Clock, CodedError, type Random } from "../base/index.ts";
 import { type Logger, type Metrics, silentLogger, type Tracer } from "../observability/index.ts";
-import { openFilesystemStore } from "./filesystem.ts";
+import { openFilesystemStore } from "./drivers/filesystem.ts";
+import { openS3Store } from "./drivers/s3.ts";
+import { parseS3Url } from "./drivers/s3-url.ts";
 import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "./managed/managed-store.ts";
 import type { ObjectStore } from "./object-store.ts";
-import { openS3Store } from "./s3.ts";
-import { parseS3Url } from "./s3-url.ts";
 
 export interface OpenObjectStoreDeps {
   readonly clock: Clock;

@@ -1,14 +1,14 @@
 import type { ByteString, Code } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
-import type { CollectResult } from "./collect/collected.ts";
-import type { ForkRequest } from "./fork.ts";
-import type { Artifact, Generation, Pack } from "./generation.ts";
-import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./history.ts";
-import type { PoolIncarnation } from "./large-files/large-file-keys.ts";
+import type { CollectResult } from "./collect/collect-result.ts";
+import type { PackReplacement } from "./commit/replace-packs.ts";
+import type { PoolIncarnation } from "./lfs/lfs-keys.ts";
+import type { ForkRequest } from "./lifecycle/fork.ts";
+import type { RestoreRequest } from "./lifecycle/restore.ts";
 import type { StorePurge } from "./purge/store-purge.ts";
+import type { Artifact, Generation, Pack } from "./records/generation.ts";
+import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./records/history.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
-import type { PackReplacement } from "./replace-packs.ts";
-import type { RestoreRequest } from "./restore.ts";
 
 export interface PublishRequest {
   readonly path: string;

@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
-import { fileOfKey } from "../../src/storage/filesystem-layout.ts";
+import { fileOfKey } from "../../src/storage/drivers/filesystem-layout.ts";
 import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
 import { makeHistory } from "../support/history.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";

@@ -4,7 +4,7 @@ import { connect } from "node:http2";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { frameOf } from "../../src/rpc/wire/message-reader.ts";
+import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
 import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import * as inputs from "../support/oversized-requests.ts";
 import { sized } from "../support/soak.ts";

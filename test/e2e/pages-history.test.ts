@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { pageUrl } from "../../src/admin/layout/page-url.ts";
+import { pageUrl } from "../../src/http/ui/layout/page-url.ts";
 import { browserSuite, TestBrowser } from "../support/browser.ts";
 import { createHostileHistory, type HostileHistory, hostileBranches } from "../support/hostile-history.ts";
 import { type PagesNode, startPagesNode } from "../support/pages-node.ts";

@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { pageUrl } from "../../src/admin/layout/page-url.ts";
+import { pageUrl } from "../../src/http/ui/layout/page-url.ts";
 import { browserSuite, TestBrowser } from "../support/browser.ts";
 import { hostileFiles } from "../support/hostile-files.ts";
 import { importFiles } from "../support/import-files.ts";

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
-import { decodeGeneration, encodeGeneration, type GenerationDraft, newestRecordFormat } from "../../src/storage/generation-codec.ts";
+import {
+  decodeGeneration,
+  encodeGeneration,
+  type GenerationDraft,
+  newestRecordFormat,
+} from "../../src/storage/records/generation-codec.ts";
 
 const draft: GenerationDraft = {
   format: 1,

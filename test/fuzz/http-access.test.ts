@@ -1,15 +1,15 @@
 import { compare } from "bcrypt";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { checkGrpcToken, grpcToken } from "../../src/access/grpc-token.ts";
-import { readCredentials } from "../../src/access/http-credentials.ts";
-import { parsePasswords } from "../../src/access/http-password-file.ts";
-import { RelayCredentials } from "../../src/access/http-relay-credentials.ts";
-import { checkSite } from "../../src/access/http-site.ts";
-import { Webhook } from "../../src/access/http-webhook.ts";
-import { RepositoryTokens } from "../../src/access/index.ts";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { checkGrpcToken, grpcToken } from "../../src/policy/auth/grpc-token.ts";
+import { readCredentials } from "../../src/policy/auth/http-credentials.ts";
+import { parsePasswords } from "../../src/policy/auth/http-password-file.ts";
+import { RelayCredentials } from "../../src/policy/auth/http-relay-credentials.ts";
+import { checkSite } from "../../src/policy/auth/http-site.ts";
+import { Webhook } from "../../src/policy/auth/http-webhook.ts";
+import { RepositoryTokens } from "../../src/policy/auth/index.ts";
 import { basic } from "../support/http-users.ts";
 
 const runs = { numRuns: 3000, interruptAfterTimeLimit: 15_000 };

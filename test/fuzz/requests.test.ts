@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError, checkRelativePath } from "../../src/base/index.ts";
-import { compileRefPattern } from "../../src/content/refs/ref-pattern.ts";
-import { ownerUrl, parseRepositoryUrl } from "../../src/gateway/repository-url.ts";
 import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
 import type { RepositoryView } from "../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
+import { parseCommit } from "../../src/grpc/services/commit/parse-commit.ts";
+import { pageToken, pageTokenName } from "../../src/grpc/services/ref/page-token.ts";
+import { ownerUrl, parseRepositoryUrl } from "../../src/http/server/repository-url.ts";
+import { compileRefPattern } from "../../src/operations/read/refs/ref-pattern.ts";
 import { resolveRevision } from "../../src/refs/index.ts";
-import { parseCommit } from "../../src/services/commit/parse-commit.ts";
-import { pageToken, pageTokenName } from "../../src/services/ref/page-token.ts";
 import { refViewOf } from "../support/git-fixture.ts";
 import { sized, testSeed } from "../support/soak.ts";
 

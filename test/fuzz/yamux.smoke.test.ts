@@ -2,8 +2,8 @@ import { Duplex } from "node:stream";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError, systemClock } from "../../src/base/index.ts";
+import { unframe } from "../../src/grpc/server/sidechannel/frames.ts";
 import { YamuxSession } from "../../src/network/index.ts";
-import { unframe } from "../../src/rpc/sidechannel/frames.ts";
 import { sized, testSeed } from "../support/soak.ts";
 
 const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };

@@ -1,7 +1,7 @@
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeApi } from "../../src/api/index.ts";
+import { describeApi } from "../../src/http/api/index.ts";
 import { type ApiAnswer, type ApiClient, ApiScene } from "../support/api-scene.ts";
 import { ask } from "../support/http-ask.ts";
 import { createTreeRepo } from "../support/tree-repo.ts";

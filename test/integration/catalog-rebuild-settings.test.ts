@@ -7,7 +7,7 @@ import { loadConfig } from "../../src/config/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import { rebuildCatalog } from "../../src/server/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { readOrCreateClusterId } from "../../src/storage/recorded-id.ts";
+import { readOrCreateClusterId } from "../../src/storage/records/recorded-id.ts";
 import { configInput } from "../support/config-input.ts";
 import { type PostgresCluster, startPostgresCluster } from "../support/postgres-cluster.ts";
 import { tempDir } from "../support/temp-dir.ts";

@@ -3,7 +3,7 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
-import type { Gateway } from "../../src/gateway/index.ts";
+import type { Gateway } from "../../src/http/server/index.ts";
 import { freePort } from "../support/free-port.ts";
 import { createRefs } from "../support/raw-push.ts";
 import { type ServicesNode, startServicesNode } from "../support/services-node.ts";

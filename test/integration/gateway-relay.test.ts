@@ -3,7 +3,7 @@ import { type IncomingMessage, request } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { expect, test } from "vitest";
 import { CodedError, systemClock } from "../../src/base/index.ts";
-import type { GatewayDeps } from "../../src/gateway/index.ts";
+import type { GatewayDeps } from "../../src/http/server/index.ts";
 import { type ClientTls, NodeTls } from "../../src/network/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { MemberView } from "../../src/routing/index.ts";

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
-import { Attributes } from "../../src/content/index.ts";
 import type { ReadObjectOptions } from "../../src/git/index.ts";
+import { Attributes } from "../../src/operations/read/index.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "attributes-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

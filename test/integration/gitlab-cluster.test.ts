@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { grpcToken } from "../../src/access/index.ts";
 import { neverAborted, quarantinePath } from "../../src/base/index.ts";
 import { encodePkt, flushPkt } from "../../src/git/protocol/pkt-line.ts";
+import { grpcToken } from "../../src/policy/auth/index.ts";
 import type { RunningNode } from "../../src/server/running-node.ts";
 import { deferred } from "../support/deferred.ts";
 import { commitRequests, create } from "../support/file-changes.ts";

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { expect, test } from "vitest";
-import { startDownload } from "../../src/access/index.ts";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
 import { GitlabLfs } from "../../src/hooks/index.ts";
+import { startDownload } from "../../src/policy/auth/index.ts";
 import { readAll } from "../support/read-all.ts";
 import { startGitlab } from "../support/stub-gitlab.ts";
 

@@ -2,8 +2,8 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
-import { postJson } from "../../src/access/index.ts";
 import { neverAborted } from "../../src/base/index.ts";
+import { postJson } from "../../src/policy/auth/index.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { TlsFiles } from "../support/tls-files.ts";
 

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { RepositoryTokens } from "../../src/access/index.ts";
 import { systemClock } from "../../src/base/index.ts";
+import { RepositoryTokens } from "../../src/policy/auth/index.ts";
 import { type GuardedNodes, startGuardedNodes } from "../support/guarded-nodes.ts";
 import { git, runGit } from "../support/stock-git.ts";
 import { listenHttp } from "../support/stub-http.ts";

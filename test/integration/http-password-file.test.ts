@@ -1,9 +1,9 @@
 import { rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { PasswordFile } from "../../src/access/http-password-file.ts";
 import { type Clock, systemClock } from "../../src/base/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { PasswordFile } from "../../src/policy/auth/http-password-file.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
 const hash = (letter: string) => `$2y$10$${letter.repeat(53)}`;

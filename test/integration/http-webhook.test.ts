@@ -1,7 +1,7 @@
 import type { RequestListener } from "node:http";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { HttpAccess } from "../../src/access/index.ts";
+import { HttpAccess } from "../../src/policy/auth/index.ts";
 import { DrivenClock } from "../support/driven-clock.ts";
 import { EchoSmartHttp } from "../support/echo-smart-http.ts";
 import { ask } from "../support/http-ask.ts";

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { UploadSpool } from "../../src/lfs/inbox.ts";
+import { UploadSpool } from "../../src/lfs/upload-spool.ts";
 import { startLargeFileNode } from "../support/large-file-scene.ts";
 import { smallDisk, smallDiskMissing } from "../support/small-disk.ts";
 

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
-import { Draft, listConflicts } from "../../src/edits/index.ts";
+import { Draft, listConflicts } from "../../src/operations/write/index.ts";
 import { newerGit } from "../support/newer-git.ts";
 import { named, startStandaloneNode } from "../support/standalone-node.ts";
 import { tempDir } from "../support/temp-dir.ts";

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { type Clock, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { openFilesystemStore } from "../../src/storage/index.ts";
-import { encodeRepositoryPath, slotKey } from "../../src/storage/keys.ts";
+import { encodeRepositoryPath, slotKey } from "../../src/storage/records/keys.ts";
 import { damage } from "../support/damage/key-kinds.ts";
 import { named, newestOf } from "../support/damage/scene.ts";
 import { releases } from "../support/releases/builds.ts";

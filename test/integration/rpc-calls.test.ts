@@ -2,10 +2,10 @@ import { Client, credentials, Metadata, type ServiceError, status } from "@grpc/
 import { expect, test, vi } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
+import type { CallContext } from "../../src/grpc/server/index.ts";
 import { createMetrics, type LogFields, type Logger, silentLogger } from "../../src/observability/index.ts";
 import type { RefServiceClient } from "../../src/proto/gen/gitaly/RefService.ts";
 import type { ProtoGrpcType } from "../../src/proto/gen/smarthttp.ts";
-import type { CallContext } from "../../src/rpc/index.ts";
 import { deferred } from "../support/deferred.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";

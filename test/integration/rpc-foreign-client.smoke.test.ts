@@ -3,7 +3,7 @@ import { type Client, credentials, loadPackageDefinition, type Metadata, type Se
 import { loadSync } from "@grpc/proto-loader";
 import { expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
-import type { CallContext } from "../../src/rpc/index.ts";
+import type { CallContext } from "../../src/grpc/server/index.ts";
 import { startRpcNodes } from "../support/rpc-nodes.ts";
 import { toyServices } from "../support/toy-services.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError, quarantinePath } from "../../src/base/index.ts";
-import type { CallContext } from "../../src/rpc/index.ts";
+import type { CallContext } from "../../src/grpc/server/index.ts";
 import { deferred } from "../support/deferred.ts";
 import { GitalyCaller } from "../support/gitaly-scene.ts";
 import { startRpcNodes } from "../support/rpc-nodes.ts";

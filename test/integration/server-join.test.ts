@@ -7,7 +7,7 @@ import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts
 import { GitalyClient } from "../../src/client/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import { createServer as createNode } from "../../src/server/index.ts";
-import { openFilesystemStore } from "../../src/storage/filesystem.ts";
+import { openFilesystemStore } from "../../src/storage/drivers/filesystem.ts";
 import { failureOf } from "../support/failure-of.ts";
 import { type S3Fault, startS3Front } from "../support/s3-front.ts";
 import { ServerFixture, type ServerNode, until } from "../support/server-fixture.ts";

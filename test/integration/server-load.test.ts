@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
+import { MemberViews } from "../../src/cluster/membership/member-view.ts";
+import { Membership } from "../../src/cluster/membership/membership.ts";
 import { createMember } from "../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
-import { MemberViews } from "../../src/server/membership/member-view.ts";
-import { Membership } from "../../src/server/membership/membership.ts";
 import { ServerFixture, until } from "../support/server-fixture.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";

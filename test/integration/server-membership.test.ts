@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
+import { encodeNodeMeta } from "../../src/cluster/membership/node-meta.ts";
 import { createMember } from "../../src/gossip/index.ts";
-import { encodeNodeMeta } from "../../src/server/membership/node-meta.ts";
 import { sendForged } from "../support/forged-packet.ts";
 import { aliveMessage } from "../support/membership-state.ts";
 import { ServerFixture, type ServerNode, until } from "../support/server-fixture.ts";

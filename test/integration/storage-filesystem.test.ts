@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { slotKey } from "../../src/storage/keys.ts";
+import { slotKey } from "../../src/storage/records/keys.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
 const program = fileURLToPath(new URL("../support/slot-writer.main.ts", import.meta.url));

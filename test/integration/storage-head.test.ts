@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { createRepository } from "../../src/services/repository/create-repository.ts";
+import { createRepository } from "../../src/grpc/services/repository/create-repository.ts";
 import { repositoryMessage, ServicesFixture } from "../support/services-fixture.ts";
 import { startServicesNode } from "../support/services-node.ts";
 import { git } from "../support/stock-git.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { TextRenderer } from "../../src/admin/text/text-renderer.ts";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
+import { TextRenderer } from "../../src/http/ui/text/text-renderer.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 
 const deps = { clock: systemClock, logger: silentLogger };

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { createGrpcAccess, grpcToken } from "../../src/access/index.ts";
 import { packageRoot, systemClock } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
+import { createGrpcAccess, grpcToken } from "../../src/policy/auth/index.ts";
 import { startRpcNodes } from "../support/rpc-nodes.ts";
 import { toyServices } from "../support/toy-services.ts";
 

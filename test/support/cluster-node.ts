@@ -1,4 +1,4 @@
-import type { ClusterNode, NodeReport } from "../../src/admin/index.ts";
+import type { ClusterNode, NodeReport } from "../../src/http/ui/index.ts";
 
 /** What a healthy node says about itself. */
 export function nodeReport(given: Partial<NodeReport> = {}): NodeReport {

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { type Client, credentials, Metadata, type ServiceClientConstructor, type StatusObject, status } from "@grpc/grpc-js";
-import { grpcToken } from "../../src/access/index.ts";
+import { grpcToken } from "../../src/policy/auth/index.ts";
 import { grpcObject } from "./grpc-object.ts";
 import { basic } from "./http-users.ts";
 

@@ -1,5 +1,5 @@
 import { neverAborted } from "../../src/base/index.ts";
-import type { CallContext, CallSidechannel } from "../../src/rpc/index.ts";
+import type { CallContext, CallSidechannel } from "../../src/grpc/server/index.ts";
 
 /** A call whose client sends `requests` over a sidechannel. `sent` is what it gets there. */
 export function callWithSidechannel(

@@ -1,4 +1,4 @@
-import { paxHeader } from "../../src/content/archives/tar-header.ts";
+import { paxHeader } from "../../src/operations/read/archives/tar-header.ts";
 import type { GitalyCaller } from "./gitaly-scene.ts";
 
 /** The tar entry of an empty file, or of a symbolic link. */

@@ -1,6 +1,6 @@
-import { HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../../src/access/index.ts";
 import { type Clock, systemClock, systemRandom } from "../../src/base/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { HttpAccess, type HttpAccessDeps, postJson, RepositoryTokens } from "../../src/policy/auth/index.ts";
 
 /** What the rules of an HTTP listener need. */
 export function accessDeps(clock = systemClock): HttpAccessDeps {

@@ -7,7 +7,7 @@ import type { CheckedTogether, Git, GitOptions, SmallPush } from "../../src/git/
 import { parseWholePack } from "../../src/git/push/join-packs.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { ObjectFormat, RefResult } from "../../src/refs/index.ts";
-import { PushBatcher, type PushBatcherOptions } from "../../src/repository/clustered/joint-pushes.ts";
+import { PushBatcher, type PushBatcherOptions } from "../../src/repository/clustered/push-batcher.ts";
 import { LinkedPacks } from "../../src/repository/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../src/storage/index.ts";
 import { startGit } from "./git-fixture-start.ts";

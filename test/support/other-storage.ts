@@ -1,7 +1,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { grpcToken } from "../../src/access/index.ts";
 import { neverAborted } from "../../src/base/index.ts";
+import { grpcToken } from "../../src/policy/auth/index.ts";
 import { GitalyCaller } from "./gitaly-scene.ts";
 import { ServerFixture } from "./server-fixture.ts";
 

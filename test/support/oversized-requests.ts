@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { connect, type IncomingHttpHeaders } from "node:http2";
 import { deflateSync, gzipSync } from "node:zlib";
-import { frameOf } from "../../src/rpc/wire/message-reader.ts";
+import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
 
 /** A POST request. `path` follows the repository's URL. */
 export interface HttpInput {

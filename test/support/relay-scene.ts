@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { grpcToken } from "../../src/access/index.ts";
 import { encodePkt, flushPkt } from "../../src/git/protocol/pkt-line.ts";
+import { grpcToken } from "../../src/policy/auth/index.ts";
 import { BackchannelClient } from "./backchannel-client.ts";
 import { gitaly, withoutDatabase } from "./gitaly-process.ts";
 import { type ClusterNode, ScratchCluster } from "./scratch-cluster.ts";

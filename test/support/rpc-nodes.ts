@@ -1,12 +1,12 @@
-import type { GrpcAccess } from "../../src/access/index.ts";
 import { defaultPlacement, type Placement, systemClock, systemRandom } from "../../src/base/index.ts";
-import { CallLimits, type CallLimitsOptions, noCallLimits } from "../../src/limits/index.ts";
+import { MemberViews } from "../../src/cluster/membership/member-view.ts";
+import { createRpcServer, type NodeState, type RpcOptions, type RpcServer, type ServiceMap } from "../../src/grpc/server/index.ts";
+import { watchRing } from "../../src/grpc/services/cluster/watch-ring.ts";
 import { type Logger, type Metrics, noMetrics, silentLogger } from "../../src/observability/index.ts";
+import type { GrpcAccess } from "../../src/policy/auth/index.ts";
+import { CallLimits, type CallLimitsOptions, noCallLimits } from "../../src/policy/limits/index.ts";
 import { Ring } from "../../src/ring/index.ts";
 import { type MemberInfo, type MemberView, ReadSpread } from "../../src/routing/index.ts";
-import { createRpcServer, type NodeState, type RpcOptions, type RpcServer, type ServiceMap } from "../../src/rpc/index.ts";
-import { MemberViews } from "../../src/server/membership/member-view.ts";
-import { watchRing } from "../../src/services/cluster/watch-ring.ts";
 import { testPipeline } from "./test-pipeline.ts";
 
 /** A node with a real gRPC server and a view of the cluster that the test sets. */

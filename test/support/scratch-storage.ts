@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { LocalPack, RefUpdate } from "../../src/refs/index.ts";
-import { encodeGeneration, type GenerationDraft } from "../../src/storage/generation-codec.ts";
 import {
   createRepositoryStorage,
   type Generation,
@@ -14,8 +13,9 @@ import {
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
 } from "../../src/storage/index.ts";
-import { encodeRepositoryPath, slotKey } from "../../src/storage/keys.ts";
-import { successor } from "../../src/storage/successor.ts";
+import { encodeGeneration, type GenerationDraft } from "../../src/storage/records/generation-codec.ts";
+import { encodeRepositoryPath, slotKey } from "../../src/storage/records/keys.ts";
+import { successor } from "../../src/storage/records/successor.ts";
 import type { MemoryObjectStore } from "./memory-object-store.ts";
 
 /** An object id made of one digit. */

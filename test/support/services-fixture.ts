@@ -1,17 +1,17 @@
-import { postJson, RepositoryTokens } from "../../src/access/index.ts";
 import { type Clock, CodedError, defaultPlacement, LateInit, MemoryBudget, systemClock, systemRandom } from "../../src/base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../src/cache/index.ts";
 import type { Catalog, CatalogEntry } from "../../src/catalog/index.ts";
 import type { Git, GitObject } from "../../src/git/index.ts";
+import { type CallContext, rpcNamesOf } from "../../src/grpc/server/index.ts";
+import { createServices, type DrainProgress, type NodeCheck, type PeerProbes, type ServicesDeps } from "../../src/grpc/services/index.ts";
 import { Hooks } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { postJson, RepositoryTokens } from "../../src/policy/auth/index.ts";
 import type { Repository__Output } from "../../src/proto/gen/gitaly/Repository.ts";
 import type { RefEntry, RefTable } from "../../src/refs/index.ts";
 import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks, type Repositories } from "../../src/repository/index.ts";
 import { Ring } from "../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../src/routing/index.ts";
-import { type CallContext, rpcNamesOf } from "../../src/rpc/index.ts";
-import { createServices, type DrainProgress, type NodeCheck, type PeerProbes, type ServicesDeps } from "../../src/services/index.ts";
 import type {
   Generation,
   PublishRequest,

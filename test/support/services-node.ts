@@ -1,12 +1,13 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { postJson } from "../../src/access/index.ts";
 import { type Caller, type Clock, LateInit, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createRepositoryCache } from "../../src/cache/index.ts";
 import type { CatalogEntry } from "../../src/catalog/index.ts";
 import { createGit, type GitOptions } from "../../src/git/index.ts";
+import type { ServicesDeps } from "../../src/grpc/services/index.ts";
 import { Hooks, type HooksOptions } from "../../src/hooks/index.ts";
 import { type Metrics, noMetrics, silentLogger } from "../../src/observability/index.ts";
+import { postJson } from "../../src/policy/auth/index.ts";
 import {
   ClusteredHousekeeping,
   ClusteredRepositories,
@@ -18,7 +19,6 @@ import {
   type SharedFetchesOptions,
   type SmartHttp,
 } from "../../src/repository/index.ts";
-import type { ServicesDeps } from "../../src/services/index.ts";
 import {
   createRepositoryStorage,
   openObjectStore,

@@ -1,7 +1,7 @@
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { slotKey, slotOfKey } from "../../src/storage/keys.ts";
+import { slotKey, slotOfKey } from "../../src/storage/records/keys.ts";
 
 // Fills slot after slot in the directory from the first argument until it is killed. Prints each acknowledged slot.
 const store = await openObjectStore(`file://${process.argv[2]}`, { clock: systemClock, random: systemRandom, metrics: noMetrics });

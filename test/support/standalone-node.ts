@@ -1,10 +1,10 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { postJson } from "../../src/access/index.ts";
 import { type Caller, LateInit, neverAborted, type RepositoryName, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createGit, type Git, type GitOptions } from "../../src/git/index.ts";
 import { Hooks, type HooksOptions } from "../../src/hooks/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../src/observability/index.ts";
+import { postJson } from "../../src/policy/auth/index.ts";
 import type { Repositories } from "../../src/repository/index.ts";
 import { createSmartHttp } from "../../src/repository/smart-http.ts";
 import { StandaloneRepositories } from "../../src/repository/standalone/standalone-repositories.ts";

@@ -1,7 +1,7 @@
 import { defaultPlacement, LateInit, systemClock } from "../../src/base/index.ts";
-import { createGateway, type Gateway, type GatewayDeps, type GatewayOptions } from "../../src/gateway/index.ts";
-import { CallLimits, noCallLimits } from "../../src/limits/index.ts";
+import { createGateway, type Gateway, type GatewayDeps, type GatewayOptions } from "../../src/http/server/index.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
+import { CallLimits, noCallLimits } from "../../src/policy/limits/index.ts";
 import type { SmartHttp } from "../../src/repository/index.ts";
 import { openAccess } from "./http-users.ts";
 import { memberInfo, memberView } from "./member-view.ts";

@@ -1,4 +1,4 @@
-import { Pipeline, type PipelineDeps } from "../../src/policy/index.ts";
+import { Pipeline, type PipelineDeps } from "../../src/policy/admission/index.ts";
 
 /** A pipeline in which every name exists, so that each resolves to itself. */
 export function testPipeline(deps: Omit<PipelineDeps, "exists">): Pipeline {

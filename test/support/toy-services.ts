@@ -1,8 +1,8 @@
+import type { CallContext, ServiceMap } from "../../src/grpc/server/index.ts";
 import type { FindDefaultBranchNameRequest__Output } from "../../src/proto/gen/gitaly/FindDefaultBranchNameRequest.ts";
 import type { ListRefsRequest__Output } from "../../src/proto/gen/gitaly/ListRefsRequest.ts";
 import type { PostReceivePackRequest__Output } from "../../src/proto/gen/gitaly/PostReceivePackRequest.ts";
 import type { PostUploadPackRequest__Output } from "../../src/proto/gen/gitaly/PostUploadPackRequest.ts";
-import type { CallContext, ServiceMap } from "../../src/rpc/index.ts";
 
 /** Services that return the node's name, echo, count and stream. Tests can see where a call went and how it ended. */
 export function toyServices(name: string): ServiceMap {

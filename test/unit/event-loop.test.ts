@@ -1,11 +1,11 @@
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { forEachInSlices, neverAborted, runInSlices, sortSteps } from "../../src/base/index.ts";
-import { MutableTree } from "../../src/edits/files/open-tree.ts";
-import { TreeDraft } from "../../src/edits/files/tree-draft.ts";
 import { lsRefs } from "../../src/git/fetch/ls-refs.ts";
 import { PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { makePack, type NewObject } from "../../src/git/push/make-pack.ts";
+import { MutableTree } from "../../src/operations/write/files/mutable-tree.ts";
+import { TreeDraft } from "../../src/operations/write/files/tree-draft.ts";
 import { emptyRefTable, mergeUpdates, RefOverlay, RefStack, type RefView } from "../../src/refs/index.ts";
 import { readAll } from "../support/read-all.ts";
 

@@ -33,7 +33,7 @@ const rpcs = rpcNames.map(rpcFile);
 test("each RPC has its file and its test", () => {
   expect(rpcs.length).toBeGreaterThan(10);
   const missing = rpcs.flatMap(({ folder, file }) => [
-    ...(projectFiles.includes(`src/services/${folder}/${file}.ts`) ? [] : [`src/services/${folder}/${file}.ts`]),
+    ...(projectFiles.includes(`src/grpc/services/${folder}/${file}.ts`) ? [] : [`src/grpc/services/${folder}/${file}.ts`]),
     ...(projectFiles.some((path) => path.startsWith("test/") && /services|gitaly/.test(path) && path.endsWith(`/${file}.test.ts`))
       ? []
       : [`test/compliance/gitaly/${folder}/${file}.test.ts`]),

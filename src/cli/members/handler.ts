@@ -1,9 +1,9 @@
 import type { CliContext } from "../context.ts";
 import { explainError } from "../errors.ts";
 import { fetchFingerprints } from "../fingerprints.ts";
+import { formatAddress } from "../format-address.ts";
 import { formatJson, formatTable } from "../output.ts";
 import { listenForStop } from "../serve/stop-signals.ts";
-import { formatAddress } from "../shown-address.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
 export interface MembersOptions extends AddrOptions {

@@ -1,9 +1,9 @@
 import type { CliContext } from "../context.ts";
 import { fetchFingerprints } from "../fingerprints.ts";
+import { formatAddress } from "../format-address.ts";
 import { formatJson, formatTable, plain } from "../output.ts";
 import { resolveStorage } from "../repo/storage.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { formatAddress } from "../shown-address.ts";
 import { type AddrOptions, withClient } from "../with-client.ts";
 
 /** Prints the owners of a repository in order, and the fingerprint of every node's view of the ring. */

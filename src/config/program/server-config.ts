@@ -1,4 +1,4 @@
-import type { HttpAuth } from "../../access/index.ts";
+import type { HttpAuth } from "../../policy/auth/index.ts";
 import type { Config, JoinAddress, ListenAddress } from "../config.ts";
 
 /** Makes every field optional at every depth. Lists are replaced whole, so their entries stay as they are. */

@@ -1,7 +1,7 @@
 import { Readable } from "node:stream";
 import { CodedError } from "../../base/index.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import { type ProgramOutput, runInteractive } from "../processes/talk.ts";
+import { type ProgramOutput, runInteractive } from "../processes/run-interactive.ts";
 import { encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";

@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
 import type { UploadPackOptions } from "../git.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
-import { type ProgramOutput, runInteractive } from "../processes/talk.ts";
+import { type ProgramOutput, runInteractive } from "../processes/run-interactive.ts";
 import { delimPkt, encodePkt, flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";

@@ -5,7 +5,7 @@ import type { UploadPackOptions } from "../git.ts";
 import { feed } from "../processes/feed.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
-import { withoutLocalPaths } from "../processes/public-text.ts";
+import { withoutLocalPaths } from "../processes/redact-paths.ts";
 import type { ChildExit } from "../processes/spawner.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
 import { boundedChunks } from "../protocol/bounded-chunks.ts";
@@ -13,9 +13,9 @@ import { encodePkt, PktReader } from "../protocol/pkt-line.ts";
 import { protocolVersion } from "../protocol/ref-advertisement.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
-import { reportedFailure } from "./answered-failure.ts";
-import { FetchSession } from "./fetch-conversation.ts";
+import { FetchSession } from "./fetch-session.ts";
 import { lsRefs } from "./ls-refs.ts";
+import { reportedFailure } from "./reported-failure.ts";
 
 export interface UploadPackLimits {
   /** A request may have this many bytes. Default: 128 MiB. */

@@ -258,7 +258,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   "merge-tree": {
     flags: ["--write-tree", "-z", "--allow-unrelated-histories"],
     operands: "revisions",
-    // `src/edits/conflicts` parses conflict markers of this style.
+    // `src/operations/write/conflicts` parses conflict markers of this style.
     config: { ...draftConfig, "merge.conflictStyle": "merge" },
     readsAttributes: true,
   },

@@ -1,6 +1,6 @@
 import type { Clock } from "../../base/index.ts";
 import { keepAlivePkt, sideBand } from "../protocol/side-band.ts";
-import type { MessageQueue } from "./outbox.ts";
+import type { MessageQueue } from "./message-queue.ts";
 
 /** Passes on the progress lines in the stderr of index-pack. Error messages are sent after it has ended, if the pack is refused. */
 export function progressFilter(messages: MessageQueue): (chunk: Uint8Array) => void {

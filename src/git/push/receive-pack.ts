@@ -1,6 +1,6 @@
 import { abortable, type ByteString, CodedError } from "../../base/index.ts";
 import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
-import { emptyPack } from "../fetch/clone-answer.ts";
+import { emptyPack } from "../fetch/clone-response.ts";
 import type { ReceivePackOptions, ServerPush } from "../git.ts";
 import { gitFailed } from "../processes/process-gate.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
@@ -8,7 +8,7 @@ import { flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { Connectivity } from "./connectivity.ts";
-import { MessageQueue } from "./outbox.ts";
+import { MessageQueue } from "./message-queue.ts";
 import { Push, type PushDeps, type PushLimits } from "./push.ts";
 import { PushBody } from "./push-body.ts";
 import { planPush } from "./push-plan.ts";

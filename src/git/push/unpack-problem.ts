@@ -1,7 +1,7 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
 import { outOfMemory } from "../processes/gated-child.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
-import { withoutLocalPaths } from "../processes/public-text.ts";
+import { withoutLocalPaths } from "../processes/redact-paths.ts";
 
 /** A pack that is refused before git reads it. */
 export class BadPack extends CodedError {

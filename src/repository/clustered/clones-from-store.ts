@@ -5,7 +5,7 @@ import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Generation, PublicObjects } from "../../storage/index.ts";
-import { type ClonePacks, noClonePacks, planClonePacks } from "./open-packs.ts";
+import { type ClonePacks, noClonePacks, planClonePacks } from "./clone-packs.ts";
 import { canShare, packsToShare } from "./packs-to-share.ts";
 
 export interface ClonesFromStoreOptions {

@@ -2,9 +2,9 @@ import type { Clock, Random } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { QuarantineRegistry } from "../shown-pushes.ts";
+import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
-import { StoredOutbox, type StoredOutboxDeps } from "./stored-notices.ts";
+import { StoredOutbox, type StoredOutboxDeps } from "./stored-outbox.ts";
 
 export interface ClusteredHooksDeps extends StoredOutboxDeps {
   readonly hooks: Hooks;

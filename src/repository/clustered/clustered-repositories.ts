@@ -18,6 +18,7 @@ import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, Storage
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import type { Generations } from "../generations.ts";
 import type { ObjectPools } from "../object-pools.ts";
+import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
 import type {
   CreateOptions,
   DraftOptions,
@@ -30,10 +31,8 @@ import type {
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
-import { QuarantineRegistry, withPush } from "../shown-pushes.ts";
 import { acquireToPush } from "./acquire-to-push.ts";
 import { Attachments } from "./attachments.ts";
-import { PendingCatalogUpdates } from "./background-notes.ts";
 import { catalogEntry } from "./catalog-entry.ts";
 import { ClonesFromStore } from "./clones-from-store.ts";
 import { ClusteredDraft } from "./clustered-draft.ts";
@@ -43,15 +42,16 @@ import { ClusteredVersion } from "./clustered-version.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
-import { PushBatcher } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import { PendingCatalogUpdates } from "./pending-catalog-updates.ts";
 import type { PurgeDeps } from "./purge/purge-repository.ts";
+import { PushBatcher } from "./push-batcher.ts";
 import type { CopyHolder } from "./repair/copy-holders.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 import { type ReadPin, StaleReads } from "./stale-reads.ts";
 import { StoredCustomHooks } from "./stored-custom-hooks.ts";
-import type { OutboxCluster } from "./stored-notices.ts";
 import { storedObjectPools } from "./stored-object-pools.ts";
+import type { OutboxCluster } from "./stored-outbox.ts";
 
 export interface ClusteredRepositoriesOptions {
   /** The name of the cluster's only storage. */

@@ -5,11 +5,11 @@ import type { PushHooks } from "../../hooks/index.ts";
 import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
+import { CacheRepair } from "./cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
-import { CacheRepair } from "./damage-control.ts";
-import type { PushBatcher } from "./joint-pushes.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
+import type { PushBatcher } from "./push-batcher.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;

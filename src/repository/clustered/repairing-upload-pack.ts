@@ -2,7 +2,7 @@ import { type Clock, CodedError } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import { type Git, isReportedToClient, type UploadPackOptions } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { CacheRepair } from "./damage-control.ts";
+import { CacheRepair } from "./cache-repair.ts";
 import { ReplayableBody } from "./replayable-body.ts";
 
 /** The first output is held back up to this size or time. If files are damaged, git reports that in its first bytes. */

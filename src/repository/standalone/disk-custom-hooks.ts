@@ -6,7 +6,7 @@ import { readHookDirectory, writeHookDirectory } from "../custom-hooks/hook-dire
 import type { DiskAccess, FoundRepository } from "./disk-access.ts";
 import { undefinedIfNotFound } from "./file-stamp.ts";
 import { fsyncPath } from "./migrate-pack.ts";
-import { draftPrefix } from "./repository-life.ts";
+import { draftPrefix } from "./repository-lifecycle.ts";
 
 /** The `custom_hooks` directories of bare repositories. */
 export function diskCustomHooks(disk: DiskAccess, random: Random): CustomHooks {

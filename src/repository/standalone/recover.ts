@@ -2,9 +2,9 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isRunning } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
-import { killMarked, removeStaleLocks, type StaleLocksDeps } from "./left-locks.ts";
 import { releasePack } from "./migrate-pack.ts";
 import { readJournals, type StoredJournal } from "./ref-journal.ts";
+import { killMarked, removeStaleLocks, type StaleLocksDeps } from "./stale-locks.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 import { draftSuffix } from "./symbolic-ref-file.ts";
 

@@ -3,9 +3,9 @@ import type { Git, RefTransaction, RepositorySnapshot } from "../../git/index.ts
 import type { LocalPack, RefUpdate } from "../../refs/index.ts";
 import type { RepositoryConfig } from "./config-reader.ts";
 import { earlyWriteFailure, writeFailure } from "./disk-error.ts";
-import { identifyLocks, locksOf, removeStaleLocks, type StaleLocksDeps } from "./left-locks.ts";
 import { keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { RefJournal } from "./ref-journal.ts";
+import { identifyLocks, locksOf, removeStaleLocks, type StaleLocksDeps } from "./stale-locks.ts";
 
 export interface RefMoveDeps extends StaleLocksDeps {
   readonly git: Git;

@@ -10,7 +10,7 @@ import { writeFailure } from "./disk-error.ts";
 import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
 import { toPath } from "./file-stamp.ts";
 import { fsyncPath, keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
-import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-life.ts";
+import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-lifecycle.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
 import { StandaloneWrite, type StandaloneWriteDeps, type StandaloneWriteTarget } from "./standalone-write.ts";
 import type { StorageDirectory } from "./storage-directory.ts";

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { type Clock, CodedError, type Random, type RepositoryName } from "../../base/index.ts";
 import { type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { QuarantineRegistry } from "../shown-pushes.ts";
-import { DiskOutbox } from "./disk-notices.ts";
+import type { QuarantineRegistry } from "../quarantine-registry.ts";
+import { DiskOutbox } from "./disk-outbox.ts";
 import type { DiskRepository } from "./disk-repository.ts";
 import type { StorageDirectory } from "./storage-directory.ts";
 

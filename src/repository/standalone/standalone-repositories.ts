@@ -22,6 +22,7 @@ import type { Logger } from "../../observability/index.ts";
 import { isRefName, type RefUpdate } from "../../refs/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
+import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
 import type {
   CreateOptions,
   ForkOptions,
@@ -34,14 +35,13 @@ import type {
   RepositoryWrite,
   StorageStatus,
 } from "../repositories.ts";
-import { QuarantineRegistry, withPush } from "../shown-pushes.ts";
 import { ConfigReader } from "./config-reader.ts";
 import type { DiskAccess } from "./disk-access.ts";
 import { diskCustomHooks } from "./disk-custom-hooks.ts";
 import { readFailure, writeFailure } from "./disk-error.ts";
+import { DiskHousekeeping } from "./disk-housekeeping.ts";
 import { diskObjectPools, unlinkMembers } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
-import { DiskHousekeeping } from "./disk-upkeep.ts";
 import { forkStandalone } from "./fork.ts";
 import { markHeadChosen, writeHead } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
@@ -50,7 +50,7 @@ import { listRepositories } from "./list-repositories.ts";
 import { merge } from "./push-settlement.ts";
 import { recoverRefUpdates } from "./recover.ts";
 import { RefMove, type RefMoveTarget } from "./ref-move.ts";
-import { createRepository, removeRepository, sweepDrafts } from "./repository-life.ts";
+import { createRepository, removeRepository, sweepDrafts } from "./repository-lifecycle.ts";
 import { setSymbolicRef } from "./set-symbolic-ref.ts";
 import { StandaloneDraft, type StandaloneDraftOptions } from "./standalone-draft.ts";
 import { standaloneHooks } from "./standalone-hooks.ts";

@@ -1,6 +1,5 @@
 import { join } from "node:path";
-import { CodedError } from "../../base/index.ts";
-import { readFileIfExists, writeFileAtomic } from "./atomic-file.ts";
+import { CodedError, readFileIfExists, writeFileAtomic } from "../../base/index.ts";
 
 const legal = /^[A-Za-z0-9._:-]{1,128}$/;
 

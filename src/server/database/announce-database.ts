@@ -1,8 +1,7 @@
 import type { Clock } from "../../base/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
-import type { DatabaseLocation } from "../joining/database-place.ts";
-import type { Membership } from "../membership/membership.ts";
-import { noDatabase } from "../membership/setting-conflicts.ts";
+import type { DatabaseLocation, Membership } from "../../cluster/index.ts";
+import { noDatabase } from "../../cluster/index.ts";
 
 interface AnnounceDatabaseDeps {
   readonly clock: Clock;

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { Backoff, type Clock, CodedError, decodeUrlPart, type LateInit, type Random, standardPostgresUrl } from "../../base/index.ts";
 import { startEmbeddedPostgres } from "../../catalog/index.ts";
+import type { DatabaseLocation } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { connectRedis, createLoadBalancer, type GivenLoadBalancerOptions, type LoadBalancer, Switches } from "../../db/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
-import type { DatabaseLocation } from "../joining/database-place.ts";
 
 interface OpenDatabaseDeps {
   readonly clock: Clock;

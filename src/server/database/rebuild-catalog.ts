@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { CodedError, systemClock, systemRandom } from "../../base/index.ts";
 import { type ReconcileCounts, rebuild } from "../../catalog/index.ts";
+import type { DatabaseLocation } from "../../cluster/index.ts";
+import { belongsToCluster, type ClusterLocation, knownLocation } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createLoadBalancer } from "../../db/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../observability/index.ts";
@@ -10,9 +12,6 @@ import { createRepositorySource } from "../../repository/index.ts";
 import { openObjectStore, RepositoryScan, readClusterId } from "../../storage/index.ts";
 import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
-import { belongsToCluster } from "../data-dir/cluster-id-file.ts";
-import type { DatabaseLocation } from "../joining/database-place.ts";
-import { type ClusterLocation, knownLocation } from "../joining/locate-cluster.ts";
 import { serversOf } from "./open-database.ts";
 
 /** Options of `rebuildCatalog`. */

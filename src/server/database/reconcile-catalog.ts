@@ -1,7 +1,7 @@
 import { Reconciler, type ReconcilerOptions } from "../../catalog/index.ts";
+import type { MemberViews } from "../../cluster/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
 import { type ObjectStore, RepositoryScan } from "../../storage/index.ts";
-import type { MemberViews } from "../membership/member-view.ts";
 import type { NodeParts } from "../node-parts.ts";
 
 /**

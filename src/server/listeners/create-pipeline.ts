@@ -1,7 +1,7 @@
 import { type Clock, CodedError, type KnownRepository, startDeadline } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
-import { Pipeline, type PipelineDeps } from "../../policy/index.ts";
-import type { ServicesDeps } from "../../services/index.ts";
+import type { ServicesDeps } from "../../grpc/services/index.ts";
+import { Pipeline, type PipelineDeps } from "../../policy/admission/index.ts";
 
 interface Deps extends Omit<PipelineDeps, "exists"> {
   readonly services: Pick<ServicesDeps, "repositories">;

@@ -1,6 +1,6 @@
 import { hostname } from "node:os";
-import { HttpAccess, type HttpAccessDeps, postJson } from "../../access/index.ts";
 import type { Config } from "../../config/index.ts";
+import { HttpAccess, type HttpAccessDeps, postJson } from "../../policy/auth/index.ts";
 
 /** Opens the access control of the HTTP listener. Errors: `bad_config` if the password file cannot be read. */
 export function openHttpAccess(config: Config, deps: Omit<HttpAccessDeps, "post">): Promise<HttpAccess> {

@@ -1,6 +1,6 @@
 import type { LateInit } from "../../base/index.ts";
 import { type LoadBalancer, type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
-import type { GatewayDeps } from "../../gateway/index.ts";
+import type { GatewayDeps } from "../../http/server/index.ts";
 
 /** Adds the database's role endpoints to the HTTP listener. They respond with 503 until the node has a database. */
 export function addRoleRoutes(

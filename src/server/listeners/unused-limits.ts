@@ -1,6 +1,6 @@
-import type { CallLimitsOptions } from "../../limits/index.ts";
+import { rpcNamesOf, type ServiceMap } from "../../grpc/server/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { rpcNamesOf, type ServiceMap } from "../../rpc/index.ts";
+import type { CallLimitsOptions } from "../../policy/limits/index.ts";
 
 /** Warns of limits for RPCs that this node does not serve, such as some of Gitaly's. */
 export function warnOfUnusedLimits({ concurrency, rates }: CallLimitsOptions, services: ServiceMap, logger: Logger): void {

@@ -1,11 +1,11 @@
-import { createPages, LastCommits, TextRenderer } from "../../admin/index.ts";
-import { createApi } from "../../api/index.ts";
 import type { Clock, Random } from "../../base/index.ts";
 import type { Config } from "../../config/index.ts";
+import type { ServicesDeps } from "../../grpc/services/index.ts";
+import { createApi } from "../../http/api/index.ts";
+import type { WebSite } from "../../http/site/index.ts";
+import { createPages, LastCommits, TextRenderer } from "../../http/ui/index.ts";
 import type { NodeTls } from "../../network/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ServicesDeps } from "../../services/index.ts";
-import type { WebSite } from "../../web/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
 import { ClusterOverview } from "../overview/cluster-overview.ts";
 

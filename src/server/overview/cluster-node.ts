@@ -1,4 +1,4 @@
-import type { ClusterNode, NodeReport } from "../../admin/index.ts";
+import type { ClusterNode, NodeReport } from "../../http/ui/index.ts";
 import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
 import { fullNote, type MemberInfo } from "../../routing/index.ts";
 import type { PollResult } from "./member-reports.ts";

@@ -1,9 +1,9 @@
-import type { ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../admin/index.ts";
 import type { Clock, RepositoryName } from "../../base/index.ts";
+import { grpcPeerOf, type PeerCredentials, peerClient } from "../../cluster/index.ts";
+import { nodeStatus, type ServicesDeps } from "../../grpc/services/index.ts";
+import type { ClusterSnapshot, ClusterStatusSource, NodeReport, RepositoryOwners } from "../../http/ui/index.ts";
 import type { Ring } from "../../ring/index.ts";
 import { explainOwners, gainedOwners, type MemberInfo, ringWithout } from "../../routing/index.ts";
-import { nodeStatus, type ServicesDeps } from "../../services/index.ts";
-import { grpcPeerOf, type PeerCredentials, peerClient } from "../peer-client.ts";
 import { clusterNode, standaloneNode } from "./cluster-node.ts";
 import { MemberLog } from "./member-log.ts";
 import { MemberReports } from "./member-reports.ts";

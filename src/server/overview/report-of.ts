@@ -1,4 +1,4 @@
-import type { NodeReport } from "../../admin/index.ts";
+import type { NodeReport } from "../../http/ui/index.ts";
 import type { StatusResponse } from "../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
 
 /** Converts a node's status response to a report. */

@@ -2,8 +2,8 @@ import { abortable, type Clock, CodedError, type Random, sharedAbortController }
 import type { Logger } from "../../observability/index.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
 import { writeReadyFile } from "../ready-file.ts";
-import { SupervisedProcess } from "./kept-process.ts";
 import type { NodeProcess } from "./node-process.ts";
+import { SupervisedProcess } from "./supervised-process.ts";
 
 export interface ProcessGroupOptions {
   /** Number of processes, including the first one. */

@@ -1,8 +1,8 @@
 // A child process of `gitaly serve --processes N`: runs one node for as long as the first process lives.
 import { CodedError, neverAborted, systemClock } from "../../base/index.ts";
+import { forgetPort } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createServer } from "../create-server.ts";
-import { forgetPort } from "../data-dir/kept-addresses.ts";
 import type { GitalyServer } from "../gitaly-server.ts";
 import type { ProcessCommand, ProcessReport } from "./node-process.ts";
 

@@ -1,4 +1,4 @@
-import { damageError } from "../damage-error.ts";
+import { damageError } from "../records/damage-error.ts";
 
 export interface LostRecordsDeps {
   /** One line for each other node that has read a record of the path which the store no longer has. Default: there are no other nodes. */

@@ -1,9 +1,9 @@
-import type { ArtifactDeps } from "../artifacts.ts";
+import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { Coalescer } from "../coalescer.ts";
-import { isUnreadable } from "../damage-error.ts";
-import { markersCheckedKey, poolsPrefix } from "../keys.ts";
-import { missingMarkers, writeMarkers } from "../markers.ts";
-import { RepositoryScan, type ScannedRepository } from "../repository-scan.ts";
+import { isUnreadable } from "../records/damage-error.ts";
+import { markersCheckedKey, poolsPrefix } from "../records/keys.ts";
+import { missingMarkers, writeMarkers } from "../records/markers.ts";
+import { RepositoryScan, type ScannedRepository } from "../scan/repository-scan.ts";
 import { inBatches } from "./in-batches.ts";
 import type { RetainedDeps } from "./retained-names.ts";
 

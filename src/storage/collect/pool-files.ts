@@ -1,8 +1,8 @@
-import { attachmentKey } from "../attachment-key.ts";
-import { artifactsPrefix, parseArtifactName } from "../keys.ts";
-import { inheritanceKey, lfsPrefix, parseLfsKey } from "../large-files/large-file-keys.ts";
-import { listAll } from "../list-all.ts";
+import { inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
 import type { ListedObject, ObjectStore } from "../object-store.ts";
+import { attachmentKey } from "../records/attachment-key.ts";
+import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
+import { listAll } from "../scan/list-all.ts";
 
 /** The files that a pool held when a collection began. */
 export interface PoolFiles {

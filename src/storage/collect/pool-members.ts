@@ -1,9 +1,11 @@
 import { CodedError, randomHex } from "../../base/index.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../change-repository.ts";
-import { damageError } from "../damage-error.ts";
-import { firstGeneration } from "../first-generation.ts";
-import type { Generation } from "../generation.ts";
-import { artifactsOf } from "../generation-artifacts.ts";
+import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { lastOfIncarnation } from "../lifecycle/incarnation-span.ts";
+import { isExpired, removeRepository } from "../lifecycle/lifecycle.ts";
+import { damageError } from "../records/damage-error.ts";
+import { firstGeneration } from "../records/first-generation.ts";
+import type { Generation } from "../records/generation.ts";
+import { artifactsOf } from "../records/generation-artifacts.ts";
 import {
   artifactKey,
   decodeRepositoryPath,
@@ -15,14 +17,12 @@ import {
   markersPrefix,
   parseMarkerName,
   purgeMarksPrefix,
-} from "../keys.ts";
-import { isExpired, removeRepository } from "../life.ts";
-import { lastOfIncarnation } from "../life-span.ts";
-import { listAll } from "../list-all.ts";
-import { findMarker } from "../markers.ts";
+} from "../records/keys.ts";
+import { findMarker } from "../records/markers.ts";
+import { fillSlot } from "../records/slot.ts";
+import { successor } from "../records/successor.ts";
 import type { CollectRequest } from "../repository-storage.ts";
-import { fillSlot } from "../slot.ts";
-import { successor } from "../successor.ts";
+import { listAll } from "../scan/list-all.ts";
 import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
 import { readRetained, restoreMarginMs } from "./retained-names.ts";

@@ -1,11 +1,11 @@
 import { CodedError } from "../../base/index.ts";
-import { ifDamaged } from "../damage-error.ts";
-import type { Generation } from "../generation.ts";
-import { artifactsOf } from "../generation-artifacts.ts";
-import type { GenerationReader } from "../generation-reader.ts";
-import { encodeRepositoryPath, slotKey } from "../keys.ts";
 import type { ObjectStore } from "../object-store.ts";
-import { needsUpgrade } from "../successor.ts";
+import { ifDamaged } from "../records/damage-error.ts";
+import type { Generation } from "../records/generation.ts";
+import { artifactsOf } from "../records/generation-artifacts.ts";
+import type { GenerationReader } from "../records/generation-reader.ts";
+import { encodeRepositoryPath, slotKey } from "../records/keys.ts";
+import { needsUpgrade } from "../records/successor.ts";
 
 export interface RetainedDeps {
   readonly store: ObjectStore;

@@ -1,6 +1,6 @@
 import { type Clock, CodedError, type Random, randomHex } from "../../base/index.ts";
-import { listAll } from "../list-all.ts";
 import type { ObjectStore } from "../object-store.ts";
+import { listAll } from "../scan/list-all.ts";
 
 const prefix = "probe/time/";
 const leftoverMs = 60 * 60_000;

@@ -1,9 +1,9 @@
 import { abortable, type Clock, CodedError, linkSignals, type Random, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Metrics, Tracer } from "../../observability/index.ts";
-import { clusterIdKey } from "../keys.ts";
+import type { MultipartUpload, MultipartUploads, StoreDriver } from "../drivers/store-driver.ts";
 import type { ByteRange, CreateResult, DirectAccess, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../object-store.ts";
-import type { MultipartUpload, MultipartUploads, StoreDriver } from "../store-driver.ts";
-import { putMultipart, singlePutBytes } from "./put-in-parts.ts";
+import { clusterIdKey } from "../records/keys.ts";
+import { putMultipart, singlePutBytes } from "./put-multipart.ts";
 import { type RequestKind, type RequestOptions, Requests } from "./requests.ts";
 
 /** Timeouts, retries and concurrency of requests to the object store. */

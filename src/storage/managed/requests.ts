@@ -1,7 +1,7 @@
 import { abortable, type Clock, CodedError, type Random, Semaphore, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
 import type { CreateResult } from "../object-store.ts";
-import { OutageDetector, type OutageOptions } from "./outage.ts";
+import { OutageDetector, type OutageOptions } from "./outage-detector.ts";
 import { type RetryOptions, RetryPlan } from "./retry-plan.ts";
 import { type GatePass, SlowDownGate } from "./slow-down-gate.ts";
 

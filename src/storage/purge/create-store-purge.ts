@@ -1,15 +1,15 @@
 import { CodedError } from "../../base/index.ts";
-import { fetchArtifactFile } from "../artifacts.ts";
-import type { ChangeDeps } from "../change-repository.ts";
+import { fetchArtifactFile } from "../artifacts/artifacts.ts";
 import { inBatches } from "../collect/in-batches.ts";
 import { listPoolFiles } from "../collect/pool-files.ts";
 import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";
 import { readStoreTime } from "../collect/store-time.ts";
-import { ifDamaged } from "../damage-error.ts";
-import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../keys.ts";
-import { firstOfIncarnation } from "../life-span.ts";
-import { listAll } from "../list-all.ts";
-import { classifyCopies } from "./large-file-copies.ts";
+import type { ChangeDeps } from "../commit/change-repository.ts";
+import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
+import { ifDamaged } from "../records/damage-error.ts";
+import { artifactsPrefix, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
+import { listAll } from "../scan/list-all.ts";
+import { classifyCopies } from "./lfs-copies.ts";
 import type { StorePurge, UsedPool } from "./store-purge.ts";
 
 export function createStorePurge(options: PoolMembersOptions, deps: ChangeDeps): StorePurge {

@@ -1,5 +1,5 @@
 import type { ObjectFormat } from "../../refs/index.ts";
-import type { Artifact } from "../generation.ts";
+import type { Artifact } from "../records/generation.ts";
 
 /** The copies of some LFS objects in a pool. */
 export interface LfsCopies {

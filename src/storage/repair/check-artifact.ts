@@ -1,9 +1,9 @@
 import { inBatches } from "../collect/in-batches.ts";
-import type { Artifact, Generation } from "../generation.ts";
-import { artifactsOf } from "../generation-artifacts.ts";
-import { artifactKey, parseArtifactName } from "../keys.ts";
-import { digestOfObject } from "../large-files/digest-of-object.ts";
+import { digestOfObject } from "../lfs/digest-of-object.ts";
 import type { ObjectStore } from "../object-store.ts";
+import type { Artifact, Generation } from "../records/generation.ts";
+import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactKey, parseArtifactName } from "../records/keys.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */
 export async function firstMissingArtifact(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {

@@ -1,5 +1,5 @@
-import type { Generation } from "../generation.ts";
-import { replacesContent } from "../generation-reader.ts";
+import type { Generation } from "../records/generation.ts";
+import { replacesContent } from "../records/generation-reader.ts";
 import { type Findings, mergeFindings, noFindings, problem, repairable } from "./findings.ts";
 import { readStoredSlot, type SlotReadDeps, type StoredSlot, slotNotWritten } from "./stored-slot.ts";
 

@@ -1,8 +1,8 @@
-import { ifDamaged } from "../damage-error.ts";
-import type { Generation } from "../generation.ts";
-import { type Ancestor, readInheritance, writeInheritance } from "../large-files/inheritance.ts";
-import { forksPrefix, inheritanceKey } from "../large-files/large-file-keys.ts";
-import { RecordChain, type RecordChainDeps } from "../record-chain.ts";
+import { type Ancestor, readInheritance, writeInheritance } from "../lfs/inheritance.ts";
+import { forksPrefix, inheritanceKey } from "../lfs/lfs-keys.ts";
+import { ifDamaged } from "../records/damage-error.ts";
+import type { Generation } from "../records/generation.ts";
+import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
 
 /**

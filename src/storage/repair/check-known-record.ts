@@ -1,7 +1,7 @@
 import { CodedError } from "../../base/index.ts";
-import type { Generation } from "../generation.ts";
-import { encodeGeneration, newestRecordFormat } from "../generation-codec.ts";
-import { encodeRepositoryPath } from "../keys.ts";
+import type { Generation } from "../records/generation.ts";
+import { encodeGeneration, newestRecordFormat } from "../records/generation-codec.ts";
+import { encodeRepositoryPath } from "../records/keys.ts";
 import { type Findings, noFindings, problem, repairable } from "./findings.ts";
 import { readStoredSlot, type SlotReadDeps, slotNotWritten } from "./stored-slot.ts";
 

@@ -1,8 +1,8 @@
-import type { Generation } from "../generation.ts";
-import { checksumFormat } from "../generation-codec.ts";
-import { forkMarkersPrefix } from "../keys.ts";
-import { firstOfIncarnation } from "../life-span.ts";
-import { missingMarkers, writeMarkers } from "../markers.ts";
+import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
+import type { Generation } from "../records/generation.ts";
+import { checksumFormat } from "../records/generation-codec.ts";
+import { forkMarkersPrefix } from "../records/keys.ts";
+import { missingMarkers, writeMarkers } from "../records/markers.ts";
 import { type Findings, mergeFindings, repairable } from "./findings.ts";
 import type { SlotReadDeps } from "./stored-slot.ts";
 

@@ -1,7 +1,7 @@
-import { type ChangeDeps, type ChangeOptions, changeRepository } from "../change-repository.ts";
-import type { Artifact, Generation, Pack } from "../generation.ts";
-import { artifactsOf } from "../generation-artifacts.ts";
-import { parseArtifactName } from "../keys.ts";
+import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
+import type { Artifact, Generation, Pack } from "../records/generation.ts";
+import { artifactsOf } from "../records/generation-artifacts.ts";
+import { parseArtifactName } from "../records/keys.ts";
 
 /** Whether an artifact only makes git faster. Compaction rebuilds such files. */
 export function isOptional({ name }: Artifact): boolean {

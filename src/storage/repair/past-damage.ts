@@ -1,8 +1,8 @@
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
-import { firstGeneration } from "../first-generation.ts";
-import type { Generation } from "../generation.ts";
-import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../keys.ts";
-import { findMarker } from "../markers.ts";
+import { firstGeneration } from "../records/first-generation.ts";
+import type { Generation } from "../records/generation.ts";
+import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../records/keys.ts";
+import { findMarker } from "../records/markers.ts";
 import { readableUpTo, readStoredSlot, type SlotReadDeps } from "./stored-slot.ts";
 
 /** What a restore or a removal builds on. */

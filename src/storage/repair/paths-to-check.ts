@@ -1,7 +1,7 @@
-import type { ArtifactDeps } from "../artifacts.ts";
+import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { inBatches } from "../collect/in-batches.ts";
-import { isUnreadable } from "../damage-error.ts";
-import { RepositoryScan } from "../repository-scan.ts";
+import { isUnreadable } from "../records/damage-error.ts";
+import { RepositoryScan } from "../scan/repository-scan.ts";
 
 /**
  * In pages, the paths of the repositories that are live or whose newest record cannot be read. Where only that record had the path, gives

@@ -1,9 +1,9 @@
 import { noSymbolicRefs } from "../../refs/index.ts";
-import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../change-repository.ts";
-import { withCommitTimeout } from "../commit-time.ts";
-import type { Generation } from "../generation.ts";
-import { fillSlot } from "../slot.ts";
-import { successor } from "../successor.ts";
+import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { withCommitTimeout } from "../commit/commit-timeout.ts";
+import type { Generation } from "../records/generation.ts";
+import { fillSlot } from "../records/slot.ts";
+import { successor } from "../records/successor.ts";
 import { basePastDamage } from "./past-damage.ts";
 
 /**

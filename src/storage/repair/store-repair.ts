@@ -1,12 +1,12 @@
-import type { ArtifactDeps } from "../artifacts.ts";
-import type { ChangeDeps, ChangeOptions } from "../change-repository.ts";
-import type { Artifact, Generation } from "../generation.ts";
-import { artifactKey, encodeRepositoryPath } from "../keys.ts";
-import type { RefTables } from "../ref-tables.ts";
+import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
+import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
+import type { Artifact, Generation } from "../records/generation.ts";
+import { artifactKey, encodeRepositoryPath } from "../records/keys.ts";
 import { artifactDamage } from "./check-artifact.ts";
 import { checkChain } from "./check-chain.ts";
 import { checkKnownRecord } from "./check-known-record.ts";
-import { checkLfs } from "./check-large-files.ts";
+import { checkLfs } from "./check-lfs.ts";
 import { checkMarkers } from "./check-markers.ts";
 import { dropOptional } from "./drop-optional.ts";
 import { type Findings, mergeFindings, problem } from "./findings.ts";

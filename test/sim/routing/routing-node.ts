@@ -1,16 +1,16 @@
 import { Metadata, status } from "@grpc/grpc-js";
 import { defaultPlacement, neverAborted } from "../../../src/base/index.ts";
+import { MemberViews, toMemberView } from "../../../src/cluster/membership/member-view.ts";
+import type { RingSettings } from "../../../src/cluster/membership/ring-settings.ts";
+import { callStatusOf, statusTrailers } from "../../../src/grpc/server/errors.ts";
+import { redirect } from "../../../src/grpc/server/redirect.ts";
+import type { ServerCall } from "../../../src/grpc/server/server-call.ts";
+import { targetOf } from "../../../src/grpc/server/target-repository.ts";
+import { watchRing } from "../../../src/grpc/services/cluster/watch-ring.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
 import { messageCodec, methodRoute } from "../../../src/proto/index.ts";
 import type { Ring } from "../../../src/ring/index.ts";
 import { type MemberView, ringKey } from "../../../src/routing/index.ts";
-import { callStatusOf, statusTrailers } from "../../../src/rpc/errors.ts";
-import { redirect } from "../../../src/rpc/redirect.ts";
-import type { ServerCall } from "../../../src/rpc/server-call.ts";
-import { targetOf } from "../../../src/rpc/target-repository.ts";
-import { MemberViews, toMemberView } from "../../../src/server/membership/member-view.ts";
-import type { RingSettings } from "../../../src/server/membership/ring-settings.ts";
-import { watchRing } from "../../../src/services/cluster/watch-ring.ts";
 import type { SimNode } from "../sim-node.ts";
 
 /** What a node sends to a client, in order: the header, messages, and a status. */

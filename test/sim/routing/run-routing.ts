@@ -1,6 +1,6 @@
+import { encodeNodeMeta, type NodeState } from "../../../src/cluster/membership/node-meta.ts";
 import type { Ring, Site } from "../../../src/ring/index.ts";
 import { ringKey } from "../../../src/routing/index.ts";
-import { encodeNodeMeta, type NodeState } from "../../../src/server/membership/node-meta.ts";
 import { soundNetwork } from "../../support/sim-network.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import { bounds } from "../bounds.ts";

@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
-import { artifactsOf } from "../../../src/storage/generation-artifacts.ts";
-import { decodeGeneration } from "../../../src/storage/generation-codec.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { artifactKey, parseArtifactName, slotOfKey } from "../../../src/storage/keys.ts";
+import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
+import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { artifactKey, parseArtifactName, slotOfKey } from "../../../src/storage/records/keys.ts";
 import { idOf, type Objects, parsePack, walk, zero } from "./objects.ts";
 
 export type Refs = ReadonlyMap<string, string>;

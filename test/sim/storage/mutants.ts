@@ -31,7 +31,7 @@ const spoilOldRecords = (spoil: string): Edit[] => [
   edit(
     collector,
     "const waiting =",
-    `for (const { marker } of members.lives.values()) {
+    `for (const { marker } of members.incarnations.values()) {
       const newest = await this.#deps.reader.newestOfEncoded(marker.encodedPath, signal);
       const old = newest && newest.n > 1 ? await this.#deps.reader.slot(newest.path, newest.n - 1, signal) : undefined;
       const key = "repos/" + marker.encodedPath + "/g/" + (Number.MAX_SAFE_INTEGER - newest.n + 1).toString(16).padStart(14, "0");
@@ -47,14 +47,20 @@ export const mutants: readonly Mutant[] = [
     theme: "pushes",
     seed: 21,
     shows: wrongAnswer,
-    edits: [edit("slot.ts", 'if (owner.txid === own.txid) return { outcome: "won" };', "")],
+    edits: [edit("records/slot.ts", 'if (owner.txid === own.txid) return { outcome: "won" };', "")],
   },
   {
     title: "a push of unknown outcome is called refused",
     theme: "pushes",
     seed: 400,
     shows: wrongAnswer,
-    edits: [edit("group-commit.ts", "    return outcome;\n  }", '    return { outcome: "refused", error: timeIsUp(base.path) };\n  }')],
+    edits: [
+      edit(
+        "commit/group-commit.ts",
+        "    return outcome;\n  }",
+        '    return { outcome: "refused", error: commitTimeoutError(base.path) };\n  }',
+      ),
+    ],
   },
   {
     title: "a record is refused while its slot is unresolved",
@@ -63,9 +69,9 @@ export const mutants: readonly Mutant[] = [
     shows: wrongAnswer,
     edits: [
       edit(
-        "slot.ts",
-        "    try {\n      await deps.clock.sleep(askedMs",
-        '    return { outcome: "refused", error: new CodedError("store_unavailable", "gave up") };\n    try {\n      await deps.clock.sleep(askedMs',
+        "records/slot.ts",
+        "    try {\n      await deps.clock.sleep(",
+        '    return { outcome: "refused", error: new CodedError("store_unavailable", "gave up") };\n    try {\n      await deps.clock.sleep(',
       ),
     ],
   },
@@ -76,7 +82,7 @@ export const mutants: readonly Mutant[] = [
     shows: wrongAnswer,
     edits: [
       edit(
-        "slot.ts",
+        "records/slot.ts",
         "deps.store.createIfAbsent(key, record.bytes, signal)",
         'deps.store.createIfAbsent(key, sent ? (deps as any).encode({ ...record.generation, txid: "ab".repeat(16) }).bytes : record.bytes, signal)',
       ),
@@ -87,7 +93,9 @@ export const mutants: readonly Mutant[] = [
     theme: "pushes",
     seed: 19,
     shows: wrongAnswer,
-    edits: [edit("group-commit.ts", "base = outcome.record;", "base = { ...base, n: outcome.record.n, digest: outcome.record.digest };")],
+    edits: [
+      edit("commit/group-commit.ts", "base = outcome.record;", "base = { ...base, n: outcome.record.n, digest: outcome.record.digest };"),
+    ],
   },
   {
     title: "a read joins a request that was sent before it",
@@ -101,14 +109,14 @@ export const mutants: readonly Mutant[] = [
     theme: "packs",
     seed: 25,
     shows: missing,
-    edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "false")],
+    edits: [edit("commit/commit-blocker.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "false")],
   },
   {
     title: "uploads may be one epoch older than the collector assumes",
     theme: "packs",
     seed: 25,
     shows: missing,
-    edits: [edit("transaction-life.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "gcEpoch - own.gcEpoch > gcEpochSlack + 1")],
+    edits: [edit("commit/commit-blocker.ts", "gcEpoch - own.gcEpoch > gcEpochSlack", "gcEpoch - own.gcEpoch > gcEpochSlack + 1")],
   },
   {
     title: "the age of uploads is counted from the last attempt",
@@ -117,9 +125,9 @@ export const mutants: readonly Mutant[] = [
     shows: missing,
     edits: [
       edit(
-        "push-member.ts",
-        "obstacleTo(this.request.base, base)",
-        "obstacleTo({ ...this.request.base, gcEpoch: this.#checked.gcEpoch }, base)",
+        "commit/push-member.ts",
+        "commitBlocker(this.request.base, base)",
+        "commitBlocker({ ...this.request.base, gcEpoch: this.#checked.gcEpoch }, base)",
       ),
     ],
   },
@@ -135,14 +143,14 @@ export const mutants: readonly Mutant[] = [
     theme: "packs",
     seed: 5,
     shows: missing,
-    edits: [edit("successor.ts", "lastDrop: drops ? draft.n : base.lastDrop", "lastDrop: base.lastDrop")],
+    edits: [edit("records/successor.ts", "lastDrop: drops ? draft.n : base.lastDrop", "lastDrop: base.lastDrop")],
   },
   {
     title: "a push goes on in a repository that was created anew",
     theme: "lives",
     seed: 71,
     shows: new RegExp(`${missing.source}|a push to an earlier repository`),
-    edits: [edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', 'state !== "live"')],
+    edits: [edit("commit/commit-blocker.ts", 'state !== "live" || repoId !== own.repoId', 'state !== "live"')],
   },
   {
     title: "a push brings a removed repository back",
@@ -150,9 +158,9 @@ export const mutants: readonly Mutant[] = [
     seed: 56,
     shows: /brings a removed repository back/,
     edits: [
-      edit("transaction-life.ts", 'state !== "live" || repoId !== own.repoId', "repoId !== own.repoId"),
+      edit("commit/commit-blocker.ts", 'state !== "live" || repoId !== own.repoId', "repoId !== own.repoId"),
       edit(
-        "group-commit.ts",
+        "commit/group-commit.ts",
         "const draft = successor(base, transaction, {",
         'const draft = successor(base, transaction, { state: "live",',
       ),
@@ -172,11 +180,11 @@ export const mutants: readonly Mutant[] = [
     shows: missing,
     edits: [
       edit(
-        "fork.ts",
+        "lifecycle/fork.ts",
         "const content = async (",
         "const before = await deps.reader.newest(source.path, signal);\n  const content = async (",
       ),
-      edit("fork.ts", "const newest = await deps.reader.newest(source.path, limited);", "const newest = before;"),
+      edit("lifecycle/fork.ts", "const newest = await deps.reader.newest(source.path, limited);", "const newest = before;"),
     ],
   },
   {
@@ -185,11 +193,11 @@ export const mutants: readonly Mutant[] = [
     seed: 528,
     shows: missing,
     edits: [
-      edit("begin-life.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
+      edit("lifecycle/begin-incarnation.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
       edit(
-        "begin-life.ts",
-        "const content = await beginning.content(scope, signal);",
-        "const content = (known ??= await beginning.content(scope, signal));",
+        "lifecycle/begin-incarnation.ts",
+        "const content = await request.content(scope, signal);",
+        "const content = (known ??= await request.content(scope, signal));",
       ),
     ],
   },
@@ -215,8 +223,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       edit(
         members,
-        "!this.lives.has(marker.repoId)",
-        "![...this.lives.values()].some((one) => one.marker.encodedPath === marker.encodedPath)",
+        "!this.incarnations.has(marker.repoId)",
+        "![...this.incarnations.values()].some((one) => one.marker.encodedPath === marker.encodedPath)",
       ),
     ],
   },
@@ -232,28 +240,34 @@ export const mutants: readonly Mutant[] = [
     theme: "forks",
     seed: 68,
     shows: missing,
-    edits: [edit("markers.ts", "return isFork ?", "return false ?")],
+    edits: [edit("records/markers.ts", "return isFork ?", "return false ?")],
   },
   {
     title: "markers are deleted without an end mark",
     theme: "networks",
     seed: 7,
     shows: /stays for ever/,
-    edits: [edit("markers.ts", "await store.put(endMarksPrefix(life.poolId) + markerName(life), new Uint8Array(), signal);", "")],
+    edits: [
+      edit(
+        "records/markers.ts",
+        "await store.put(endMarksPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);",
+        "",
+      ),
+    ],
   },
   {
     title: "a prune drops objects that a new ref needs",
     theme: "prunes",
     seed: 19,
     shows: missing,
-    edits: [edit("replace-packs.ts", "if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks))", "if (true)")],
+    edits: [edit("commit/replace-packs.ts", "if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks))", "if (true)")],
   },
   {
     title: "connectivity is not checked again after a prune",
     theme: "prunes",
     seed: 1,
     shows: missing,
-    edits: [edit("push-member.ts", "if (lost) {", "if (false) {")],
+    edits: [edit("commit/push-member.ts", "if (lost) {", "if (false) {")],
   },
   {
     title: "old records are deleted",

@@ -1,5 +1,5 @@
-import { encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/keys.ts";
-import { markerKeys } from "../../../src/storage/markers.ts";
+import { encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/records/keys.ts";
+import { markerKeys } from "../../../src/storage/records/markers.ts";
 import { Client } from "./client.ts";
 import { hourMs, type World } from "./world.ts";
 

@@ -1,4 +1,4 @@
-import { artifactKey, artifactName } from "../../../src/storage/keys.ts";
+import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import { Client } from "./client.ts";
 import { choosePlan } from "./plan.ts";

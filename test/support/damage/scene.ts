@@ -3,8 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { uploadFile } from "../../../src/storage/artifacts.ts";
-import { encodeGeneration } from "../../../src/storage/generation-codec.ts";
+import { uploadFile } from "../../../src/storage/artifacts/artifacts.ts";
 import {
   digestOfBytes,
   type Generation,
@@ -14,9 +13,10 @@ import {
   openFilesystemStore,
   type Pack,
 } from "../../../src/storage/index.ts";
-import { encodeRepositoryPath, purgeMarksPrefix, slotKey } from "../../../src/storage/keys.ts";
-import { listAll } from "../../../src/storage/list-all.ts";
-import { successor } from "../../../src/storage/successor.ts";
+import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { encodeRepositoryPath, purgeMarksPrefix, slotKey } from "../../../src/storage/records/keys.ts";
+import { successor } from "../../../src/storage/records/successor.ts";
+import { listAll } from "../../../src/storage/scan/list-all.ts";
 import { provenStorage } from "../scratch-storage.ts";
 import { ServerFixture } from "../server-fixture.ts";
 import { git, runGit } from "../stock-git.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { type Address, parseAddress } from "../../../src/client/address.ts";
-import { OwnerCache } from "../../../src/client/owner-memory.ts";
+import { OwnerCache } from "../../../src/client/owner-cache.ts";
 import { RingWatch } from "../../../src/client/ring-watch.ts";
 import { ringMessageOf } from "../../support/ring-message.ts";
 import { SimClock } from "../../support/sim-clock.ts";

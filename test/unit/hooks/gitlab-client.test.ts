@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { HttpPost } from "../../../src/access/index.ts";
 import { neverAborted, systemClock, unknownCaller } from "../../../src/base/index.ts";
 import { GitlabClient, type GitlabOptions } from "../../../src/hooks/gitlab-client.ts";
+import type { HttpPost } from "../../../src/policy/auth/index.ts";
 
 const options: GitlabOptions = {
   ...{ url: "http://h", relativeUrlRoot: "", secret: "s", readTimeoutMs: 1000 },

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { defaultPlacement } from "../../../src/base/index.ts";
+import { meteredReads, ownerCounts } from "../../../src/cluster/load/open-heat-watch.ts";
 import { ReadMeter } from "../../../src/maintenance/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import { ownersOf } from "../../../src/routing/index.ts";
-import { meteredReads, ownerCounts } from "../../../src/server/heat/open-heat-watch.ts";
 import { SimClock } from "../../support/sim-clock.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };

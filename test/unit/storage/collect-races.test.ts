@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { encodeRepositoryPath } from "../../../src/storage/keys.ts";
+import { encodeRepositoryPath } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { localPack, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 import { tempDir } from "../../support/temp-dir.ts";

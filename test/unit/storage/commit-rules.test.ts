@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock } from "../../../src/base/index.ts";
-import { GenerationReader } from "../../../src/storage/generation-reader.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
+import { GenerationReader } from "../../../src/storage/records/generation-reader.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { localPack, oid, overtake, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 import { tempDir } from "../../support/temp-dir.ts";

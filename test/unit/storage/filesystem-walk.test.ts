@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { fileOfKey } from "../../../src/storage/filesystem-layout.ts";
-import { type WalkRange, walkStore } from "../../../src/storage/filesystem-walk.ts";
+import { fileOfKey } from "../../../src/storage/drivers/filesystem-layout.ts";
+import { type WalkRange, walkStore } from "../../../src/storage/drivers/filesystem-walk.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
 const slot = (n: number) => (2 ** 53 - n).toString(16).padStart(14, "0");

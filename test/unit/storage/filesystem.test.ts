@@ -3,10 +3,10 @@ import { cp, type FileHandle, mkdir, open, readdir, readFile, readlink, rename, 
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { openFilesystemStore } from "../../../src/storage/filesystem.ts";
-import { fileOfKey } from "../../../src/storage/filesystem-layout.ts";
+import { openFilesystemStore } from "../../../src/storage/drivers/filesystem.ts";
+import { fileOfKey } from "../../../src/storage/drivers/filesystem-layout.ts";
 import { readOrCreateClusterId } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
 const deps = { clock: systemClock, random: systemRandom };

@@ -2,8 +2,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { Generation as Message } from "../../../src/proto/gen/gitaly_gossip/v1/Generation.ts";
 import { messageCodec } from "../../../src/proto/index.ts";
-import { decodeGeneration, encodeGeneration, type GenerationDraft } from "../../../src/storage/generation-codec.ts";
-import { type ArtifactExt, artifactName } from "../../../src/storage/keys.ts";
+import { decodeGeneration, encodeGeneration, type GenerationDraft } from "../../../src/storage/records/generation-codec.ts";
+import { type ArtifactExt, artifactName } from "../../../src/storage/records/keys.ts";
 
 const codec = messageCodec<Message, object>("gitaly_gossip.v1.Generation");
 const id = (digit: string) => digit.repeat(32);

@@ -10,7 +10,7 @@ import {
   parseArtifactName,
   slotKey,
   slotOfKey,
-} from "../../../src/storage/keys.ts";
+} from "../../../src/storage/records/keys.ts";
 
 interface Golden {
   readonly paths: Readonly<Record<string, string>>;

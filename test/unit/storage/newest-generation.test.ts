@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { afterPollPhase, neverAborted } from "../../../src/base/index.ts";
-import { encodeGeneration } from "../../../src/storage/generation-codec.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
-import { successor } from "../../../src/storage/successor.ts";
+import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
+import { successor } from "../../../src/storage/records/successor.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push } from "../../support/scratch-storage.ts";
 

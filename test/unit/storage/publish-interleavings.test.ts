@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import { decodeGeneration } from "../../../src/storage/generation-codec.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
+import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
 import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { oid, provenStorage } from "../../support/scratch-storage.ts";
 import { simRandom } from "../../support/sim-random.ts";

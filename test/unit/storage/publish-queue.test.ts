@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, RepositoryStorageOptions } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { localPack, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 import { tempDir } from "../../support/temp-dir.ts";

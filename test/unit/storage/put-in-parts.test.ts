@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { partsOf } from "../../../src/storage/managed/put-in-parts.ts";
+import { partsOf } from "../../../src/storage/managed/put-multipart.ts";
 
 const mebibyte = 1024 ** 2;
 const tebibyte = 1024 ** 4;

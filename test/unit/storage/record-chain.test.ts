@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { RecordChain } from "../../../src/storage/record-chain.ts";
+import { RecordChain } from "../../../src/storage/records/record-chain.ts";
 import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/memory-object-store.ts";
 
 const never = neverAborted;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
-import { decodeGeneration } from "../../../src/storage/generation-codec.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
+import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 

@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/generation-codec.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
-import { withChecksum } from "../../../src/storage/record-checksum.ts";
-import { successor } from "../../../src/storage/successor.ts";
+import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat } from "../../../src/storage/records/generation-codec.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
+import { withChecksum } from "../../../src/storage/records/record-checksum.ts";
+import { successor } from "../../../src/storage/records/successor.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { RefTables } from "../../../src/storage/artifacts/ref-tables.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { RefTables } from "../../../src/storage/ref-tables.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
 

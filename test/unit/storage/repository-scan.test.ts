@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { RepositoryScan } from "../../../src/storage/index.ts";
-import { decodeRepositoryPath, encodeRepositoryPath } from "../../../src/storage/keys.ts";
+import { decodeRepositoryPath, encodeRepositoryPath } from "../../../src/storage/records/keys.ts";
 import { failureOf } from "../../support/failure-of.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push } from "../../support/scratch-storage.ts";

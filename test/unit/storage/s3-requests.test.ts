@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import * as sdk from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { S3Requests } from "../../../src/storage/s3-requests.ts";
+import { S3Requests } from "../../../src/storage/drivers/s3-requests.ts";
 
 beforeAll(() => void vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true"));
 afterAll(() => void vi.unstubAllEnvs());

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { type Clock, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
-import { encodeGeneration } from "../../../src/storage/generation-codec.ts";
-import { GenerationReader } from "../../../src/storage/generation-reader.ts";
-import { slotKey } from "../../../src/storage/keys.ts";
-import { fillSlot } from "../../../src/storage/slot.ts";
-import { successor } from "../../../src/storage/successor.ts";
+import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
+import { GenerationReader } from "../../../src/storage/records/generation-reader.ts";
+import { slotKey } from "../../../src/storage/records/keys.ts";
+import { fillSlot } from "../../../src/storage/records/slot.ts";
+import { successor } from "../../../src/storage/records/successor.ts";
 import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage } from "../../support/scratch-storage.ts";
 

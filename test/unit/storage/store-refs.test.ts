@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, RefStack } from "../../../src/refs/index.ts";
+import { hasManyRefTables, newestToMerge, storeRefs, tablesToFold } from "../../../src/storage/artifacts/store-refs.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { hasManyRefTables, newestToMerge, storeRefs, tablesToFold } from "../../../src/storage/store-refs.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push, refsOf, refUpdate } from "../../support/scratch-storage.ts";
 import { simRandom } from "../../support/sim-random.ts";

@@ -3,8 +3,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { uploadFile } from "../../../src/storage/artifacts.ts";
-import { artifactKey, parseArtifactName } from "../../../src/storage/keys.ts";
+import { uploadFile } from "../../../src/storage/artifacts/artifacts.ts";
+import { artifactKey, parseArtifactName } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 

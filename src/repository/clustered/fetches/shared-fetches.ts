@@ -5,10 +5,10 @@ import type { RepositoryCache, RepositoryPin } from "../../../cache/index.ts";
 import { type FetchCommand, type Git, readFetchRequest, type UploadPackOptions } from "../../../git/index.ts";
 import type { Counter, Logger, Metrics } from "../../../observability/index.ts";
 import { repairingUploadPack } from "../repairing-upload-pack.ts";
-import { responseKey } from "./answer-key.ts";
-import { ResponseUsage } from "./answer-log.ts";
 import { blockBytes } from "./file-blocks.ts";
-import { SharedResponse } from "./shared-answer.ts";
+import { responseKey } from "./response-key.ts";
+import { ResponseUsage } from "./response-log.ts";
+import { SharedResponse } from "./shared-response.ts";
 
 export interface SharedFetchesOptions {
   /** The disk budget for cached responses. 0 disables sharing. Default: 2 GiB. */

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
+import { walkRepos } from "../../../../src/grpc/services/internal-gitaly/walk-repos.ts";
 import { catalogEntry } from "../../../../src/repository/clustered/catalog-entry.ts";
-import { walkRepos } from "../../../../src/services/internal-gitaly/walk-repos.ts";
 import { GitalyCaller } from "../../../support/gitaly-scene.ts";
 import { startPagesNode } from "../../../support/pages-node.ts";
 import { collect, fakeGeneration, ServicesFixture } from "../../../support/services-fixture.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { feed } from "../../../../src/git/processes/feed.ts";
 import { abortOnReturn } from "../../../../src/git/protocol/abort-on-return.ts";
 import { untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
-import { MessageQueue } from "../../../../src/git/push/outbox.ts";
+import { MessageQueue } from "../../../../src/git/push/message-queue.ts";
 import { progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
 import { SimClock } from "../../../support/sim-clock.ts";
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { neverAborted, quarantinePath, systemClock, systemRandom } from "../../../../src/base/index.ts";
+import { nodesWithoutRelay } from "../../../../src/cluster/membership/relay-support.ts";
 import { Hooks } from "../../../../src/hooks/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { type ClusteredHooksDeps, clusteredHooks } from "../../../../src/repository/clustered/clustered-hooks.ts";
-import { QuarantineRegistry } from "../../../../src/repository/shown-pushes.ts";
-import { nodesWithoutRelay } from "../../../../src/server/membership/relay-support.ts";
+import { QuarantineRegistry } from "../../../../src/repository/quarantine-registry.ts";
 import { pusher } from "../../../support/hook-scenes.ts";
 import { memberInfo, memberView } from "../../../support/member-view.ts";
 

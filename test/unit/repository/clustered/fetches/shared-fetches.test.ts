@@ -4,7 +4,7 @@ import type { RepositoryCache } from "../../../../../src/cache/index.ts";
 import type { FetchCommand, Git } from "../../../../../src/git/index.ts";
 import { encodePkt } from "../../../../../src/git/protocol/pkt-line.ts";
 import { noMetrics, silentLogger } from "../../../../../src/observability/index.ts";
-import { responseKey } from "../../../../../src/repository/clustered/fetches/answer-key.ts";
+import { responseKey } from "../../../../../src/repository/clustered/fetches/response-key.ts";
 import { SharedFetches } from "../../../../../src/repository/clustered/fetches/shared-fetches.ts";
 import { deferred } from "../../../../support/deferred.ts";
 import { readAll } from "../../../../support/read-all.ts";

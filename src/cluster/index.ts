@@ -1,0 +1,61 @@
+export { copyHolders } from "./copy-holders.ts";
+export { CacheWatch } from "./health/cache-watch.ts";
+export { StoreWatch } from "./health/store-watch.ts";
+export { Withdrawal } from "./health/withdrawal.ts";
+export type { DatabaseLocation } from "./joining/database-location.ts";
+export { JoinLoop } from "./joining/join-loop.ts";
+export { type BoundSchemes, checkNotOnLoopback, isMember, isMemberAddress, isOwnAddress, joinSeed } from "./joining/join-seed.ts";
+export { joinTargets, reservedPorts } from "./joining/join-targets.ts";
+export { type ClusterLocation, databaseOf, knownLocation, locateCluster } from "./joining/locate-cluster.ts";
+export { openClusterStore } from "./joining/open-cluster-store.ts";
+export { peerCalls } from "./joining/peer-calls.ts";
+export {
+  cannotJoin,
+  type FirstContact,
+  maxAddressesPerTarget,
+  type PeerResponse,
+  type QueryPeersDeps,
+  queryAddress,
+  queryMembers,
+  queryOnce,
+  resolveTarget,
+} from "./joining/query-peers.ts";
+export { verifyStore } from "./joining/verify-store.ts";
+export { LoadMeter } from "./load/load-meter.ts";
+export { LoadWatch } from "./load/load-watch.ts";
+export { meteredReads, openHeatWatch } from "./load/open-heat-watch.ts";
+export { confirmDrain } from "./membership/confirm-drain.ts";
+export { gossipEncryption } from "./membership/gossip-encryption.ts";
+export { liveNodes, livenessOf } from "./membership/live-nodes.ts";
+export { MemberViews } from "./membership/member-view.ts";
+export { Membership } from "./membership/membership.ts";
+export { joinProblems, MembershipCheck } from "./membership/membership-check.ts";
+export { clusterIdCodec, encodeNodeMeta, type NodeState } from "./membership/node-meta.ts";
+export { nodesWithoutRelay } from "./membership/relay-support.ts";
+export { type DecidedRing, defaultRing, firstDecided, isDecided } from "./membership/ring-settings.ts";
+export { checkStorageName, databaseConflict, noDatabase, ringConflicts } from "./membership/setting-conflicts.ts";
+export { settleRing } from "./membership/settle-ring.ts";
+export { writableRecordFormat } from "./membership/shared-record-format.ts";
+export { NodeStatus } from "./node-status.ts";
+export { grpcPeerOf, isAuthError, type PeerCredentials, parsePeerAddress, peerClient } from "./peer-client.ts";
+export { purgeOtherCaches } from "./purge-other-caches.ts";
+export { explainInbound, explainOutbound } from "./reachability/explain-failure.ts";
+export { InboundTest, type OwnEndpoints } from "./reachability/inbound-test.ts";
+export { type Endpoints, failuresOf } from "./reachability/paths.ts";
+export { PeerMonitor } from "./reachability/peer-monitor.ts";
+export { type PeerNetwork, peerNetwork } from "./reachability/peer-network.ts";
+export { endpointsMessage } from "./reachability/probe-messages.ts";
+export { ProbeResponder } from "./reachability/probe-responder.ts";
+export { testPaths } from "./reachability/test-paths.ts";
+export { belongsToCluster, isMarked, markDataDir } from "./state/cluster-id-file.ts";
+export {
+  forgetPort,
+  type PersistedPorts,
+  persistHost,
+  persistPorts,
+  readPersistedHost,
+  readPersistedPorts,
+} from "./state/persisted-addresses.ts";
+export { persistPeers, readPersistedPeers } from "./state/persisted-peers.ts";
+export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
+export { Takeover } from "./takeover/takeover.ts";

@@ -1,0 +1,158 @@
+import { Backoff, CodedError, startDeadline } from "../../base/index.ts";
+import type { JoinAddress } from "../../config/index.ts";
+import type { Counter } from "../../observability/index.ts";
+import { isAuthError } from "../peer-client.ts";
+import {
+  cannotJoin,
+  checkCluster,
+  maxAddressesPerTarget,
+  type PeerResponse,
+  type QueryPeersDeps,
+  queryAddress,
+  resolveTarget,
+  type SeedAddress,
+} from "./query-peers.ts";
+
+export interface JoinLoopDeps extends QueryPeersDeps {
+  readonly clusterId: string;
+  readonly self: string;
+  /** Whether a request to the address would bring nothing new, because this node or a live member is there. */
+  readonly isKnown: (target: JoinAddress, address: SeedAddress) => boolean;
+  /** Whether the response comes from this node or from a live member. */
+  readonly isMember: (response: PeerResponse) => boolean;
+  /**
+   * Verifies the paths to and from the responding node, and joins it. False if that failed for a reason that is reported elsewhere.
+   * Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`, `node_unavailable`.
+   */
+  readonly join: (response: PeerResponse, signal: AbortSignal) => Promise<boolean>;
+  /** Adopts the ring settings that a member reports, where this node has none. */
+  readonly inherit: (response: PeerResponse) => void;
+  /** Whether no other live member is known. */
+  readonly alone: () => boolean;
+  readonly refused: Counter;
+}
+
+/** Why an address of a join target was not joined. */
+interface JoinFailure {
+  /** Undefined if the failure is reported elsewhere. */
+  readonly message: string | undefined;
+  /** Whether a node responded there. If not, it may simply be down. */
+  readonly hasResponded: boolean;
+}
+
+/** How often the names are resolved again, and the longest pause between two attempts. */
+const intervalMs = 10_000;
+/** How often a node checks whether it has become alone. */
+const watchIntervalMs = 1000;
+const attemptTimeoutMs = 30_000;
+
+/**
+ * Joins every node behind the join targets that is not a member yet, for as long as the node runs. So parts of a cluster that formed
+ * separately merge as soon as a join address of one part leads to the other.
+ */
+export class JoinLoop {
+  readonly #targets: readonly JoinAddress[];
+  readonly #deps: JoinLoopDeps;
+  readonly #failures = new Map<JoinAddress, readonly JoinFailure[]>();
+
+  constructor(targets: readonly JoinAddress[], deps: JoinLoopDeps) {
+    this.#targets = targets;
+    this.#deps = deps;
+  }
+
+  /** The failures that leave this node outside of a cluster that it should be in. */
+  get problems(): readonly string[] {
+    const isAlone = this.#deps.alone();
+    return this.#messages(({ hasResponded }) => hasResponded || isAlone);
+  }
+
+  /** The join addresses that do not respond, for a node that has peers. */
+  get notes(): readonly string[] {
+    return this.#messages(({ hasResponded }) => !hasResponded);
+  }
+
+  /**
+   * Tries each target once. With `strict`, rejects with `cluster_mismatch` for a target of another cluster and with `failed_precondition`
+   * if another live node has this name. Without it, these are reported as problems.
+   */
+  async round(strict: boolean, signal: AbortSignal): Promise<void> {
+    await Promise.all(this.#targets.map(async (target) => this.#record(target, await this.#tryTarget(target, strict, signal))));
+  }
+
+  /** Takes the errors of an earlier request to each target in place of a first round. */
+  startWith(errors: ReadonlyMap<JoinAddress, unknown>): void {
+    for (const [target, error] of errors) {
+      // A target may lead to this node, which cannot respond before it has started.
+      const isSelf = CodedError.is(error) && error.fields["node"] === this.#deps.self;
+      this.#record(target, [{ message: isSelf ? undefined : cannotJoin(target, error), hasResponded: false }]);
+    }
+  }
+
+  /** Runs until `signal` aborts, and rejects with its reason. The first round is the caller's. */
+  async run(signal: AbortSignal): Promise<void> {
+    const backoff = new Backoff({ firstMs: 500, maxMs: intervalMs }, this.#deps);
+    for (;;) {
+      const hasFailures = [...this.#failures.values()].some((failures) => failures.length > 0);
+      if (!hasFailures) backoff.reset();
+      await (hasFailures ? backoff.wait(signal) : this.#pause(signal));
+      await this.round(false, signal);
+    }
+  }
+
+  /** Waits for the interval, or until this node has lost its last peer. */
+  async #pause(signal: AbortSignal): Promise<void> {
+    const { clock, alone } = this.#deps;
+    const wasAlone = alone();
+    for (let waitedMs = 0; waitedMs < intervalMs && (wasAlone || !alone()); waitedMs += watchIntervalMs) {
+      await clock.sleep(watchIntervalMs, signal);
+    }
+  }
+
+  async #tryTarget(target: JoinAddress, strict: boolean, signal: AbortSignal): Promise<readonly JoinFailure[]> {
+    let addresses: readonly SeedAddress[];
+    try {
+      addresses = await resolveTarget(target, this.#deps, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      return [{ message: cannotJoin(target, error), hasResponded: false }];
+    }
+    const unknown = addresses.filter((address) => !this.#deps.isKnown(target, address)).slice(0, maxAddressesPerTarget);
+    const failures = await Promise.all(unknown.map((address) => this.#tryAddress(target, address, strict, signal)));
+    return failures.filter((failure) => failure !== undefined);
+  }
+
+  async #tryAddress(target: JoinAddress, address: SeedAddress, strict: boolean, signal: AbortSignal): Promise<JoinFailure | undefined> {
+    const { clock, clusterId, logger, isMember, join, inherit, refused } = this.#deps;
+    using deadline = startDeadline(clock, attemptTimeoutMs, signal);
+    let response: PeerResponse | undefined;
+    try {
+      response = await queryAddress(target, address, this.#deps, deadline.signal);
+      checkCluster(response, target, clusterId);
+      if (!isMember(response)) {
+        if (!(await join(response, deadline.signal))) return { message: undefined, hasResponded: true };
+        logger.info("joined the cluster through a join address", { target: target.text, member: response.node });
+      }
+      inherit(response);
+      return undefined;
+    } catch (error) {
+      signal.throwIfAborted();
+      const isMismatch = CodedError.is(error, "cluster_mismatch");
+      if (strict && (isMismatch || CodedError.is(error, "failed_precondition"))) throw error;
+      if (isMismatch) refused.add();
+      return { message: cannotJoin(target, error), hasResponded: response !== undefined || isMismatch || isAuthError(error) };
+    }
+  }
+
+  #record(target: JoinAddress, failures: readonly JoinFailure[]): void {
+    const logged = new Set([...this.problems, ...this.notes]);
+    this.#failures.set(target, failures);
+    // The membership check logs the problems.
+    const fresh = this.#deps.alone() ? [] : this.notes.filter((note) => !logged.has(note));
+    for (const reason of fresh) this.#deps.logger.warn("a join address does not respond", { target: target.text, reason });
+  }
+
+  #messages(isWanted: (failure: JoinFailure) => boolean): readonly string[] {
+    const wanted = [...this.#failures.values()].flat().filter(isWanted);
+    return [...new Set(wanted.flatMap(({ message }) => message ?? []))].sort();
+  }
+}

@@ -1,0 +1,185 @@
+import { abortable, type Clock, CodedError, errnoOf, type Random, shuffle, startDeadline } from "../../base/index.ts";
+import type { JoinAddress } from "../../config/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { DecidedRing } from "../membership/ring-settings.ts";
+import { type GrpcPeer, isAuthError } from "../peer-client.ts";
+import type { Endpoints } from "../reachability/paths.ts";
+import type { ClusterFacts } from "../state/cluster-file.ts";
+
+/** A member's response to a node that wants to join. */
+export interface PeerResponse extends ClusterFacts {
+  readonly node: string;
+  readonly storageName: string;
+  /** HOST:PORT of live gossip members, the responding one first. */
+  readonly gossipAddresses: readonly string[];
+  /** Those of its ring settings that are more than a provisional default. */
+  readonly decidedRing: DecidedRing;
+  /** What it advertises. For version 0.1.0, which does not report that, the gRPC address at which it responded. */
+  readonly endpoints: Endpoints;
+  /** Where it responded. */
+  readonly via: GrpcPeer;
+}
+
+/** One address behind a join address. */
+export interface SeedAddress {
+  /** An IP address. */
+  readonly host: string;
+  readonly port: number;
+  /** The host name that led to it. */
+  readonly name: string;
+}
+
+/** A DNS SRV record. */
+interface ServiceRecord {
+  readonly name: string;
+  readonly port: number;
+  /** Lower values are preferred. */
+  readonly priority: number;
+}
+
+export interface QueryPeersDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  /** All addresses of a host name; literal addresses come back as they are. */
+  readonly resolve: (host: string) => Promise<readonly string[]>;
+  /** The DNS service records (SRV) of a name. */
+  readonly resolveServices: (name: string) => Promise<readonly ServiceRecord[]>;
+  /** `ClusterService.Bootstrap` of one member. Errors: also `unauthenticated`, `permission_denied`. */
+  readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal) => Promise<PeerResponse>;
+  /** The members that the member at a gossip address knows. This node joins none of them. */
+  readonly gossipMembers: (host: string, port: number, signal: AbortSignal) => Promise<readonly GrpcPeer[]>;
+}
+
+/** Maximum addresses tried for one name. */
+export const maxAddressesPerTarget = 5;
+const responseTimeoutMs = 2000;
+const resolveTimeoutMs = 6000;
+/** Maximum SRV records resolved at a time. */
+const maxServiceRecords = 16;
+
+/**
+ * Queries the members behind one join target: the addresses of its name in turn, at most five, until one responds.
+ * Errors: those of the last address; `node_unavailable` if the name has no address.
+ */
+export async function queryPeer(target: JoinAddress, deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
+  let failure: unknown;
+  for (const address of (await resolveTarget(target, deps, signal)).slice(0, maxAddressesPerTarget)) {
+    try {
+      return await queryAddress(target, address, deps, signal);
+    } catch (error) {
+      if (signal.aborted) throw error;
+      failure = error;
+    }
+  }
+  throw failure;
+}
+
+/** Queries the member at one address of a join target. Errors: those of the request. */
+export async function queryAddress(
+  target: JoinAddress,
+  address: SeedAddress,
+  deps: QueryPeersDeps,
+  signal: AbortSignal,
+): Promise<PeerResponse> {
+  using deadline = startDeadline(deps.clock, responseTimeoutMs, signal);
+  if (target.scheme !== "gossip") return await deps.bootstrap({ ...address, tls: target.scheme === "grpcs" }, deadline.signal);
+  return await queryMembers(await deps.gossipMembers(address.host, address.port, deadline.signal), deps, deadline.signal);
+}
+
+/** The addresses behind a join target, in random order; preferred service records first. Errors: `node_unavailable` if there is none. */
+export async function resolveTarget(target: JoinAddress, deps: QueryPeersDeps, signal: AbortSignal): Promise<readonly SeedAddress[]> {
+  using deadline = startDeadline(deps.clock, resolveTimeoutMs, signal);
+  let reason = "no addresses";
+  const addresses = await abortable(addressesOf(target, deps), deadline.signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    reason = deadline.signal.aborted ? "the name server does not respond" : (errnoOf(error) ?? reason);
+    return [];
+  });
+  if (addresses.length > 0) return addresses;
+  const message = `the host name does not resolve (${reason}); correct DNS or the hosts file, or use an IP address`;
+  throw new CodedError("node_unavailable", message, { target: target.text });
+}
+
+/** Matches an SRV name, for example `_grpc._tcp.gitaly.example.com`. */
+const serviceName = /^_[^.]+\._(?:tcp|udp)\./i;
+
+async function addressesOf({ host, port }: JoinAddress, deps: QueryPeersDeps): Promise<SeedAddress[]> {
+  const resolve = async (at: { readonly name: string; readonly port: number }) =>
+    shuffle(deps.random, [...(await deps.resolve(at.name))]).map((address) => ({ host: address, port: at.port, name: at.name }));
+  if (!serviceName.test(host)) return await resolve({ name: host, port });
+  const services = shuffle(deps.random, [...(await deps.resolveServices(host))]).sort((a, b) => a.priority - b.priority);
+  const found = await Promise.allSettled(services.slice(0, maxServiceRecords).map(resolve));
+  // A node that has just gone may still be listed, without an address.
+  return found.flatMap((result) => (result.status === "fulfilled" ? result.value.slice(0, 1) : []));
+}
+
+/** Explains to operators why a join target cannot be joined. */
+export function explainJoinFailure(target: JoinAddress, error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const { tls, theirs, ours } = CodedError.is(error) ? error.fields : {};
+  const ids = theirs === undefined ? "" : ` (its cluster id is ${String(theirs)}, this node's ${String(ours)})`;
+  return `${target.text}: ${message}${tls === undefined ? "" : `: ${String(tls)}`}${ids}`;
+}
+
+/** The membership problem for a join target, in `gitaly status` and `gitaly check`. */
+export function cannotJoin(target: JoinAddress, error: unknown): string {
+  return `cannot join ${explainJoinFailure(target, error)}`;
+}
+
+/** Errors: `cluster_mismatch` with both ids if the response comes from another cluster. */
+export function checkCluster(response: PeerResponse, target: JoinAddress, clusterId: string): void {
+  if (response.clusterId === clusterId) return;
+  throw new CodedError("cluster_mismatch", "the join address belongs to another cluster; give all nodes the same object_storage.url", {
+    target: target.text,
+    theirs: response.clusterId,
+    ours: clusterId,
+  });
+}
+
+/** The outcome of one request to each join target. */
+export interface FirstContact {
+  /** The response of the first target in the list that responded; undefined if none did. */
+  readonly response: PeerResponse | undefined;
+  readonly errors: ReadonlyMap<JoinAddress, unknown>;
+}
+
+/**
+ * Queries all targets in parallel, each one once. Errors: `cluster_mismatch` if a target belongs to another cluster; `unauthenticated` or
+ * `permission_denied` if no target responds and one rejects this node's token.
+ */
+export async function queryOnce(
+  targets: readonly JoinAddress[],
+  clusterId: string,
+  deps: QueryPeersDeps,
+  signal: AbortSignal,
+): Promise<FirstContact> {
+  const errors = new Map<JoinAddress, unknown>();
+  const responses = await Promise.all(
+    targets.map(async (target) => {
+      const response = await queryPeer(target, deps, signal).catch((error: unknown) => {
+        signal.throwIfAborted();
+        errors.set(target, error);
+      });
+      if (response) checkCluster(response, target, clusterId);
+      return response;
+    }),
+  );
+  const response = responses.find((found) => found !== undefined);
+  const refusal = [...errors.values()].find(isAuthError);
+  if (!response && refusal) throw refusal;
+  return { response, errors };
+}
+
+/** Queries up to five of these members until one responds. Errors: those of the last one. */
+export async function queryMembers(peers: readonly GrpcPeer[], deps: QueryPeersDeps, signal: AbortSignal): Promise<PeerResponse> {
+  let failure: unknown = new CodedError("node_unavailable", "the member at the gossip address knows no node that serves repositories");
+  for (const peer of shuffle(deps.random, [...peers]).slice(0, maxAddressesPerTarget)) {
+    try {
+      return await deps.bootstrap(peer, signal);
+    } catch (error) {
+      failure = error;
+    }
+  }
+  throw failure;
+}

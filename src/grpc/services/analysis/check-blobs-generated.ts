@@ -1,0 +1,53 @@
+import { type ByteString, CodedError } from "../../../base/index.ts";
+import { generatedHeadBytes, isGenerated, openObject } from "../../../operations/read/index.ts";
+import type { CheckBlobsGeneratedRequest__Output } from "../../../proto/gen/gitaly/CheckBlobsGeneratedRequest.ts";
+import type { CheckBlobsGeneratedResponse } from "../../../proto/gen/gitaly/CheckBlobsGeneratedResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { chunked } from "../chunked.ts";
+import { withErrorPrefix } from "../error-prefix.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+type Request = CheckBlobsGeneratedRequest__Output;
+
+/** CheckBlobsGenerated: which blobs are generated files. Each request gets its own responses. */
+export function checkBlobsGenerated(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (requests: AsyncIterable<Request>, call: CallContext): AsyncGenerator<CheckBlobsGeneratedResponse> {
+    const messages = requests[Symbol.asyncIterator]();
+    let next = await messages.next();
+    await using version = await openForRead(deps, targetRepository(next.done ? null : next.value.repository, deps.storageNames), call);
+    for (; !next.done; next = await messages.next()) {
+      const request = next.value;
+      withErrorPrefix("validating request", () => check(request));
+      const results: { revision: Buffer; generated: boolean }[] = [];
+      for (const { revision, path } of request.blobs) {
+        const head = await readBlobHead(version, revision.toString("latin1"), call.signal);
+        results.push({ revision, generated: isGenerated(path.toString("latin1"), head) });
+      }
+      for (const blobs of chunked(results, ({ revision }) => revision.length + 16)) yield { blobs };
+    }
+  };
+}
+
+function check({ blobs }: Request): void {
+  if (blobs.length === 0) throw new CodedError("invalid_argument", "empty blobs");
+  for (const { revision, path } of blobs) {
+    // A path may follow the revision.
+    checkRevision(revision.toString("latin1").split(":", 1)[0] as string);
+    if (path.length === 0) throw new CodedError("invalid_argument", "empty path");
+  }
+}
+
+async function readBlobHead(version: RepositoryVersion, revision: ByteString, signal: AbortSignal): Promise<ByteString> {
+  const colon = revision.indexOf(":");
+  const found =
+    colon === -1 ? undefined : await version.describeObject(revision.slice(0, colon), { path: revision.slice(colon + 1) }, signal);
+  const name = colon === -1 ? revision : found?.oid;
+  const object = name === undefined ? undefined : await openObject(version, name, generatedHeadBytes, signal);
+  if (!object) throw new CodedError("not_found", "reading object: object not found");
+  if (object.type !== "blob") throw new CodedError("invalid_argument", "object is not a blob");
+  let head = "";
+  for await (const chunk of object.chunks) head += Buffer.from(chunk).toString("latin1");
+  return head;
+}

@@ -1,0 +1,24 @@
+import { CodedError, toByteString } from "../../../base/index.ts";
+import type { GetBlobRequest__Output } from "../../../proto/gen/gitaly/GetBlobRequest.ts";
+import type { GetBlobResponse } from "../../../proto/gen/gitaly/GetBlobResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { blobMessages } from "../blob-messages.ts";
+import { lineRangeOf, openLines } from "../open-lines.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** GetBlob: the first `limit` bytes of a blob, all of them if that is negative. If there is no such blob, one empty message. */
+export function getBlob(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: GetBlobRequest__Output, call: CallContext): AsyncGenerator<GetBlobResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    if (request.oid === "") throw new CodedError("invalid_argument", "empty Oid");
+    const revision = toByteString(request.oid);
+    checkRevision(revision);
+    const range = lineRangeOf(request.lineRange);
+    await using version = await openForRead(deps, name, call);
+    const blob = await openLines(version, revision, { range, limitBytes: Number(request.limit) }, call.signal);
+    if (blob?.type !== "blob") yield {};
+    else yield* blobMessages({ oid: blob.oid, size: String(blob.sizeBytes) }, blob.chunks);
+  };
+}

@@ -1,0 +1,17 @@
+import { CodedError } from "../../../base/index.ts";
+import type { BootstrapRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/BootstrapRequest.ts";
+import type { BootstrapResponse } from "../../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
+import type { CallContext } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** Bootstrap: sends a joining node the cluster's storage settings. */
+export function bootstrap(deps: Pick<ServicesDeps, "bootstrap" | "view">) {
+  return async (request: BootstrapRequest__Output, call: CallContext): Promise<BootstrapResponse> => {
+    const response = deps.bootstrap();
+    if (!response) throw new CodedError("node_unavailable", "this node has no store yet", {}, { retryAfterMs: 1000 });
+    // Members re-resolve their join addresses periodically.
+    const isMember = deps.view().members.some(({ name, status }) => name === request.node && status === "ready");
+    call.logger[isMember ? "debug" : "info"]("sent the cluster's settings to a joining node", { joiner: request.node.slice(0, 128) });
+    return response;
+  };
+}

@@ -1,0 +1,21 @@
+import { CodedError } from "../../../base/index.ts";
+import type { SetDefaultBranchRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetDefaultBranchRequest.ts";
+import type { SetDefaultBranchResponse } from "../../../proto/gen/gitaly_gossip/v1/SetDefaultBranchResponse.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { branchHead } from "../branch-head.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** SetDefaultBranch: changes the branch that HEAD names. The branch need not exist. */
+export function setDefaultBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+  return async (request: SetDefaultBranchRequest__Output, call: CallContext): Promise<SetDefaultBranchResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    if (request.defaultBranch.length === 0) throw new CodedError("invalid_argument", "default_branch is not set");
+    const head = branchHead(request.defaultBranch);
+    await deps.repositories.value.setHead(name, head, call.signal, call.caller);
+    await using version = await deps.repositories.value.open(name, call.signal);
+    const exists = version.refs.get(head) !== undefined;
+    await new CallerConsistency(deps, call).changed(name);
+    return { exists };
+  };
+}

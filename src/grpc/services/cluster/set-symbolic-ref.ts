@@ -1,0 +1,21 @@
+import { CodedError } from "../../../base/index.ts";
+import type { SetSymbolicRefRequest__Output } from "../../../proto/gen/gitaly_gossip/v1/SetSymbolicRefRequest.ts";
+import type { SetSymbolicRefResponse } from "../../../proto/gen/gitaly_gossip/v1/SetSymbolicRefResponse.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** SetSymbolicRef: points a symbolic ref at another ref, which need not exist, or deletes it. */
+export function setSymbolicRef(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+  return async (request: SetSymbolicRefRequest__Output, call: CallContext): Promise<SetSymbolicRefResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const ref = request.symbolicRef?.name.toString("latin1") ?? "";
+    if (ref === "") throw new CodedError("invalid_argument", "symbolic_ref names no ref");
+    const target = request.symbolicRef?.target.toString("latin1") || undefined;
+    await deps.repositories.value.setSymbolicRef(name, ref, target, call.signal, call.caller);
+    await using version = await deps.repositories.value.open(name, call.signal);
+    const exists = target !== undefined && version.refs.get(target) !== undefined;
+    await new CallerConsistency(deps, call).changed(name);
+    return { exists };
+  };
+}

@@ -1,0 +1,46 @@
+import type { StatusResponse } from "../../../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
+import type { NodeCheck, ServicesDeps } from "../services-deps.ts";
+import { drainMessage } from "./drain-message.ts";
+
+/** Status: this node's state. The call responds from memory and probes nothing. */
+export function status(deps: Pick<ServicesDeps, "node" | "view" | "repositories" | "database" | "clock" | "standalone">) {
+  return async (): Promise<StatusResponse> => {
+    const { node } = deps;
+    const { members, ring } = deps.view();
+    const { state, checks } = node.state();
+    const locations = node.locations();
+    const drain = node.drainProgress();
+    const all = new Map<string, NodeCheck>([...ownChecks(deps), ...checks].map((check) => [check.name, check]));
+    return {
+      node: node.name,
+      clusterId: node.clusterId(),
+      state,
+      version: node.version,
+      gitVersion: node.gitVersion,
+      uptimeSeconds: String(Math.max(0, Math.floor((deps.clock.monotonic() - node.startedAtMs) / 1000))),
+      ringFingerprint: deps.standalone ? "" : ring.fingerprint,
+      memberCount: members.length,
+      siteCount: ring.sites.length,
+      checks: [...all.values()],
+      objectStorage: locations.objectStorage,
+      database: locations.database,
+      cacheBytes: String(node.cacheBytes()),
+      storages: [...node.storages()],
+      standalone: deps.standalone,
+      disks: node.disks().map(({ name, roomBytes, sizeBytes }) => ({ name, roomBytes: String(roomBytes), sizeBytes: String(sizeBytes) })),
+      ...(drain && { drain: drainMessage(node.name, drain) }),
+    };
+  };
+}
+
+function ownChecks({ repositories, database }: Pick<ServicesDeps, "repositories" | "database">): NodeCheck[] {
+  return [...(repositories.ifSet?.checks ?? []), ...discoveryCheck(database())];
+}
+
+/** The check of the database discovery. Empty without discovery. */
+function discoveryCheck(view: ReturnType<ServicesDeps["database"]>): NodeCheck[] {
+  if (view?.discoveryAgeMs === undefined) return [];
+  const minutes = Math.floor(view.discoveryAgeMs / 60_000);
+  const message = `the database's servers have not been looked up for ${minutes} minutes; the last known list is used`;
+  return [{ name: "database_discovery", ok: !view.discoveryStale, message: view.discoveryStale ? message : "" }];
+}

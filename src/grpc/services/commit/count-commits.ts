@@ -1,0 +1,38 @@
+import { CodedError } from "../../../base/index.ts";
+import { checkRevisions, countCommits as count } from "../../../operations/read/index.ts";
+import type { CountCommitsRequest__Output } from "../../../proto/gen/gitaly/CountCommitsRequest.ts";
+import type { CountCommitsResponse } from "../../../proto/gen/gitaly/CountCommitsResponse.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { withErrorPrefix } from "../error-prefix.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { findRevisions, timeLimits } from "./find-revisions.ts";
+
+/** CountCommits: the number of commits in a history; 0 for an unknown revision. */
+export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const revisions = revisionsOf(request);
+    if (request.revisions.length > 0) withErrorPrefix("invalid revision", () => checkRevisions(revisions));
+    else checkRevisions(revisions);
+    const path = request.path.toString("latin1");
+    const filter = {
+      ...timeLimits(request),
+      maxCount: request.maxCount || undefined,
+      firstParent: request.firstParent,
+      paths: path === "" ? [] : [path],
+      literalPaths: request.globalOptions?.literalPathspecs ?? false,
+    };
+    await using version = await openForRead(deps, name, call);
+    const found = await findRevisions(version, revisions, call.signal);
+    return { count: found ? await count(version, found, filter, call.signal) : 0 };
+  };
+}
+
+/** `revision` and `all` are from older clients. */
+function revisionsOf({ revisions, revision, all }: CountCommitsRequest__Output): readonly string[] {
+  if (revisions.length > 0) return revisions.map((each) => each.toString("latin1"));
+  if (all) return ["--all"];
+  if (revision.length === 0) throw new CodedError("invalid_argument", "empty Revision and false All");
+  return [revision.toString("latin1")];
+}

@@ -1,0 +1,27 @@
+import { readObjects } from "../../../operations/read/index.ts";
+import type { FilterShasWithSignaturesRequest__Output } from "../../../proto/gen/gitaly/FilterShasWithSignaturesRequest.ts";
+import type { FilterShasWithSignaturesResponse } from "../../../proto/gen/gitaly/FilterShasWithSignaturesResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import type { CallContext } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { parseCommit } from "./parse-commit.ts";
+import { requestsWithVersion } from "./requests-with-version.ts";
+
+/** FilterShasWithSignatures: responds to each request with those of its commits that are signed. */
+export function filterShasWithSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (
+    requests: AsyncIterable<FilterShasWithSignaturesRequest__Output>,
+    call: CallContext,
+  ): AsyncGenerator<FilterShasWithSignaturesResponse> {
+    for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
+      const revisions = request.shas.map((sha) => sha.toString("latin1"));
+      for (const revision of revisions) checkRevision(revision);
+      const shas: Buffer[] = [];
+      for await (const { revision, object } of readObjects(version, revisions, { as: "commit" }, call.signal)) {
+        const isSigned = object && parseCommit(object.oid, object.content).signatureType !== "NONE";
+        if (isSigned) shas.push(Buffer.from(revision, "latin1"));
+      }
+      yield { shas };
+    }
+  };
+}

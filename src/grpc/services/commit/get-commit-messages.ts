@@ -1,0 +1,26 @@
+import { CodedError, toByteString } from "../../../base/index.ts";
+import { objectHeaders, readObjects } from "../../../operations/read/index.ts";
+import type { GetCommitMessagesRequest__Output } from "../../../proto/gen/gitaly/GetCommitMessagesRequest.ts";
+import type { GetCommitMessagesResponse } from "../../../proto/gen/gitaly/GetCommitMessagesResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { splitBytes } from "../split-bytes.ts";
+
+/** GetCommitMessages: for each commit a message with its id as requested, then the full commit message in chunks. */
+export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: GetCommitMessagesRequest__Output, call: CallContext): AsyncGenerator<GetCommitMessagesResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const revisions = request.commitIds.map(toByteString);
+    for (const revision of revisions) checkRevision(revision);
+    await using version = await openForRead(deps, name, call);
+    let at = 0;
+    for await (const { object } of readObjects(version, revisions, { as: "commit" }, call.signal)) {
+      const commitId = request.commitIds[at++] as string;
+      if (!object) throw new CodedError("failed_precondition", "a commit is missing", { commitId });
+      yield { commitId };
+      for (const message of splitBytes(Buffer.from(objectHeaders(object.content).message, "latin1"))) yield { message };
+    }
+  };
+}

@@ -1,0 +1,32 @@
+import { CodedError } from "../../../base/index.ts";
+import { walkCommits } from "../../../operations/read/index.ts";
+import type { LastCommitForPathRequest__Output } from "../../../proto/gen/gitaly/LastCommitForPathRequest.ts";
+import type { LastCommitForPathResponse } from "../../../proto/gen/gitaly/LastCommitForPathResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { readGitCommits } from "./commit-groups.ts";
+import { localPath } from "./local-path.ts";
+
+/** LastCommitForPath: the last commit that changed a path, or any path if it is the root. The response has no commit if there is none. */
+export function lastCommitForPath(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async (request: LastCommitForPathRequest__Output, call: CallContext): Promise<LastCommitForPathResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const revision = request.revision.toString("latin1");
+    checkRevision(revision);
+    const given = request.path.toString("latin1");
+    const path = given === "/" ? "" : localPath(given);
+    if (path === undefined) {
+      throw new CodedError("invalid_argument", given.startsWith("/") ? "path is an absolute path" : "path escapes repository");
+    }
+    const literalPaths = request.literalPathspec || (request.globalOptions?.literalPathspecs ?? false);
+    await using version = await openForRead(deps, name, call);
+    const start = await version.describeObject(revision, { as: "commit" }, call.signal);
+    if (!start) return {};
+    const filter = { maxCount: 1, paths: [path || "."], literalPaths };
+    const oids = walkCommits(version, new Set([start.oid]), filter, call.signal);
+    for await (const [commit] of readGitCommits(version, oids, call.signal)) if (commit) return { commit };
+    return {};
+  };
+}

@@ -1,0 +1,91 @@
+import { CodedError, toByteString } from "../../../base/index.ts";
+import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../../operations/read/index.ts";
+import type { ListCommitsRequest__Output } from "../../../proto/gen/gitaly/ListCommitsRequest.ts";
+import type { ListCommitsResponse } from "../../../proto/gen/gitaly/ListCommitsResponse.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { withErrorPrefix } from "../error-prefix.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { commitGroups } from "./commit-groups.ts";
+import { findRevisions, timeLimits, walkOrders } from "./find-revisions.ts";
+
+/** ListCommits: the commits that `git rev-list` finds. If there is a next page, the last message has its cursor. */
+export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: ListCommitsRequest__Output, call: CallContext): AsyncGenerator<ListCommitsResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const revisions = request.revisions.map(toByteString);
+    if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
+    withErrorPrefix("invalid revision", () => checkRevisions(revisions));
+    if (request.follow) checkFollow(request);
+    const latin1 = (bytes: Buffer) => bytes.toString("latin1");
+    const filter = {
+      ...timeLimits(request),
+      order: walkOrders[request.order],
+      reverse: request.reverse,
+      skip: request.skip,
+      noWalk: request.disableWalk,
+      firstParent: request.firstParent,
+      maxParents: request.maxParents || undefined,
+      author: latin1(request.author) || undefined,
+      messages: request.commitMessagePatterns.map(latin1),
+      ignoreCase: request.ignoreCase,
+      paths: request.paths.map(latin1),
+      literalPaths: request.globalOptions?.literalPathspecs ?? false,
+    };
+    await using version = await openForRead(deps, name, call);
+    const found = await findRevisions(version, revisions, call.signal);
+    if (!found) throw new CodedError("failed_precondition", "a revision names no commit");
+    const mapAuthors = request.honorMailmap && filter.author !== undefined && (await readMailmap(version, call.signal)) !== undefined;
+    const page = new Page(
+      logCommits(version, found, { ...filter, follow: request.follow, mapAuthors }, call.signal),
+      request.paginationParams,
+    );
+    let pending: ListCommitsResponse | undefined;
+    for await (const commits of commitGroups(version, page, call.signal, { trailers: request.trailers })) {
+      if (pending) yield pending;
+      pending = { commits };
+    }
+    if (pending) yield page.hasMore ? { ...pending, paginationCursor: { nextCursor: page.last } } : pending;
+  };
+}
+
+/** Git loses track of a renamed path in a reversed walk, and if it skips the rename. */
+function checkFollow({ paths, reverse, skip }: ListCommitsRequest__Output): void {
+  if (paths.length !== 1) throw new CodedError("invalid_argument", "follow requires exactly one path");
+  if (reverse) throw new CodedError("invalid_argument", "follow is incompatible with reverse");
+  if (skip > 0) throw new CodedError("invalid_argument", "follow is incompatible with skip");
+}
+
+/** The ids after a page token, up to a limit, in batches. */
+class Page implements AsyncIterable<readonly string[]> {
+  /** The last id, and whether more follow. Valid once iteration has finished. */
+  last = "";
+  hasMore = false;
+  readonly #parts: AsyncIterable<readonly WalkedCommit[]>;
+  readonly #token: string;
+  readonly #limit: number;
+
+  constructor(parts: AsyncIterable<readonly WalkedCommit[]>, params: ListCommitsRequest__Output["paginationParams"]) {
+    this.#parts = parts;
+    this.#token = params?.pageToken ?? "";
+    this.#limit = params && params.limit > 0 ? params.limit : Number.POSITIVE_INFINITY;
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<readonly string[]> {
+    let isAfterToken = this.#token === "";
+    let remaining = this.#limit;
+    for await (const commits of this.#parts) {
+      const part = commits.map(({ oid }) => oid);
+      const start = isAfterToken ? 0 : part.indexOf(this.#token) + 1;
+      isAfterToken ||= start > 0;
+      const rest = isAfterToken ? part.slice(start) : [];
+      const oids = rest.slice(0, remaining);
+      remaining -= oids.length;
+      this.last = oids.at(-1) ?? this.last;
+      if (oids.length > 0) yield oids;
+      this.hasMore = oids.length < rest.length;
+      if (this.hasMore) return;
+    }
+    if (!isAfterToken) throw new CodedError("invalid_argument", "could not find page token");
+  }
+}

@@ -1,0 +1,43 @@
+import { CodedError, type RepositoryName } from "../../../base/index.ts";
+import { missingHistory } from "../../../operations/write/index.ts";
+import type { FetchIntoObjectPoolRequest__Output } from "../../../proto/gen/gitaly/FetchIntoObjectPoolRequest.ts";
+import type { FetchIntoObjectPoolResponse } from "../../../proto/gen/gitaly/FetchIntoObjectPoolResponse.ts";
+import { zeroOid } from "../../../refs/index.ts";
+import { type Repositories, type RepositoryVersion, type WantedRef, writeRefs } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { checkPoolFor, poolName } from "./pool-name.ts";
+
+/** FetchIntoObjectPool: mirrors the refs of the origin below `refs/remotes/origin/`. In a cluster the pool stays empty. */
+export function fetchIntoObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async (request: FetchIntoObjectPoolRequest__Output, call: CallContext): Promise<FetchIntoObjectPoolResponse> => {
+    if (!request.origin) throw new CodedError("invalid_argument", "origin is empty");
+    const pool = poolName(request.objectPool, deps.storageNames);
+    const origin = targetRepository(request.origin, deps.storageNames);
+    const repositories = deps.repositories.value;
+    await checkPoolFor(repositories, pool, origin, call.signal);
+    if (repositories.objectPools.holdObjects) await mirror(repositories, origin, pool, call);
+    return {};
+  };
+}
+
+const mirrorPrefix = "refs/remotes/origin/";
+
+async function mirror(repositories: Repositories, origin: RepositoryName, pool: RepositoryName, call: CallContext): Promise<void> {
+  const { signal } = call;
+  const caller = call.caller;
+  await using source = await repositories.open(origin, signal);
+  const wanted = new Map(Array.from(source.refs.withPrefix("refs/"), ({ name, oid }) => [mirrorPrefix + name.slice("refs/".length), oid]));
+  {
+    await using write = await repositories.write(pool, signal, caller);
+    const tips = [...wanted].filter(([ref, oid]) => write.base.refs.get(ref)?.oid !== oid).map(([, oid]) => oid);
+    if (tips.length > 0) await write.keep(missingHistory(source, write.base, tips, new Set(), signal), signal);
+  }
+  // Deletions come first, because a deleted ref may conflict with a new one. Their objects stay: pools are never pruned.
+  const deletions = ({ refs, objectFormat }: RepositoryVersion): WantedRef[] =>
+    [...refs.withPrefix(mirrorPrefix)]
+      .filter(({ name }) => !wanted.has(name))
+      .map(({ name }) => ({ ref: name, newOid: zeroOid(objectFormat), oldOid: undefined }));
+  await writeRefs(repositories, pool, deletions, signal, caller);
+  await writeRefs(repositories, pool, () => Array.from(wanted, ([ref, newOid]) => ({ ref, newOid, oldOid: undefined })), signal, caller);
+}

@@ -1,0 +1,16 @@
+import type { LinkRepositoryToObjectPoolRequest__Output } from "../../../proto/gen/gitaly/LinkRepositoryToObjectPoolRequest.ts";
+import type { LinkRepositoryToObjectPoolResponse } from "../../../proto/gen/gitaly/LinkRepositoryToObjectPoolResponse.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { checkPoolFor, poolName } from "./pool-name.ts";
+
+/** LinkRepositoryToObjectPool: makes a repository a member of a pool. */
+export function linkRepositoryToObjectPool(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async (request: LinkRepositoryToObjectPoolRequest__Output, call: CallContext): Promise<LinkRepositoryToObjectPoolResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const pool = poolName(request.objectPool, deps.storageNames);
+    await checkPoolFor(deps.repositories.value, pool, name, call.signal);
+    await deps.repositories.value.objectPools.link(name, pool, call.signal, call.caller);
+    return {};
+  };
+}

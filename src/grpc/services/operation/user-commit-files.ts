@@ -1,0 +1,91 @@
+import { CodedError, displayText, trimBytes } from "../../../base/index.ts";
+import { commitFiles, Draft, type FileProblem, FileRefused, NewContents } from "../../../operations/write/index.ts";
+import type { IndexError } from "../../../proto/gen/gitaly/IndexError.ts";
+import type { UserCommitFilesRequest__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequest.ts";
+import type { UserCommitFilesRequestHeader__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequestHeader.ts";
+import type { UserCommitFilesResponse } from "../../../proto/gen/gitaly/UserCommitFilesResponse.ts";
+import { isZeroOid } from "../../../refs/index.ts";
+import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { checkRequired } from "../check-required.ts";
+import { hasBranches } from "../has-branches.ts";
+import { quoted } from "../quoted.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { expectedOldOid } from "./expected-old-oid.ts";
+import { readFileChanges } from "./read-file-changes.ts";
+import { toRefusalError } from "./refusal-error.ts";
+import { signatureOf } from "./signature.ts";
+import { startOfCommit } from "./start-of-commit.ts";
+import { openStart } from "./start-repository.ts";
+
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "memory">;
+type Header = UserCommitFilesRequestHeader__Output;
+
+const type = "gitaly.UserCommitFilesError";
+const refusalFormat = {
+  type,
+  gitlab: "denied by access checks: update reference: ",
+  hook: "denied by custom hooks: update reference: ",
+};
+/** Problems that `IndexError` has no type for. Only submodules have the last two. */
+type OtherProblem = "reserved path" | "no submodule" | "same commit";
+/** The type and the text of the error for each other problem. */
+const fileProblems: Readonly<Record<Exclude<FileProblem, OtherProblem>, readonly [IndexError["errorType"], string]>> = {
+  "empty path": ["ERROR_TYPE_EMPTY_PATH", "You must provide a file path"],
+  "invalid path": ["ERROR_TYPE_INVALID_PATH", "invalid path: "],
+  "outside the repository": ["ERROR_TYPE_DIRECTORY_TRAVERSAL", "Path cannot include directory traversal"],
+  "directory exists": ["ERROR_TYPE_DIRECTORY_EXISTS", "A directory with this name already exists"],
+  "file exists": ["ERROR_TYPE_FILE_EXISTS", "A file with this name already exists"],
+  "file missing": ["ERROR_TYPE_FILE_NOT_FOUND", "A file with this name doesn't exist"],
+};
+
+/** UserCommitFiles: commits file changes to a branch, which is created if needed. */
+export function userCommitFiles(deps: Deps) {
+  return async (requests: AsyncIterable<UserCommitFilesRequest__Output>, call: CallContext): Promise<UserCommitFilesResponse> => {
+    const { signal } = call;
+    const messages = requests[Symbol.asyncIterator]();
+    const first = await messages.next();
+    const header = first.done ? null : first.value.header;
+    if (!header) throw new CodedError("invalid_argument", "empty UserCommitFilesRequestHeader");
+    checkRequired(header, { repository: "repository not set", user: "empty User" });
+    checkRequired(header, { commitMessage: "empty CommitMessage", branchName: "empty BranchName" });
+    const name = targetRepository(header.repository, deps.storageNames);
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
+    const { base } = write;
+    await using start = startsInOtherRepository(header) ? await openStart(deps, header.startRepository, call) : undefined;
+    const { parent, oldOid: tip, isLocal } = await startOfCommit(header, base, start, signal);
+    await using scratch = isLocal ? undefined : await Draft.begin(base);
+    const source = scratch && parent !== undefined ? await start?.sourceOf(parent, scratch) : undefined;
+    using memory = deps.memory?.reserve();
+    await using contents = new NewContents(write, { memory });
+    const changes = await readFileChanges(messages, contents, memory);
+    const committer = signatureOf(header.user, header.timestamp, deps.clock);
+    const author = {
+      name: trimBytes(header.commitAuthorName.toString("latin1")) || committer.name,
+      email: trimBytes(header.commitAuthorEmail.toString("latin1")) || committer.email,
+      date: committer.date,
+    };
+    const oldOid = (await expectedOldOid(base, header.expectedOldOid, signal, { mayBeZero: true })) ?? tip;
+    const ref = `refs/heads/${header.branchName.toString("latin1")}`;
+    const signer = header.sign ? deps.signer : undefined;
+    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer, memory };
+    const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
+      throw error instanceof FileRefused ? toFileError(error) : toRefusalError(error, refusalFormat, header.user.glId);
+    });
+    await new CallerConsistency(deps, call).changed(name);
+    return { branchUpdate: { commitId, repoCreated: !hasBranches(base), branchCreated: isZeroOid(oldOid) } };
+  };
+}
+
+function startsInOtherRepository(header: Header): header is Header & { readonly startRepository: NonNullable<Header["startRepository"]> } {
+  const { repository, startRepository: start } = header;
+  return !!start && (start.storageName !== repository?.storageName || start.relativePath !== repository.relativePath);
+}
+
+function toFileError({ code, problem, path, fields }: FileRefused): CodedError {
+  if (!(problem in fileProblems)) return new CodedError("internal", `invalid path: '${displayText(path)}'`, fields);
+  const [errorType, text] = fileProblems[problem as keyof typeof fileProblems];
+  const message = problem === "invalid path" ? `${text}${quoted(path)}` : text;
+  return new DetailedError(code, message, { type, message: { indexUpdate: { path: Buffer.from(path, "latin1"), errorType } } }, fields);
+}

@@ -1,0 +1,37 @@
+import { CodedError } from "../../../base/index.ts";
+import { readMailmap } from "../../../operations/read/index.ts";
+import type { UserCreateBranchRequest__Output } from "../../../proto/gen/gitaly/UserCreateBranchRequest.ts";
+import type { UserCreateBranchResponse } from "../../../proto/gen/gitaly/UserCreateBranchResponse.ts";
+import { zeroOid } from "../../../refs/index.ts";
+import { pushRef } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { userCallerOf } from "../caller-of.ts";
+import { parseCommit } from "../commit/parse-commit.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { findStart } from "./find-start.ts";
+import { toRefusalError } from "./refusal-error.ts";
+
+const refusalFormat = { type: "gitaly.UserCreateBranchError", hook: "creation denied by custom hooks: " };
+
+/** UserCreateBranch: creates a branch at the commit that a revision names. */
+export function userCreateBranch(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+  return async (request: UserCreateBranchRequest__Output, call: CallContext): Promise<UserCreateBranchResponse> => {
+    const { repository, branchName, user, startPoint } = request;
+    const { signal } = call;
+    const name = targetRepository(repository, deps.storageNames);
+    if (branchName.length === 0) throw new CodedError("invalid_argument", "empty branch name");
+    if (!user) throw new CodedError("invalid_argument", "empty user");
+    if (startPoint.length === 0) throw new CodedError("invalid_argument", "empty start point");
+    await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, repository, user));
+    const { base } = write;
+    const commit = await findStart(startPoint.toString("latin1"), (start) => base.readObject(start, { as: "commit" }, signal));
+    const update = { ref: `refs/heads/${branchName.toString("latin1")}`, oldOid: zeroOid(base.objectFormat), newOid: commit.oid };
+    await pushRef(write, update, [], signal).catch((error: unknown) => {
+      throw toRefusalError(error, refusalFormat);
+    });
+    await new CallerConsistency(deps, call).changed(name);
+    const mailmap = await readMailmap(base, signal);
+    return { branch: { name: branchName, targetCommit: parseCommit(commit.oid, commit.content, { mailmap }) } };
+  };
+}

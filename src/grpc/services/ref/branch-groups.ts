@@ -1,0 +1,31 @@
+import { mapAhead, readMailmap } from "../../../operations/read/index.ts";
+import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
+import type { RefEntry } from "../../../refs/index.ts";
+import type { RepositoryVersion } from "../../../repository/index.ts";
+import { chunkedAsync } from "../chunked.ts";
+import { commitBytes } from "../commit/commit-groups.ts";
+import { parseCommit } from "../commit/parse-commit.ts";
+import { readTarget } from "./read-target.ts";
+
+/** A branch with its commit. */
+interface BranchWithCommit {
+  readonly name: Buffer;
+  readonly commit: GitCommit;
+}
+
+/** Reads the commits of branches, in groups that fit into one response. Skips refs that do not point at a commit. */
+export async function* branchGroups(
+  version: RepositoryVersion,
+  refs: readonly RefEntry[],
+  signal: AbortSignal,
+): AsyncGenerator<BranchWithCommit[]> {
+  if (refs.length === 0) return;
+  const mailmap = await readMailmap(version, signal);
+  const commits = mapAhead(refs, async (ref) => ({ ref, commit: await readTarget(version, ref, signal) }));
+  const branches = (async function* (): AsyncGenerator<BranchWithCommit> {
+    for await (const { ref, commit } of commits) {
+      if (commit) yield { name: Buffer.from(ref.name, "latin1"), commit: parseCommit(commit.oid, commit.content, { mailmap }) };
+    }
+  })();
+  yield* chunkedAsync(branches, ({ name, commit }) => name.length + 8 + commitBytes(commit));
+}

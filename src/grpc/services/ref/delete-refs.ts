@@ -1,0 +1,90 @@
+import { type ByteString, CodedError } from "../../../base/index.ts";
+import type { DeleteRefsRequest__Output } from "../../../proto/gen/gitaly/DeleteRefsRequest.ts";
+import type { DeleteRefsResponse } from "../../../proto/gen/gitaly/DeleteRefsResponse.ts";
+import { checkRevision, zeroOid } from "../../../refs/index.ts";
+import { RefRefused, type RepositoryVersion, type WantedRef, writeRefs } from "../../../repository/index.ts";
+import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { tryAgainMessage } from "../ref-problem-texts.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** Each ref is compared with each. GitLab sends about ten. */
+const maxKeptPrefixes = 256;
+
+/**
+ * DeleteRefs: atomically deletes the named refs, or all but those with certain prefixes. No hooks run, and missing refs are not an error.
+ */
+export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
+  return async (request: DeleteRefsRequest__Output, call: CallContext): Promise<DeleteRefsResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    const refs = request.refs.map((ref) => ref.toString("latin1"));
+    const exceptPrefixes = request.exceptWithPrefix.map((prefix) => prefix.toString("latin1"));
+    check(refs, exceptPrefixes);
+    /** Dangling symbolic refs. They have no value, so a ref update cannot delete them. */
+    let dangling: readonly ByteString[] = [];
+    const choose = (base: RepositoryVersion) => {
+      dangling = [...new Set(refs)].filter((ref) => base.symbolicRefs.has(ref) && !base.refs.get(ref));
+      return refs.length > 0 ? deletionsOf(base, refs) : deletionsExcept(base, exceptPrefixes);
+    };
+    const repositories = deps.repositories.value;
+    const caller = call.caller;
+    await writeRefs(repositories, name, choose, call.signal, caller).catch(throwGitalyError);
+    for (const ref of dangling) await repositories.setSymbolicRef(name, ref, undefined, call.signal, caller);
+    await new CallerConsistency(deps, call).changed(name);
+    return {};
+  };
+}
+
+function check(refs: readonly ByteString[], exceptPrefixes: readonly ByteString[]): void {
+  const problem =
+    refs.length > 0 && exceptPrefixes.length > 0
+      ? "ExceptWithPrefix and Refs are mutually exclusive"
+      : refs.length === 0 && exceptPrefixes.length === 0
+        ? "empty ExceptWithPrefix and Refs"
+        : exceptPrefixes.includes("")
+          ? "empty prefix for exclusion"
+          : refs.includes("")
+            ? "empty ref"
+            : undefined;
+  if (problem !== undefined) throw new CodedError("invalid_argument", problem);
+  if (exceptPrefixes.length > maxKeptPrefixes)
+    throw new CodedError("limit_exceeded", `ExceptWithPrefix may have at most ${maxKeptPrefixes} prefixes`);
+  const invalid = refs.filter((ref) => !isRevision(ref)).map((ref) => Buffer.from(ref, "latin1"));
+  if (invalid.length === 0) return;
+  const detail = { type: "gitaly.DeleteRefsError", message: { invalidFormat: { refs: invalid } } };
+  throw new DetailedError("invalid_argument", "invalid references", detail);
+}
+
+function isRevision(ref: ByteString): boolean {
+  try {
+    checkRevision(ref);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function* deletionsOf({ refs, objectFormat }: RepositoryVersion, names: readonly ByteString[]): Generator<WantedRef> {
+  for (const ref of new Set(names)) {
+    // HEAD cannot be deleted.
+    if (ref.startsWith("refs/") && refs.get(ref)) yield { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
+  }
+}
+
+function* deletionsExcept({ refs, objectFormat }: RepositoryVersion, exceptPrefixes: readonly ByteString[]): Generator<WantedRef> {
+  for (const { name: ref } of refs.withPrefix("refs/")) {
+    if (!exceptPrefixes.some((prefix) => ref.startsWith(prefix))) yield { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
+  }
+}
+
+function throwGitalyError(error: unknown): never {
+  if (!(error instanceof RefRefused)) throw error;
+  if (error.problem !== "locked") throw new CodedError("conflict", tryAgainMessage, error.fields);
+  const refs = [Buffer.from(error.update.ref, "latin1")];
+  throw new DetailedError(
+    "conflict",
+    tryAgainMessage,
+    { type: "gitaly.DeleteRefsError", message: { referencesLocked: { refs } } },
+    error.fields,
+  );
+}

@@ -1,0 +1,53 @@
+import { CodedError } from "../../../base/index.ts";
+import { type RefOrder, sortRefs } from "../../../operations/read/index.ts";
+import type { FindAllTagsRequest__Output } from "../../../proto/gen/gitaly/FindAllTagsRequest.ts";
+import type { FindAllTagsResponse } from "../../../proto/gen/gitaly/FindAllTagsResponse.ts";
+import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
+import type { RefEntry } from "../../../refs/index.ts";
+import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { chunkedAsync } from "../chunked.ts";
+import { commitBytes } from "../commit/commit-groups.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { readTags } from "./read-tags.ts";
+import { paginateRefs, takeRefPage } from "./ref-page.ts";
+
+type SortKey = NonNullable<FindAllTagsRequest__Output["sortBy"]>["key"];
+const orders: Readonly<Record<SortKey, RefOrder["by"]>> = { REFNAME: "name", VERSION_REFNAME: "version", CREATORDATE: "creator" };
+const overheadBytes = 512;
+
+/** FindAllTags: the tags with their messages and commits, sorted by name, version or date. */
+export function findAllTags(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: FindAllTagsRequest__Output, call: CallContext): AsyncGenerator<FindAllTagsResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    checkSort(request.sortBy);
+    await using version = await openForRead(deps, name, call);
+    const page = await pageOf(version, request, call.signal);
+    for await (const tags of chunkedAsync(readTags(version, page, call.signal), sizeOf)) yield { tags };
+  };
+}
+
+/** Refuses an order that the .proto file does not define: the decoder keeps its number. */
+function checkSort(sortBy: FindAllTagsRequest__Output["sortBy"]): void {
+  for (const part of ["key", "direction"] as const) {
+    if (typeof sortBy?.[part] === "number") throw new CodedError("invalid_argument", `unsupported sorting ${part}: ${sortBy[part]}`);
+  }
+}
+
+async function pageOf(
+  version: RepositoryVersion,
+  { sortBy, paginationParams }: FindAllTagsRequest__Output,
+  signal: AbortSignal,
+): Promise<readonly RefEntry[]> {
+  const refs = version.refs.withPrefix("refs/tags/");
+  const descending = sortBy?.direction === "DESCENDING";
+  const by = orders[sortBy?.key ?? "REFNAME"];
+  if (by === "name" && !descending) return takeRefPage(refs, paginationParams);
+  const sorted = await sortRefs([...refs], { by, descending }, version, signal);
+  return paginateRefs(sorted, paginationParams, by === "name" ? { descending } : undefined).page;
+}
+
+function sizeOf({ name, message, targetCommit, tagger }: Tag): number {
+  const texts = [name, message, tagger?.name, tagger?.email];
+  return texts.reduce((sum, text) => sum + (text?.length ?? 0), overheadBytes) + (targetCommit ? commitBytes(targetCommit) : 0);
+}

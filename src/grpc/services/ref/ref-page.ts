@@ -1,0 +1,61 @@
+import { type ByteString, CodedError, foldCase } from "../../../base/index.ts";
+import type { PaginationParameter__Output } from "../../../proto/gen/gitaly/PaginationParameter.ts";
+import type { RefEntry } from "../../../refs/index.ts";
+import { pageToken, pageTokenName } from "./page-token.ts";
+
+/** How a listing by name is sorted. */
+export interface NameOrder {
+  readonly descending: boolean;
+  readonly ignoreCase?: boolean;
+}
+
+/** A page of a listing, and the token for the next page; empty after the last. */
+export interface RefPage {
+  readonly page: readonly RefEntry[];
+  readonly nextCursor: string;
+}
+
+/** The prefix of page token errors in ListRefs and FindLocalBranches. */
+export const pageTokenErrorPrefix = "invalid page token: sending lines";
+
+/**
+ * Returns a page of sorted refs: `limit` of them, or all if that is negative. `byName` gives the order if they are sorted by name. Then the
+ * token may also name a ref that was deleted since the last page. Errors: `invalid_argument` if the token is not found in the listing.
+ */
+export function paginateRefs(
+  refs: readonly RefEntry[],
+  pagination: PaginationParameter__Output | null,
+  byName: NameOrder | undefined,
+): RefPage {
+  if (!pagination) return { page: refs, nextCursor: "" };
+  const { pageToken: token, limit } = pagination;
+  // Gitaly stops looking for the token once the limit is reached.
+  if (limit === 0 && token !== "") throw new CodedError("invalid_argument", "could not find page token");
+  const start = token === "" ? 0 : startAfter(refs, pageTokenName(token), byName);
+  const end = limit < 0 ? refs.length : Math.min(start + limit, refs.length);
+  const last = limit === 0 ? undefined : refs[end - 1];
+  return { page: refs.slice(start, end), nextCursor: end < refs.length && last ? pageToken(last.name) : "" };
+}
+
+/**
+ * Like `paginateRefs`, for refs in ascending name order. Stops iterating at the end of the page, so that the first pages are cheap however
+ * many refs there are.
+ */
+export function takeRefPage(refs: Iterable<RefEntry>, pagination: PaginationParameter__Output | null): readonly RefEntry[] {
+  if (!pagination || pagination.limit <= 0) return paginateRefs([...refs], pagination, { descending: false }).page;
+  const after = pagination.pageToken === "" ? "" : pageTokenName(pagination.pageToken);
+  const page: RefEntry[] = [];
+  for (const ref of refs) {
+    if (ref.name > after && page.push(ref) === pagination.limit) break;
+  }
+  return page;
+}
+
+function startAfter(refs: readonly RefEntry[], name: ByteString, byName: NameOrder | undefined): number {
+  const found = refs.findIndex((ref) => ref.name === name);
+  if (found >= 0) return found + 1;
+  if (!byName) throw new CodedError("invalid_argument", "could not find page token");
+  const key = byName.ignoreCase ? foldCase : (any: ByteString) => any;
+  const next = refs.findIndex((ref) => (byName.descending ? key(ref.name) < key(name) : key(ref.name) > key(name)));
+  return next === -1 ? refs.length : next;
+}

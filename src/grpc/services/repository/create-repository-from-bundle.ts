@@ -1,0 +1,29 @@
+import type { CreateRepositoryFromBundleRequest__Output } from "../../../proto/gen/gitaly/CreateRepositoryFromBundleRequest.ts";
+import type { CreateRepositoryFromBundleResponse } from "../../../proto/gen/gitaly/CreateRepositoryFromBundleResponse.ts";
+import { createFromBundle } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { programCallerOf } from "../caller-of.ts";
+import { awaitCreation } from "../error-prefix.ts";
+import { expiryOf } from "../expiry.ts";
+import { openBody } from "../request-body.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** CreateRepositoryFromBundle: creates a repository with the refs and objects of a git bundle. */
+export function createRepositoryFromBundle(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "memory">) {
+  return async (
+    requests: AsyncIterable<CreateRepositoryFromBundleRequest__Output>,
+    call: CallContext,
+  ): Promise<CreateRepositoryFromBundleResponse> => {
+    const { first, body } = await openBody(requests, ({ data }) => data);
+    const name = targetRepository(first.repository, deps.storageNames);
+    using memory = deps.memory?.reserve();
+    const options = { bundle: body, memory, ...expiryOf(call, deps.clock) };
+    await awaitCreation(
+      "repository",
+      createFromBundle(deps.repositories.value, name, options, call.signal, programCallerOf(call, first.repository)),
+    );
+    await new CallerConsistency(deps, call).changed(name);
+    return {};
+  };
+}

@@ -1,0 +1,36 @@
+import { CodedError, displayText, toByteString } from "../../../base/index.ts";
+import { Attributes } from "../../../operations/read/index.ts";
+import type { GetFileAttributesRequest__Output } from "../../../proto/gen/gitaly/GetFileAttributesRequest.ts";
+import type {
+  _gitaly_GetFileAttributesResponse_AttributeInfo as AttributeInfo,
+  GetFileAttributesResponse,
+} from "../../../proto/gen/gitaly/GetFileAttributesResponse.ts";
+import { checkRevision } from "../../../refs/index.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** GetFileAttributes: the git attributes of paths at a revision. Unspecified attributes are omitted. */
+export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async (request: GetFileAttributesRequest__Output, call: CallContext): Promise<GetFileAttributesResponse> => {
+    const name = targetRepository(request.repository, deps.storageNames);
+    if (request.revision.length === 0) throw new CodedError("invalid_argument", "revision is required");
+    if (request.paths.length === 0) throw new CodedError("invalid_argument", "file paths are required");
+    if (request.attributes.length === 0) throw new CodedError("invalid_argument", "attributes are required");
+    const revision = request.revision.toString("latin1");
+    checkRevision(revision);
+    await using version = await openForRead(deps, name, call);
+    const tree = await version.describeObject(revision, { as: "tree" }, call.signal);
+    if (!tree) throw new CodedError("not_found", "revision not found");
+    const attributes = new Attributes(version, tree.oid);
+    const attributeInfos: AttributeInfo[] = [];
+    for (const path of request.paths) {
+      const states = await attributes.of(toByteString(path), call.signal);
+      for (const attribute of request.attributes) {
+        const value = states.get(attribute);
+        if (value !== undefined) attributeInfos.push({ path, attribute, value: displayText(value) });
+      }
+    }
+    return { attributeInfos };
+  };
+}

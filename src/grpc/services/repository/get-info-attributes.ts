@@ -1,0 +1,20 @@
+import { readBlob } from "../../../operations/read/index.ts";
+import type { GetInfoAttributesRequest__Output } from "../../../proto/gen/gitaly/GetInfoAttributesRequest.ts";
+import type { GetInfoAttributesResponse } from "../../../proto/gen/gitaly/GetInfoAttributesResponse.ts";
+import { openForRead } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { splitBytes } from "../split-bytes.ts";
+
+/** GetInfoAttributes: the `.gitattributes` file of HEAD, or one empty message. */
+export function getInfoAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
+  return async function* (request: GetInfoAttributesRequest__Output, call: CallContext): AsyncGenerator<GetInfoAttributesResponse> {
+    const name = targetRepository(request.repository, deps.storageNames);
+    await using version = await openForRead(deps, name, call);
+    const file = await version.describeObject("HEAD", { path: ".gitattributes" }, call.signal);
+    if (file?.type !== "blob" || file.sizeBytes === 0) return yield {};
+    for await (const chunk of readBlob(version, file, file.sizeBytes, call.signal)) {
+      for (const attributes of splitBytes(chunk)) yield { attributes };
+    }
+  };
+}

@@ -1,0 +1,32 @@
+import { CodedError } from "../../../base/index.ts";
+import { readHookArchive } from "../../../operations/read/index.ts";
+import type { ReplicateRepositoryRequest__Output } from "../../../proto/gen/gitaly/ReplicateRepositoryRequest.ts";
+import type { ReplicateRepositoryResponse } from "../../../proto/gen/gitaly/ReplicateRepositoryResponse.ts";
+import { contentOf, replicate } from "../../../repository/index.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { programCallerOf } from "../caller-of.ts";
+import { remoteName } from "../other-storage.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** ReplicateRepository: makes a repository a copy of one in another storage, whose server the metadata `gitaly-servers` names. */
+export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "openStorage" | "clock" | "storageNames">) {
+  return async (request: ReplicateRepositoryRequest__Output, call: CallContext): Promise<ReplicateRepositoryResponse> => {
+    const { signal } = call;
+    const name = targetRepository(request.repository, deps.storageNames);
+    if (!request.source) throw new CodedError("invalid_argument", "source repository cannot be empty");
+    if (request.source.storageName === name.storageName)
+      throw new CodedError("invalid_argument", "repository and source have the same storage");
+    const source = remoteName(call, request.source);
+    if (!source) throw new CodedError("invalid_argument", "metadata gitaly-servers does not name the source's storage");
+    await using other = deps.openStorage(source);
+    const info = await other.describe(signal);
+    if (!info) throw new CodedError("not_found", "invalid source repository");
+    const hooks = await readHookArchive(other.customHooks(signal));
+    const bundle = await other.bundle(undefined, signal);
+    const target = { repositories: deps.repositories.value, name, caller: programCallerOf(call, request.repository) };
+    await replicate(target, { ...info, ...contentOf(bundle), hooks }, signal);
+    await new CallerConsistency(deps, call).changed(name);
+    return {};
+  };
+}

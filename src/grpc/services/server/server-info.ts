@@ -1,0 +1,21 @@
+import type { ServerInfoResponse } from "../../../proto/gen/gitaly/ServerInfoResponse.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+
+/** ServerInfo: versions, and whether each storage is readable and writable. */
+export function serverInfo(deps: Pick<ServicesDeps, "node" | "repositories" | "storageNames" | "view" | "gitalyVersion">) {
+  return async (): Promise<ServerInfoResponse> => {
+    const storages = deps.repositories.ifSet?.storages ?? [];
+    const statuses = deps.storageNames.map((storageName) => {
+      const storage = storages.find(({ name }) => name === storageName);
+      return {
+        storageName,
+        readable: storage?.readable ?? false,
+        writeable: storage?.writeable ?? false,
+        fsType: storage?.fsType ?? "",
+        filesystemId: storage?.filesystemId ?? "",
+        replicationFactor: deps.view().ring.replicas,
+      };
+    });
+    return { serverVersion: deps.gitalyVersion ?? deps.node.version, gitVersion: deps.node.gitVersion, storageStatuses: statuses };
+  };
+}

@@ -1,0 +1,45 @@
+import { CodedError } from "../../../base/index.ts";
+import type { PostReceivePackRequest__Output } from "../../../proto/gen/gitaly/PostReceivePackRequest.ts";
+import type { PostReceivePackResponse } from "../../../proto/gen/gitaly/PostReceivePackResponse.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { CallerConsistency } from "../caller-consistency.ts";
+import { refsToHide } from "../hidden-refs.ts";
+import { bodyAfterFirst, firstMessage } from "../request-body.ts";
+import type { ServicesDeps } from "../services-deps.ts";
+import { dataMessages } from "./byte-messages.ts";
+import { checkGitConfigOptions } from "./git-config-options.ts";
+
+const dataOf = ({ data }: PostReceivePackRequest__Output) => data;
+
+/** PostReceivePack: the same as `POST git-receive-pack`, with the request and the response as streams of messages. */
+export function postReceivePack(deps: Pick<ServicesDeps, "storageNames" | "smartHttp" | "repositories" | "clock">) {
+  return async function* (
+    requests: AsyncIterable<PostReceivePackRequest__Output>,
+    call: CallContext,
+  ): AsyncGenerator<PostReceivePackResponse> {
+    const messages = requests[Symbol.asyncIterator]();
+    const { repository, glId, glUsername, glRepository, gitConfigOptions, gitProtocol } = await firstMessage(messages, dataOf);
+    if (glId === "") throw new CodedError("invalid_argument", "empty GlId");
+    const name = targetRepository(repository, deps.storageNames);
+    const config = checkGitConfigOptions(gitConfigOptions);
+    const consistency = new CallerConsistency(deps, call);
+    const request = {
+      ...call,
+      name,
+      gitProtocol,
+      hideRefs: refsToHide("git-receive-pack", repository, config, glRepository),
+      caller: {
+        ...call.caller,
+        maxPackBytes: config.maxPackBytes,
+        user: glUsername || glId,
+        glId,
+        glRepository,
+        glProjectPath: repository?.glProjectPath ?? "",
+        protocol: "http" as const,
+      },
+    };
+    yield* dataMessages(await deps.smartHttp.receivePack(request, bodyAfterFirst(messages, dataOf)));
+    // git already has its complete response here, so waiting for the index does not delay it.
+    await consistency.changed(name);
+  };
+}

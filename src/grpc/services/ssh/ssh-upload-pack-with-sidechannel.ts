@@ -1,0 +1,37 @@
+import { linkSignals } from "../../../base/index.ts";
+import { Negotiation, sideBand } from "../../../git/index.ts";
+import type { SSHUploadPackWithSidechannelRequest__Output } from "../../../proto/gen/gitaly/SSHUploadPackWithSidechannelRequest.ts";
+import type { SSHUploadPackWithSidechannelResponse } from "../../../proto/gen/gitaly/SSHUploadPackWithSidechannelResponse.ts";
+import { type CallContext, targetRepository } from "../../server/index.ts";
+import { fetchVisibility } from "../hidden-refs.ts";
+import { negotiationMessage } from "../negotiation-message.ts";
+import { programFailure } from "./program-failure.ts";
+import type { SshDeps } from "./ssh-upload-pack.ts";
+
+const bands = { stdout: 1, stderr: 2 } as const;
+
+/** SSHUploadPackWithSidechannel: a fetch over SSH. The git protocol goes through the sidechannel. */
+export function sshUploadPackWithSidechannel(deps: SshDeps) {
+  return async (
+    { repository, gitConfigOptions, gitProtocol }: SSHUploadPackWithSidechannelRequest__Output,
+    call: CallContext,
+  ): Promise<SSHUploadPackWithSidechannelResponse> => {
+    const name = targetRepository(repository, deps.storageNames);
+    const visibility = fetchVisibility(repository, gitConfigOptions);
+    using channel = await call.openSidechannel();
+    using linked = linkSignals(call.signal, channel.signal);
+    const negotiation = new Negotiation();
+    const request = { ...call, name, gitProtocol, signal: linked.signal, negotiation, ...visibility };
+    try {
+      for await (const { to, bytes } of await deps.conversations.uploadPack(request, channel.requests)) {
+        for (const packet of sideBand(bands[to], bytes)) await channel.write(packet);
+      }
+    } catch (error) {
+      // The client reads to the end of the stream before it looks at the error.
+      if (!linked.signal.aborted) await channel.end();
+      throw programFailure("upload-pack", error)?.error ?? error;
+    }
+    await channel.end();
+    return { packfileNegotiationStatistics: negotiationMessage(negotiation.statistics) };
+  };
+}

@@ -1,0 +1,11 @@
+import type { Clock, LateInit, MemoryBudget } from "../../base/index.ts";
+import type { Repositories } from "../../repository/index.ts";
+
+export interface ApiDeps {
+  readonly repositories: LateInit<Repositories>;
+  /** The first one needs no name in URLs. */
+  readonly storageNames: readonly string[];
+  readonly clock: Clock;
+  /** What request bodies draw on. Default: no limit. */
+  readonly memory?: MemoryBudget | undefined;
+}

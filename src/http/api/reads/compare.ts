@@ -1,0 +1,102 @@
+import { z } from "zod";
+import { type ChangedFile, changedFiles, streamRawDiff } from "../../../operations/read/index.ts";
+import { readPolicy } from "../../../policy/admission/index.ts";
+import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
+import { operation } from "../operation.ts";
+import { decodeCursor, encodeCursor, pageHeaders, pageQuery, pageResponse, twoObjectCursor } from "../page.ts";
+import { oidSchema } from "../schemas/commit.ts";
+import { formatMode } from "../schemas/entry.ts";
+import { formatText, textSchema } from "../schemas/text.ts";
+import { type ComparedTrees, rangeDoc, treeOidAt, treesOf } from "./range.ts";
+
+const statuses = { A: "added", C: "copied", D: "deleted", M: "modified", R: "renamed", T: "retyped" } as const;
+
+const sideDoc = "Zeros where there is no file.";
+const { path: oldPath, path_base64: oldBytes } = textSchema("path", "The path before the change.");
+const changeSchema = z
+  .object({
+    status: z.enum(statuses).describe("`retyped`: a file became a symlink or a submodule, or the reverse."),
+    ...textSchema("path", "The path after the change."),
+    old_path: oldPath.optional().describe("The path before, if the file was renamed."),
+    old_path_base64: oldBytes,
+    mode: z.string().describe(`Git's mode. ${sideDoc}`),
+    old_mode: z.string(),
+    id: oidSchema(`The id of the blob. ${sideDoc}`),
+    old_id: oidSchema("The blob id before the change."),
+  })
+  .meta({ id: "Change", description: "A changed file." });
+
+/** Lists changed files. */
+export const compare = operation({
+  id: "compare",
+  policy: readPolicy("DiffService/FindChangedPaths"),
+  method: "GET",
+  pathTemplate: "/compare/{range}/{path}",
+  pathIsOptional: true,
+  summary: "List the files that changed",
+  description: rangeDoc,
+  query: z.strictObject(pageQuery(twoObjectCursor)),
+  responses: { 200: { meaning: "The files, sorted by path.", schema: z.array(changeSchema), headers: pageHeaders } },
+  serve: async (request, deps) => {
+    const { signal, query } = request;
+    await using version = await openForRead(deps, request.repository, request);
+    const { oids, offset } = decodeCursor(query.cursor);
+    const found = await treesOf(version, request.rest, signal);
+    const [oldTree = found.oldTree, newTree = found.newTree] = await Promise.all(oids.map((oid) => treeOidAt(version, oid, signal)));
+    const trees = { oldTree, newTree };
+    const files: z.input<typeof changeSchema>[] = [];
+    let seen = 0;
+    for await (const file of changedFiles(version, [trees], { renamedFrom: 50, ...pathsOf(found) }, signal)) {
+      if (++seen <= offset) continue;
+      const next = encodeCursor({ oids: [trees.oldTree, trees.newTree], offset: offset + query.limit });
+      if (files.length === query.limit) return pageResponse(request, files, next, deps);
+      files.push(formatChange(file));
+    }
+    return pageResponse(request, files, undefined, deps);
+  },
+});
+
+/** Returns the diff as a patch. */
+export const diff = operation({
+  id: "diff",
+  policy: readPolicy("DiffService/RawDiff"),
+  method: "GET",
+  pathTemplate: "/diff/{range}/{path}",
+  pathIsOptional: true,
+  summary: "Get a diff, as `git diff` prints it",
+  description: rangeDoc,
+  responses: { 200: { meaning: "A patch for `git apply`." } },
+  serve: async (request, deps) => {
+    const version = await openForRead(deps, request.repository, request);
+    try {
+      const trees = await treesOf(version, request.rest, request.signal);
+      const headers = { "Content-Type": "text/plain", "X-Content-Type-Options": "nosniff" };
+      return { headers, body: patchOf(version, trees, request.signal) };
+    } catch (error) {
+      await version[Symbol.asyncDispose]();
+      throw error;
+    }
+  },
+});
+
+/** Streams the whole patch, then closes the version. */
+async function* patchOf(opened: RepositoryVersion, trees: ComparedTrees, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  await using version = opened;
+  yield* streamRawDiff(version, { ...trees, ...pathsOf(trees) }, signal);
+}
+
+function pathsOf({ path }: ComparedTrees): { readonly paths?: readonly string[] } {
+  return path === "" ? {} : { paths: [`:(literal)${path}`] };
+}
+
+function formatChange(file: ChangedFile): z.input<typeof changeSchema> {
+  return {
+    status: statuses[file.status],
+    ...formatText("path", file.path),
+    ...(file.oldPath === file.path ? {} : formatText("old_path", file.oldPath)),
+    mode: formatMode(file.mode),
+    old_mode: formatMode(file.oldMode),
+    id: file.oid,
+    old_id: file.oldOid,
+  };
+}

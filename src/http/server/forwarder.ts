@@ -1,0 +1,91 @@
+import type { IncomingMessage } from "node:http";
+import type { RepositoryName } from "../../base/index.ts";
+import type { Operation } from "../../policy/auth/index.ts";
+import { clientBaseUrl, clientUrlHeader } from "./client-url.ts";
+import type { Exchange, Exchanges } from "./exchanges.ts";
+import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
+import { type Owner, remoteOwners } from "./owner-urls.ts";
+import type { Relay } from "./relay.ts";
+import { ownerUrl } from "./repository-url.ts";
+import { sendText } from "./send-text.ts";
+
+/** Tells an owner that the relaying node could not look up the name, so that a missing repository may only lack its `.git`. */
+export const unresolvedHeader = "gitaly-unresolved";
+
+/** What a request does with the repository that its URL resolves to. */
+export interface RoutedOperation extends Operation {
+  readonly repository: RepositoryName;
+  /** Whether another node has sent the request here. */
+  readonly redirected: boolean;
+}
+
+/** Routes requests to a repository's owners, by redirect or relay. */
+export class Forwarder {
+  readonly #options: GatewayOptions;
+  readonly #deps: GatewayDeps;
+  readonly #exchanges: Exchanges;
+  readonly #relay: Relay;
+
+  constructor(options: GatewayOptions, deps: GatewayDeps, exchanges: Exchanges, relay: Relay) {
+    this.#options = options;
+    this.#deps = deps;
+    this.#exchanges = exchanges;
+    this.#relay = relay;
+  }
+
+  /**
+   * Forwards a request to an owner of the repository: by redirect if the client follows redirects for this kind of request, otherwise by
+   * relay. `tail` is the end of the request's URL. False if this node has to serve the request.
+   */
+  async forward(operation: RoutedOperation, tail: string, exchange: Exchange, followsRedirects: boolean): Promise<boolean> {
+    const mayRedirect = followsRedirects && this.#mayRedirect(exchange.request);
+    const owners = this.#owners(operation, mayRedirect);
+    const [owner] = mayRedirect ? owners : [];
+    if (!owner) return await this.#relayToOwners(owners, operation, tail, exchange);
+    this.#exchanges.metrics.redirects.add();
+    const location = ownerUrl(owner.baseUrl, operation.repository.relativePath, tail, this.#deps.tracer?.traceparent);
+    sendText(exchange, 307, "this repository is served by another node", { Location: location });
+    return true;
+  }
+
+  /**
+   * Relays a request that any node can serve, if this node has withdrawn from the ring and so may not reach the store. The owner authenticates
+   * the client itself, because only the body says what access an LFS request needs. False if this node has to serve the request.
+   */
+  async relayIfWithdrawn(operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
+    const { self, members } = this.#deps.view();
+    if (!members.some(({ name, status, weight }) => name === self && status === "ready" && weight === 0)) return false;
+    const { authorization } = exchange.request.headers;
+    const headers = authorization === undefined ? {} : { Authorization: authorization };
+    return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, this.#owners(operation, false), exchange);
+  }
+
+  /** Git forgets a redirect that follows a 401. */
+  #mayRedirect({ headers }: IncomingMessage): boolean {
+    if (this.#options.http === "relay" || this.#deps.access.requiresAuth || headers.authorization !== undefined) return false;
+    return String(headers["gitaly-redirect"]).toLowerCase() !== "never";
+  }
+
+  /**
+   * The nodes that should serve the request instead of this one. Relaying costs as much bandwidth as serving, so an owner does not relay.
+   */
+  #owners({ access: kind, repository, redirected }: RoutedOperation, mayMove: boolean): readonly Owner[] {
+    const { view, placementOf, spread } = this.#deps;
+    const request = { name: repository, redirected, kind, placement: placementOf(repository.relativePath), mayMove };
+    return remoteOwners(view(), request, spread);
+  }
+
+  async #relayToOwners(owners: readonly Owner[], operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
+    const { request, visitor } = exchange;
+    if (owners.length === 0 || !visitor) return false;
+    const credential = this.#deps.access.relayHeaders(request, operation, visitor);
+    if (credential === undefined) return false;
+    // Pages show commands with the repository's URL, and the client may not be able to reach the owner.
+    const headers = {
+      ...credential,
+      ...(exchange.isUnresolved && { [unresolvedHeader]: "1" }),
+      [clientUrlHeader]: clientBaseUrl(request, this.#options.advertisedUrl),
+    };
+    return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, owners, exchange);
+  }
+}

@@ -1,0 +1,151 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { finished } from "node:stream/promises";
+import { abortable, type Clock, CodedError, linkSignals, Semaphore, sharedAbortController, startDeadline } from "../../base/index.ts";
+import type { ClientTls } from "../../network/index.ts";
+import type { Logger, Tracer } from "../../observability/index.ts";
+import { isGone, type MemberView } from "../../routing/index.ts";
+import type { Exchange, Exchanges } from "./exchanges.ts";
+import { type OwnerCall, OwnerConnections } from "./owner-call.ts";
+import type { Owner } from "./owner-urls.ts";
+import { ownerUrl } from "./repository-url.ts";
+import { watchTransfer } from "./watch-transfer.ts";
+
+export interface RelayOptions {
+  readonly idleTimeoutMs: number;
+  /** Maximum concurrent relayed requests. This node serves further ones itself. */
+  readonly maxRequests: number;
+}
+
+interface RelayDeps {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly tracer?: Tracer | undefined;
+  readonly view: () => MemberView;
+  readonly tls?: () => ClientTls;
+}
+
+/** A request as relayed to an owner. */
+export interface RelayedRequest {
+  /** The path of the repository. */
+  readonly path: string;
+  /** What follows it in the URL. */
+  readonly tail: string;
+  /** Proves to the owner which principal this node has authorized. */
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+/** An owner that does not accept a request within this time is skipped. A busy one may take several hundred milliseconds. */
+const acceptTimeoutMs = 3000;
+
+/** Only these request headers are relayed. */
+const requestHeaders = ["Accept", "Git-Protocol", "Gitaly-Consistency", "If-None-Match", "If-Range", "Range", "User-Agent"];
+const bodyHeaders = ["Content-Type", "Content-Length", "Content-Encoding"];
+const responseHeaders = [
+  ...["Accept-Ranges", "Allow", "Content-Disposition", "Content-Range", "Content-Type", "ETag", "Gitaly-Node", "Gitaly-Stale"],
+  ...["Link", "Location", "Retry-After", "Trailer"],
+  ...["Content-Security-Policy", "Cross-Origin-Resource-Policy", "Referrer-Policy", "X-Content-Type-Options"],
+];
+
+/** Relays requests to the repository's owners and their responses back to the clients, with backpressure. */
+export class Relay implements Disposable {
+  readonly #options: RelayOptions;
+  readonly #deps: RelayDeps;
+  readonly #exchanges: Exchanges;
+  readonly #connections: OwnerConnections;
+  /** Separate from the permits of locally served requests: two nodes that wait for each other's permits would deadlock. */
+  readonly #permits: Semaphore;
+
+  constructor(options: RelayOptions, deps: RelayDeps, exchanges: Exchanges) {
+    this.#options = options;
+    this.#deps = deps;
+    this.#exchanges = exchanges;
+    this.#connections = new OwnerConnections(deps.tls ?? (() => ({})));
+    this.#permits = new Semaphore(options.maxRequests);
+  }
+
+  /**
+   * Relays the request to the first of `owners` that accepts it. False if none does: then nothing was sent or read, and this node has to
+   * serve the request. Errors: `node_unavailable` if the owner is lost before it responds.
+   */
+  async forward(relayed: RelayedRequest, owners: readonly Owner[], exchange: Exchange): Promise<boolean> {
+    using permit = this.#permits.tryAcquire();
+    if (!permit) return false;
+    for (const owner of owners) {
+      const result = await this.#forwardTo(owner, relayed, exchange);
+      this.#exchanges.metrics.relays.add(1, { result });
+      if (result === "answered") return true;
+      this.#deps.logger.warn("an owner did not accept a relayed request", { owner: owner.name, relativePath: relayed.path });
+    }
+    return false;
+  }
+
+  async #forwardTo(
+    { name, baseUrl }: Owner,
+    { path, tail, headers }: RelayedRequest,
+    exchange: Exchange,
+  ): Promise<"answered" | "not_taken"> {
+    const { request, response, signal } = exchange;
+    const { method = "GET" } = request;
+    // Node writes the body of a GET as it is, without a length, so the owner would read it as the next request on the connection.
+    const hasBody = method !== "GET" && method !== "HEAD";
+    const relayedHeaders: Record<string, string> = {
+      // Node gives some methods no framing of their own.
+      ...(hasBody && request.headers["content-length"] === undefined && { "Transfer-Encoding": "chunked" }),
+      ...pickHeaders(hasBody ? [...requestHeaders, ...bodyHeaders] : requestHeaders, request.headers),
+    };
+    const traceparent = this.#deps.tracer?.traceparent;
+    if (traceparent !== undefined) relayedHeaders["Traceparent"] = traceparent;
+    const call = await this.#offer(ownerUrl(baseUrl, path, tail), method, { ...relayedHeaders, ...headers }, signal);
+    if (!call) return "not_taken";
+    const dead = sharedAbortController();
+    using running = linkSignals(signal, dead.signal);
+    using _watch = watchTransfer(exchange, call.request, this.#options.idleTimeoutMs, this.#deps.clock, () => {
+      const status = this.#deps.view().members.find((member) => member.name === name)?.status ?? "left";
+      if (isGone(status)) dead.abort(new Error("the owner was declared failed"));
+    });
+    try {
+      // Not a pipeline, which would close the client's connection if the owner responds early.
+      if (hasBody) request.pipe(call.request);
+      else call.request.end();
+      const ownerResponse = await abortable(call.response, running.signal);
+      response.writeHead(ownerResponse.statusCode ?? 502, { ...exchange.headers, ...pickHeaders(responseHeaders, ownerResponse.headers) });
+      ownerResponse.pipe(response, { end: false });
+      await finished(ownerResponse, { signal: running.signal });
+      response.addTrailers(ownerResponse.trailers as Record<string, string>);
+      await finished(response.end(), { signal: running.signal });
+      return "answered";
+    } catch (cause) {
+      if (signal.aborted || response.headersSent) throw cause;
+      // A request without a body can safely be retried on another node.
+      if (!hasBody) return "not_taken";
+      const message = "the connection to the serving node was lost; after a push, fetch to see whether it was applied";
+      throw new CodedError("node_unavailable", message, {}, { cause });
+    } finally {
+      request.unpipe(call.request);
+      // No-op if both sides have finished: the connection is reused then.
+      call.request.destroy();
+    }
+  }
+
+  async #offer(
+    url: string,
+    method: string,
+    headers: Readonly<Record<string, string>>,
+    signal: AbortSignal,
+  ): Promise<OwnerCall | undefined> {
+    using deadline = startDeadline(this.#deps.clock, acceptTimeoutMs, signal);
+    const call = await this.#connections.offer(url, { method, headers }, deadline.signal);
+    signal.throwIfAborted();
+    return call;
+  }
+
+  [Symbol.dispose](): void {
+    this.#connections[Symbol.dispose]();
+  }
+}
+
+function pickHeaders(names: readonly string[], headers: IncomingHttpHeaders): Record<string, string> {
+  return Object.fromEntries(
+    names.flatMap((name) => (headers[name.toLowerCase()] === undefined ? [] : [[name, String(headers[name.toLowerCase()])]])),
+  );
+}

@@ -1,0 +1,17 @@
+import type { ByteString, KnownRepository } from "../../../base/index.ts";
+import { encodeBytes, repositoryPath } from "../../site/index.ts";
+
+/** A repository as the target of links. */
+export interface LinkedRepository extends KnownRepository {
+  /** Whether its URLs include the storage name. That of the node's first storage may be omitted. */
+  readonly namesStorage?: boolean;
+}
+
+/**
+ * The URL of a repository's page, for example `/demo/app.git/-/tree/main/src`. `parts` are names of refs or files: bytes, which need not be
+ * valid UTF-8.
+ */
+export function pageUrl(repository: LinkedRepository, name = "", ...parts: readonly ByteString[]): string {
+  const rest = parts.filter((part) => part !== "").map(encodeBytes);
+  return `${repositoryPath(repository, repository.namesStorage)}/-/${[name, ...rest].join("/")}`;
+}

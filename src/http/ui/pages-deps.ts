@@ -1,0 +1,18 @@
+import type { Clock, LateInit, Random } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { Repositories } from "../../repository/index.ts";
+import type { ClusterStatusSource } from "./node/cluster-status.ts";
+import type { LastCommits } from "./repository/files/last-commits.ts";
+import type { TextRenderer } from "./text/text-renderer.ts";
+
+export interface PagesDeps {
+  readonly repositories: Pick<LateInit<Repositories>, "value">;
+  /** The first one needs no name in URLs. */
+  readonly storageNames: readonly string[];
+  readonly cluster: ClusterStatusSource;
+  readonly text: Pick<TextRenderer, "render">;
+  readonly lastCommits: Pick<LastCommits, "of">;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+}

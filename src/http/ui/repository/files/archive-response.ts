@@ -1,0 +1,32 @@
+import { CodedError, toByteString } from "../../../../base/index.ts";
+import { type ArchiveOptions, archive } from "../../../../operations/read/index.ts";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
+import type { PagesDeps } from "../../pages-deps.ts";
+import { projectName } from "../project-name.ts";
+import { shortRevision } from "../repository-frame.tsx";
+import { openView } from "../repository-view.ts";
+
+const types: Readonly<Record<string, string>> = {
+  tar: "application/x-tar",
+  "tar.gz": "application/gzip",
+  zip: "application/zip",
+};
+
+/** Sends the files of a revision as an archive. `rest` is, for example, `v1.0.tar.gz`. Errors: `not_found`. */
+export async function archiveResponse(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
+  const [, revision = "", format = ""] = /^(.+?)\.(tar\.gz|tar|zip)$/s.exec(rest) ?? [];
+  if (revision === "") throw new CodedError("not_found", "an archive URL must end in .tar.gz, .tar or .zip");
+  return await responseFrom(await openView(request, revision, deps), async (view) => {
+    const { repository, version, path, commitOid } = view;
+    if (commitOid === undefined || path !== "") throw new CodedError("not_found", "there is no such branch, tag or commit");
+    const name = `${projectName(repository)}-${shortRevision(view.revision)}`.replace(/[^\w.-]+/g, "-");
+    const options = { format: format as ArchiveOptions["format"], prefix: toByteString(`${name}/`) };
+    return {
+      headers: {
+        "Content-Type": types[format] ?? "application/octet-stream",
+        "Content-Disposition": `attachment; filename="${name}.${format}"`,
+      },
+      body: archive(version, commitOid, options, request.signal),
+    };
+  });
+}

@@ -1,0 +1,29 @@
+import type { Child } from "hono/jsx";
+import { displayText } from "../../../../base/index.ts";
+import { pageUrl } from "../../layout/page-url.ts";
+import { plainText } from "../../layout/plain-text.ts";
+import { projectName } from "../project-name.ts";
+import type { RepositoryView } from "../repository-view.ts";
+
+/** The path that a page shows, with a link to each parent directory. */
+export function Breadcrumbs({ view: { repository, revision, path } }: { readonly view: RepositoryView }): Child {
+  const parts = path === "" ? [] : path.split("/");
+  const root = projectName(repository);
+  return (
+    <h1 class="trail">
+      {parts.length === 0 ? root : <a href={pageUrl(repository, "tree", revision)}>{root}</a>}
+      {parts.map((part, at) => (
+        <>
+          <span class="quiet">/</span>
+          {at === parts.length - 1 ? (
+            <bdi>{plainText(displayText(part))}</bdi>
+          ) : (
+            <a href={pageUrl(repository, "tree", revision, parts.slice(0, at + 1).join("/"))}>
+              <bdi>{plainText(displayText(part))}</bdi>
+            </a>
+          )}
+        </>
+      ))}
+    </h1>
+  );
+}

@@ -1,0 +1,36 @@
+import type { Child } from "hono/jsx";
+import type { ByteString } from "../../../../base/index.ts";
+import { pageUrl } from "../../layout/page-url.ts";
+import type { Divergence } from "./divergence.ts";
+import { shortName } from "./ref-label.tsx";
+import { type ListedRefs, RefTable } from "./ref-table.tsx";
+
+interface BranchTableProps extends ListedRefs {
+  readonly head: ByteString;
+  /** By the full name of a branch. */
+  readonly divergence: ReadonlyMap<ByteString, Divergence>;
+}
+
+/** Branches with their newest commits. */
+export function BranchTable({ head, divergence, ...listed }: BranchTableProps): Child {
+  return (
+    <RefTable
+      {...listed}
+      columns={["Branch", "Newest commit", "When", "Compared with the default branch"]}
+      last={(ref, name) =>
+        ref.name === head ? (
+          "default branch"
+        ) : (
+          <a href={pageUrl(listed.repository, "compare", `${shortName(head)}...${name}`)}>{divergenceText(divergence.get(ref.name))}</a>
+        )
+      }
+    />
+  );
+}
+
+function divergenceText(divergence: Divergence | undefined): string {
+  if (!divergence) return "compare";
+  const { ahead, behind, isTruncated } = divergence;
+  if (isTruncated) return "more than 1000 commits apart";
+  return [ahead > 0 && `${ahead} ahead`, behind > 0 && `${behind} behind`].filter(Boolean).join(", ") || "up to date";
+}

@@ -1,0 +1,131 @@
+import type { Child } from "hono/jsx";
+import { displayText, type RepositoryName } from "../../../../base/index.ts";
+import { openForRead, type RepositoryChange } from "../../../../repository/index.ts";
+import type { WebRequest, WebResponse } from "../../../site/index.ts";
+import { documentResponse } from "../../layout/document.tsx";
+import { pageUrl } from "../../layout/page-url.ts";
+import { plainText } from "../../layout/plain-text.ts";
+import { RelativeTime } from "../../layout/relative-time.tsx";
+import { TableHead } from "../../layout/table-head.tsx";
+import type { PagesDeps } from "../../pages-deps.ts";
+import { RepositoryFrame } from "../repository-frame.tsx";
+import { repositoryOf } from "../repository-view.ts";
+
+const pageSize = 50;
+const maxRefs = 10;
+
+type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
+
+/** Who changed the repository and when, the newest change first. */
+export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
+  const repository = repositoryOf(request);
+  await using version = await openForRead(deps, repository, request);
+  const { clock, repositories } = deps;
+  const { generations } = repositories.value;
+  const title = `Changes · ${repository.relativePath}`;
+  if (!generations) {
+    const message = "Push history is not recorded in standalone mode. It requires an object store.";
+    return await documentResponse(
+      { title, repository },
+      <RepositoryFrame repository={repository} tab="Changes">
+        <Title />
+        <p>{message}</p>
+      </RepositoryFrame>,
+    );
+  }
+  const fromParam = request.query.get("from") ?? "";
+  const from = /^\d{1,15}$/.test(fromParam) ? Number(fromParam) : undefined;
+  const ofName = await generations.history(repository, from, pageSize + 1, request.signal);
+  // The history of a name includes the repositories that had it before. A damaged record shows only its number.
+  const end = ofName.findIndex(({ repoId }) => repoId !== undefined && repoId !== version.repoId);
+  const changes = end < 0 ? ofName : ofName.slice(0, end);
+  const next = changes[pageSize];
+  return await documentResponse(
+    { title, repository },
+    <RepositoryFrame repository={repository} tab="Changes">
+      <Title />
+      <table class="list">
+        <TableHead columns={["Generation", "What", "Who", "When", "Branches and tags"]} />
+        <tbody>
+          {changes.slice(0, pageSize).map((change) => (
+            <ChangeRow repository={repository} change={change} nowMs={clock.now()} />
+          ))}
+        </tbody>
+      </table>
+      {next && (
+        <nav class="pages" aria-label="Pages">
+          <a rel="next" href={`${pageUrl(repository, "changes")}?from=${next.generation}`}>
+            Older
+          </a>
+        </nav>
+      )}
+    </RepositoryFrame>,
+  );
+}
+
+function Title(): Child {
+  return (
+    <div class="bar">
+      <h1>Changes</h1>
+    </div>
+  );
+}
+
+interface ChangeRowProps {
+  readonly repository: RepositoryName;
+  readonly change: RepositoryChange;
+  readonly nowMs: number;
+}
+
+function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
+  const { generation, kind, actor, node, writtenAtMs, refs } = change;
+  return (
+    <tr>
+      <td>{generation}</td>
+      <td>{kind || "change"}</td>
+      <td>
+        {actor === "" ? <span class="quiet">unknown</span> : <bdi>{plainText(actor)}</bdi>} <span class="quiet">on {node}</span>
+      </td>
+      <td>
+        <RelativeTime seconds={Math.floor(writtenAtMs / 1000)} nowMs={nowMs} />
+      </td>
+      <td>
+        {refs ? (
+          <ul class="moved">
+            {refs.slice(0, maxRefs).map((ref) => (
+              <li>
+                <RefChange repository={repository} moved={ref} />
+              </li>
+            ))}
+            {refs.length > maxRefs && <li class="quiet">and more</li>}
+          </ul>
+        ) : (
+          <span class="quiet">no longer retained</span>
+        )}
+      </td>
+    </tr>
+  );
+}
+
+/** A ref update. Its objects may have been pruned since, and then the linked page says so. */
+function RefChange({ repository, moved }: { readonly repository: RepositoryName; readonly moved: MovedRef }): Child {
+  const { name, oldOid, newOid } = moved;
+  const text = plainText(displayText(name.replace(/^refs\/heads\//, "").replace(/^refs\//, "")));
+  const short = (oid: string) => oid.slice(0, 10);
+  if (newOid === undefined) return <>{text} deleted</>;
+  if (oldOid === undefined) {
+    return (
+      <>
+        {text} created at <a href={pageUrl(repository, "commit", newOid)}>{short(newOid)}</a>
+      </>
+    );
+  }
+  return (
+    <>
+      {text}{" "}
+      <a href={pageUrl(repository, "compare", `${oldOid}..${newOid}`)}>
+        {short(oldOid)} → {short(newOid)}
+      </a>
+    </>
+  );
+}

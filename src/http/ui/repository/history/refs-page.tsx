@@ -1,0 +1,64 @@
+import type { Child } from "hono/jsx";
+import { toByteString } from "../../../../base/index.ts";
+import { readPolicy } from "../../../../policy/admission/index.ts";
+import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
+import { streamedResponse } from "../../layout/document.tsx";
+import { PageLinks, pageStart } from "../../layout/page-links.tsx";
+import { pageUrl } from "../../layout/page-url.ts";
+import type { Page } from "../../page.ts";
+import type { PagesDeps } from "../../pages-deps.ts";
+import { RepositoryFrame } from "../repository-frame.tsx";
+import { openView, type RepositoryView } from "../repository-view.ts";
+import { BranchTable } from "./branch-table.tsx";
+import { divergenceOf } from "./divergence.ts";
+import { findRefs } from "./find-refs.ts";
+import { listedRefs } from "./listed-refs.ts";
+import { TagTable } from "./tag-table.tsx";
+
+const pageSize = 50;
+
+type Kind = "branches" | "tags";
+const prefixes = { branches: "refs/heads/", tags: "refs/tags/" } as const;
+
+/** The page of all branches, or of all tags. */
+export function refsPage(kind: Kind): Page {
+  return {
+    policy: readPolicy(kind === "branches" ? "RefService/FindLocalBranches" : "RefService/FindAllTags"),
+    serve: async (request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> =>
+      await responseFrom(await openView(request, "", deps), async (view) => {
+        const { repository } = view;
+        const title = `${kind === "branches" ? "Branches" : "Tags"} · ${repository.relativePath}`;
+        return streamedResponse({ title, repository }, refsParts(kind, view, request, deps));
+      }),
+  };
+}
+
+async function* refsParts(kind: Kind, view: RepositoryView, { query, signal }: WebRequest, deps: PagesDeps): AsyncGenerator<Child> {
+  const { repository, version } = view;
+  const search = (query.get("search") ?? "").slice(0, 200);
+  const start = pageStart(query);
+  const [singular, Title] = kind === "branches" ? (["branch", "Branches"] as const) : (["tag", "Tags"] as const);
+  yield (
+    <RepositoryFrame repository={repository} tab={Title}>
+      <div class="bar">
+        <h1>{Title}</h1>
+        <form class="search" action={pageUrl(repository, kind)}>
+          <input type="search" name="search" value={search} aria-label={`Part of a ${singular}'s name`} />
+          <button type="submit">Search</button>
+        </form>
+      </div>
+    </RepositoryFrame>
+  );
+  // The default branch is listed first.
+  const top = kind === "branches" && search === "" ? version.refs.get(version.head) : undefined;
+  const refQuery = { prefix: prefixes[kind], search: toByteString(search), except: top?.name, start, count: pageSize };
+  const { refs, total, isByDate } = await findRefs(version, refQuery, signal);
+  const listed = await listedRefs(version, top && start === 0 ? [top, ...refs] : refs, signal);
+  const shared = { repository, nowMs: deps.clock.now(), refs: listed };
+  if (listed.length === 0) yield <p>{search === "" ? `There is no ${singular}.` : `No ${singular} matches.`}</p>;
+  else if (kind === "tags") yield <TagTable {...shared} />;
+  else yield <BranchTable {...shared} head={version.head} divergence={await divergenceOf(version, refs, deps, signal)} />;
+  if (!isByDate) yield <p class="quiet">There are {total}, sorted by name.</p>;
+  const links = { url: pageUrl(repository, kind), query: search === "" ? {} : { search } };
+  yield <PageLinks {...links} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />;
+}

@@ -1,0 +1,118 @@
+import { attribute, type Caller, CodedError, type KnownRepository, newRequester, type RepositoryName } from "../../base/index.ts";
+import type { AuditLog } from "../audit/index.ts";
+import type { Operation, Principal } from "../auth/index.ts";
+import type { CallLimits } from "../limits/index.ts";
+import type { RequestContext } from "./request-context.ts";
+import { resolveName } from "./resolve-name.ts";
+import type { RoutePolicy } from "./route-policy.ts";
+
+/** A request as its entry point presents it: what it names, and how its transport performs each step. */
+export interface IncomingRequest extends Pick<RequestContext, "signal" | "maxStalenessMs"> {
+  /** The repositories that its address can mean, in order of preference. Empty if it is about the node. */
+  readonly names: readonly RepositoryName[];
+  /** Who the sender claims to be. */
+  readonly caller: Caller;
+  /** Git sends none until it is asked for them, so their absence is no failed authentication. */
+  readonly hasCredentials: boolean;
+  /** Returns what that proves about the sender. Errors: `unauthenticated`, `permission_denied`, `node_unavailable` if nobody can decide. */
+  authorize(operation: Operation): Partial<Principal> | Promise<Partial<Principal>>;
+  /** Redirects or relays the request to an owner. False if this node serves it. A name is unresolved if its lookup failed. */
+  forward(repository: RepositoryName, principal: Partial<Principal>, isResolved: boolean): Promise<boolean>;
+  /** Waits for one of the listener's own permits. Errors: `limit_exceeded`. */
+  acquirePermit(): Disposable | undefined | Promise<Disposable | undefined>;
+  /** Tells the client the age of a stale response. */
+  markStale(seconds: number): void;
+}
+
+/** A request that has passed the pipeline. */
+export interface AdmittedRequest extends RequestContext {
+  /** The resolved name, with the id to which the caller's token is bound. Undefined if the request is about the node. */
+  readonly repository: KnownRepository | undefined;
+}
+
+export interface PipelineDeps {
+  readonly limits: CallLimits;
+  /** Default: disabled. */
+  readonly audit?: AuditLog | undefined;
+  /** Whether a repository exists. With an id, whether the repository of that name has it. */
+  readonly exists: (name: KnownRepository, signal: AbortSignal) => Promise<boolean>;
+}
+
+/** What every request passes, at every entry point: resolve the repository's name, authorize that name, route, limit, run, audit. */
+export class Pipeline {
+  readonly #deps: PipelineDeps;
+
+  constructor(deps: PipelineDeps) {
+    this.#deps = deps;
+  }
+
+  /** Calls `serve` unless the request is refused or another node serves it. Rejects with the error of the step that fails. */
+  async run(policy: RoutePolicy, request: IncomingRequest, serve: (admitted: AdmittedRequest) => Promise<void>): Promise<void> {
+    const { names, signal, maxStalenessMs } = request;
+    const { limits, exists } = this.#deps;
+    const access = policy.access === "write" ? "write" : "read";
+    let { caller } = request;
+    let repository: KnownRepository | undefined = names[0];
+    let isLogged = false;
+    const log = (error?: unknown, id = repository?.id) => {
+      if (isLogged || (!request.hasCredentials && CodedError.is(error, "unauthenticated"))) return;
+      isLogged = true;
+      this.#deps.audit?.write({ access, caller, repository: repository && { ...repository, id }, ...(error !== undefined && { error }) });
+    };
+
+    let principal: Partial<Principal> = {};
+    let lookupError: unknown;
+    try {
+      if (names.length > 1) {
+        const steps = {
+          authorize: async (operation: Operation) => request.authorize(operation),
+          exists: (name: KnownRepository) => exists(name, signal),
+        };
+        const resolved = await resolveName(names, access, steps);
+        ({ name: repository, lookupError } = resolved);
+        if ("refusal" in resolved) throw resolved.refusal;
+        principal = resolved.principal;
+      } else if (policy.access !== "anything") principal = await request.authorize(repository ? { access, repository } : { access });
+    } catch (error) {
+      log(error);
+      throw error;
+    }
+    caller = { ...caller, ...principal };
+    if (repository && principal.repositoryId !== undefined) repository = { ...repository, id: principal.repositoryId };
+
+    // The node that serves a request limits and logs it.
+    if (policy.routed && repository && (await request.forward(repository, principal, lookupError === undefined))) return;
+
+    let isRunning = false;
+    try {
+      const acquireConfigured = policy.limitKey === undefined ? undefined : limits.of(policy.limitKey);
+      // A request that waits for a busy repository must not hold a permit that requests for others need.
+      using _configured = acquireConfigured && repository && (await acquireConfigured(repository.relativePath, signal));
+      using _permit = await request.acquirePermit();
+      isRunning = true;
+      attribute(signal, newRequester(caller, repository));
+      const onOpen: RequestContext["onOpen"] = ({ repoId, staleMs }) => {
+        if (policy.audit === "request") log(undefined, repoId);
+        if (staleMs !== undefined) request.markStale(Math.ceil(staleMs / 1000));
+      };
+      await serve({ repository, caller, signal, maxStalenessMs, onOpen, onDenied: log });
+      if (policy.audit === "request") log();
+    } catch (cause) {
+      // Without the lookup, it is unknown whether another of the names exists.
+      const error = lookupError !== undefined && CodedError.is(cause, "repository_not_found") ? lookupError : cause;
+      if (isAudited(policy, isRunning, error)) log(error);
+      throw error;
+    }
+  }
+
+  /** Logs the failed authentication of a request whose transport checks credentials before it reads which repository is meant. */
+  auditRefusal({ access }: RoutePolicy, caller: Caller, error: unknown): void {
+    this.#deps.audit?.write({ access: access === "write" ? "write" : "read", caller, error });
+  }
+}
+
+function isAudited({ audit }: RoutePolicy, isRunning: boolean, error: unknown): boolean {
+  // A route that is open to everybody checks credentials itself.
+  if (audit === "none") return CodedError.is(error, "unauthenticated");
+  return audit === "request" || !isRunning;
+}

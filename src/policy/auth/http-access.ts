@@ -1,0 +1,112 @@
+import type { IncomingHttpHeaders } from "node:http";
+import { CodedError, unmapIpv4Host } from "../../base/index.ts";
+import type { HttpAuthenticator, Operation, Principal } from "./http-authenticator.ts";
+import { readCredentials, tokenUserName } from "./http-credentials.ts";
+import { RelayCredentials, relayHeader } from "./http-relay-credentials.ts";
+import type { RepositoryTokens } from "./http-repository-tokens.ts";
+import { checkSite } from "./http-site.ts";
+import { type HttpAuth, type HttpAuthenticatorDeps, openHttpAuthenticator } from "./open-http-authenticator.ts";
+
+export interface HttpAccessOptions {
+  /** The node's host names, besides `localhost`. They apply only without `auth`. */
+  readonly names: readonly string[];
+  /** Undefined disables authentication and authorization. */
+  readonly auth: HttpAuth | undefined;
+  /** Secrets shared by all nodes of the cluster. With them, a node trusts the principals that another has authenticated. */
+  readonly relayKeys: readonly string[];
+}
+
+export interface HttpAccessDeps extends HttpAuthenticatorDeps {
+  readonly tokens: RepositoryTokens;
+}
+
+/** The parts of a request that access control depends on. */
+export interface HttpRequest {
+  readonly method?: string | undefined;
+  readonly headers: IncomingHttpHeaders;
+  readonly socket: { readonly remoteAddress?: string | undefined };
+}
+
+const maxNameLength = 200;
+
+/** Authenticates and authorizes HTTP requests. */
+export class HttpAccess {
+  readonly #names: ReadonlySet<string>;
+  readonly #tokens: RepositoryTokens;
+  readonly #relays: RelayCredentials;
+  readonly #authenticator: HttpAuthenticator | undefined;
+
+  private constructor(
+    { names, relayKeys }: HttpAccessOptions,
+    { tokens, clock }: HttpAccessDeps,
+    authenticator: HttpAuthenticator | undefined,
+  ) {
+    this.#names = new Set(names.map((name) => name.toLowerCase()));
+    this.#tokens = tokens;
+    this.#relays = new RelayCredentials(relayKeys, clock);
+    this.#authenticator = authenticator;
+  }
+
+  /** Errors: `bad_config` if the password file cannot be read. */
+  static async open(options: HttpAccessOptions, deps: HttpAccessDeps): Promise<HttpAccess> {
+    return new HttpAccess(options, deps, options.auth && (await openHttpAuthenticator(options.auth, deps)));
+  }
+
+  /** Whether authentication is enabled. */
+  get requiresAuth(): boolean {
+    return this.#authenticator !== undefined;
+  }
+
+  /**
+   * Rejects cross-site browser requests. A foreign page cannot know a password, so a node with authentication accepts any host name.
+   * Errors: `permission_denied`.
+   */
+  checkSite({ headers }: Pick<HttpRequest, "headers">): void {
+    checkSite(headers, this.#authenticator ? undefined : this.#names);
+  }
+
+  /**
+   * Admits or rejects a request. The caller that opens the repository must then compare its id with the principal's `repositoryId`. Errors:
+   * those of `HttpAuthenticator.admit`.
+   */
+  async admit(request: HttpRequest, operation: Operation, signal: AbortSignal): Promise<Principal> {
+    const relayed = request.headers[relayHeader];
+    if (relayed !== undefined) return this.#relays.read(String(relayed), request.method ?? "", operation);
+    const credentials = readCredentials(request.headers.authorization);
+    const address = unmapIpv4Host(request.socket.remoteAddress ?? "");
+    const principal = (user = "") => ({ user: user.slice(0, maxNameLength), address });
+    if (!this.#authenticator) return principal(credentials?.user);
+    const grant = credentials && this.#tokens.read(credentials.password);
+    if (!grant) {
+      const { user, maxPackBytes } = await this.#authenticator.admit({ ...operation, credentials, address }, signal);
+      return { ...principal(user), ...(maxPackBytes !== undefined && { maxPackBytes }) };
+    }
+    if (operation.access === "write" && !grant.write) throw new CodedError("permission_denied", "this token is read-only");
+    // The token's holder can claim any user name.
+    return { ...principal(`token:${tokenUserName(credentials)}`), repositoryId: grant.repositoryId };
+  }
+
+  /** Authorizes a user who was authenticated by an SSH key. Errors: those of `HttpAuthenticator.admit`. */
+  async admitSshUser(user: string, address: string, operation: Operation, signal: AbortSignal): Promise<Principal> {
+    const identity = (await this.#authenticator?.admit({ ...operation, credentials: undefined, address, sshUser: user }, signal)) ?? {
+      user,
+    };
+    return { ...identity, address };
+  }
+
+  /** Admits or rejects a request about the node itself. Errors: those of `admit`. */
+  async admitToNode(request: HttpRequest, signal: AbortSignal, access: Operation["access"] = "read"): Promise<Principal> {
+    const visitor = await this.admit(request, { access }, signal);
+    if (visitor.repositoryId !== undefined) throw new CodedError("permission_denied", "this token is for a repository, not for the node");
+    return visitor;
+  }
+
+  /**
+   * The headers with which another node admits the same principal without authenticating again. Undefined if the nodes share no secret, so
+   * that this node has to serve the request itself.
+   */
+  relayHeaders({ method = "" }: HttpRequest, operation: Operation, principal: Principal): Readonly<Record<string, string>> | undefined {
+    const credential = this.#relays.create(principal, method, operation);
+    return credential === undefined ? undefined : { [relayHeader]: credential };
+  }
+}

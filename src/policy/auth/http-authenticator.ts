@@ -1,0 +1,39 @@
+import type { RepositoryName } from "../../base/index.ts";
+import type { Credentials } from "./http-credentials.ts";
+
+/** The operation to authorize. */
+export interface Operation {
+  readonly access: "read" | "write";
+  /** Undefined if the request is about the node itself. */
+  readonly repository?: RepositoryName;
+}
+
+/** The sender of an admitted request. */
+export interface Principal {
+  /** "" if anonymous. Without an authenticator, the name is unverified. */
+  readonly user: string;
+  /** The client's network address as the first node saw it; "" if it has disconnected. */
+  readonly address: string;
+  /** The largest pack that the principal may push. Undefined: the node's limit. */
+  readonly maxPackBytes?: number;
+  /** The id of the only repository that the principal may open. Undefined: any. */
+  readonly repositoryId?: string;
+}
+
+/** A request without a repository token. */
+export interface AuthRequest extends Operation {
+  /** The user authenticated by an SSH key. Such a request has no credentials. */
+  readonly sshUser?: string;
+  readonly credentials: Credentials | undefined;
+  /** The client's network address; "" if it has disconnected. */
+  readonly address: string;
+}
+
+/** Authenticates and authorizes requests. */
+export interface HttpAuthenticator {
+  /**
+   * Returns the sender's identity, or rejects the request. Errors: `unauthenticated`, `permission_denied`, `limit_exceeded` after too many
+   * failed attempts, `node_unavailable` if no decision is possible now.
+   */
+  admit(request: AuthRequest, signal: AbortSignal): Promise<Pick<Principal, "user" | "maxPackBytes">>;
+}

@@ -1,0 +1,19 @@
+export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
+export { grpcToken, secretInFile } from "./grpc-token.ts";
+export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
+export type { Operation, Principal } from "./http-authenticator.ts";
+export {
+  type HttpDownload,
+  type HttpPost,
+  type HttpPostResponse,
+  type HttpRoute,
+  postJson,
+  type StartDownload,
+  startDownload,
+} from "./http-client.ts";
+export { readCredentials } from "./http-credentials.ts";
+export { readPasswords } from "./http-password-file.ts";
+export { relayHeader } from "./http-relay-credentials.ts";
+export { RepositoryTokens } from "./http-repository-tokens.ts";
+export type { HttpAuth } from "./open-http-authenticator.ts";
+export { webhookSignature } from "./webhook-signature.ts";

@@ -1,0 +1,285 @@
+import { link } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { CodedError } from "../../base/index.ts";
+import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
+import type { Git, RepositorySnapshot } from "../../git/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import { type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import {
+  type Generation,
+  hasManyRefTables,
+  type Pack,
+  type PackReplacement,
+  type RepositoryStorage,
+  type StorageHousekeeping,
+} from "../../storage/index.ts";
+import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
+import { CacheRepair } from "./cache-repair.ts";
+import { generationSizeBytes } from "./generation-size.ts";
+import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
+import { holdExactly } from "./hold-exactly.ts";
+import type { LinkedPacks } from "./linked-packs.ts";
+import { objectsAsUpdates } from "./objects-as-updates.ts";
+
+export interface ClusteredHousekeepingDeps {
+  readonly storage: Pick<RepositoryStorage, "newest"> & StorageHousekeeping;
+  readonly cache: RepositoryCache;
+  readonly git: Git;
+  readonly linkedPacks: LinkedPacks;
+  readonly logger: Logger;
+}
+
+/** Git merges this many packs at a time: the time to find an object grows with the number of packs. */
+const maxMergedAtOnce = 256;
+
+/** A prune may conflict with another compaction, or with a push that needs an unreachable object again. */
+const maxPruneAttempts = 3;
+
+type Choose = (packs: readonly Pack[]) => readonly Pack[];
+
+const allPacks: Choose = (packs) => packs;
+
+interface Replaced {
+  readonly version: StoredVersion;
+  readonly hasPruned: boolean;
+}
+
+interface WrittenPacks extends Omit<PackReplacement, "base" | "replaced" | "onUploaded"> {
+  /** The one of `packs` that has all objects that refs reach, and no others. */
+  readonly reachable?: LocalPack | undefined;
+  /** One of the chosen packs that stays after all. */
+  readonly aging?: Pack | undefined;
+}
+
+/** Writes new packs for the replaced ones into `dir`. Undefined if they cannot be replaced any more. */
+type WritePacks = (pin: RepositoryPin, replaced: readonly Pack[], dir: string) => Promise<WrittenPacks | undefined>;
+
+/** Housekeeping for repositories in an object store. It reads and writes packs through this node's cache. */
+export class ClusteredHousekeeping implements RepositoryHousekeeping {
+  readonly #deps: ClusteredHousekeepingDeps;
+  readonly #listeners = new Set<(version: StoredVersion) => void>();
+  /** Warm reads get the same object again and again. */
+  readonly #used = new WeakSet<Generation>();
+
+  constructor(deps: ClusteredHousekeepingDeps) {
+    this.#deps = deps;
+  }
+
+  /** Call this with each generation that a call reads or writes. */
+  used(generation: Generation): void {
+    if (this.#listeners.size === 0 || this.#used.has(generation)) return;
+    this.#used.add(generation);
+    const version = storedVersion(generation);
+    for (const listener of this.#listeners) listener(version);
+  }
+
+  onUse(listener: (version: StoredVersion) => void): Disposable {
+    this.#listeners.add(listener);
+    return { [Symbol.dispose]: () => void this.#listeners.delete(listener) };
+  }
+
+  /** With `all`, runs a full repack. Otherwise passes the newest version to the listeners, which decide what is worthwhile. */
+  async optimize(relativePath: string, { all }: { readonly all: boolean }, signal: AbortSignal): Promise<void> {
+    const version = await this.look(relativePath, signal);
+    if (!version) throw new CodedError("repository_not_found", "repository not found", { relativePath });
+    if (!all) for (const listener of this.#listeners) listener(version);
+    else {
+      if (version.manyRefTables) await this.mergeRefTables(relativePath, signal);
+      // A concurrent change may conflict. A concurrent full repack has the same effect.
+      for (let attempt = 0; version.packs.length > 0 && attempt < maxPruneAttempts; attempt++) {
+        if (await this.repack(relativePath, { prune: "large" }, signal)) return;
+      }
+    }
+  }
+
+  async look(relativePath: string, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    const newest = await this.#deps.storage.newest(relativePath, signal);
+    return newest && storedVersion(newest);
+  }
+
+  async mergePacks(relativePath: string, packIds: readonly string[], signal: AbortSignal): Promise<StoredVersion | undefined> {
+    const ids = new Set(packIds);
+    const choose = (packs: readonly Pack[]) => packs.filter(({ pack }) => ids.has(pack.name));
+    const merged = await this.#replace(relativePath, choose, signal, async (pin, replaced, dir) => {
+      if (replaced.length < ids.size) return undefined;
+      const packs: LocalPack[] = [];
+      for (let at = 0; at < replaced.length; at += maxMergedAtOnce) {
+        const own = join(dir, String(at));
+        const source = await packsToReplace(pin, replaced.slice(at, at + maxMergedAtOnce), await pin.snapshot(signal), own);
+        packs.push(await this.#deps.git.mergePacks(source, own, signal));
+      }
+      return { packs, prunes: false };
+    });
+    return merged?.version;
+  }
+
+  async repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    let postponed: StoredVersion | undefined;
+    const replaced = await this.#replace(relativePath, allPacks, signal, async (pin, packs, dir) => {
+      const { generation } = pin;
+      options.onStart?.(storedVersion(generation));
+      // Without refs there is nothing to make a bitmap for, so a repack helps only if it drops everything.
+      const waits = options.prune === "large" && pin.refs.size === 0 && !(await isPastGrace(generation, packs, this.#deps, signal));
+      if (!waits) return await this.#packAll(pin, options.prune, dir, signal);
+      postponed = { ...storedVersion(generation), isRepackPostponed: true };
+      return undefined;
+    });
+    return replaced?.version ?? postponed;
+  }
+
+  /** With "old", the objects of recent packs stay. */
+  async prune(relativePath: string, signal: AbortSignal, which: "always" | "old" = "always"): Promise<void> {
+    const newest = which === "old" ? await this.#deps.storage.newest(relativePath, signal) : undefined;
+    // A repack would drop nothing, and reset the age of the packs.
+    if (newest && (await recentPacks(newest, this.#deps, signal)).length === newest.packs.length) return;
+    for (let attempt = 0; !(await this.#isPruned(relativePath, signal)); attempt++) {
+      if (attempt === maxPruneAttempts) {
+        const message = "unreachable objects were not pruned, because other changes kept getting in the way; try again";
+        throw new CodedError("conflict", message, { relativePath, attempts: maxPruneAttempts });
+      }
+      const replaced = await this.#replace(relativePath, allPacks, signal, (pin, _, dir) => this.#packAll(pin, which, dir, signal));
+      if (replaced?.hasPruned) return;
+    }
+  }
+
+  mergeRefTables(relativePath: string, signal: AbortSignal): Promise<boolean> {
+    return this.#deps.storage.mergeRefTables(relativePath, signal);
+  }
+
+  async #isPruned(relativePath: string, signal: AbortSignal): Promise<boolean> {
+    await using pin = await this.#deps.cache.acquire(relativePath, signal);
+    const tips = new Set([...pin.refs.withPrefix("")].map(({ oid }) => oid));
+    return await this.#withRepair(pin, signal, () => holdExactly(pin.generation, pin, tips, this.#deps, signal));
+  }
+
+  async #packAll(pin: RepositoryPin, prune: RepackOptions["prune"] | "old", dir: string, signal: AbortSignal): Promise<WrittenPacks> {
+    const { generation } = pin;
+    const source = await packsToReplace(pin, generation.packs, await pin.snapshot(signal, { withRefs: true }), dir);
+    const repacked = await this.#deps.git.repack(source, dir, signal);
+    const { reachable, unreachable, commitGraphFile } = repacked;
+    const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable ? keptObjects : undefined;
+    const kept: KeptObjects = chooseKept
+      ? await chooseKept(generation, { source, repacked, dir }, this.#deps, signal)
+      : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
+    const packs = [kept.pack, reachable].filter((pack) => pack !== undefined);
+    const written = { packs, reachable, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
+    if (!unreachable || !kept.prunes) return { ...written, prunes: false };
+    const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(pin, packs, newest, prune !== "always", limited);
+    return { ...written, prunes: true, unreachable: { pack: unreachable, isNeeded } };
+  }
+
+  /** Has `pack` write new packs into a private directory, and replaces the chosen ones with them. */
+  async #replace(relativePath: string, choose: Choose, signal: AbortSignal, pack: WritePacks): Promise<Replaced | undefined> {
+    const { cache, linkedPacks, storage } = this.#deps;
+    let written: Generation | undefined;
+    let replaced: readonly Pack[];
+    let pruneEpoch: number;
+    {
+      await using pin = await cache.acquire(relativePath, signal);
+      const base = pin.generation;
+      pruneEpoch = base.pruneEpoch;
+      replaced = choose(base.packs);
+      if (replaced.length === 0) return undefined;
+      await using quarantine = await cache.quarantine(generationSizeBytes({ ...base, packs: replaced }));
+      const made = await this.#withRepair(pin, signal, (attempt) => pack(pin, replaced, join(quarantine.dir, attempt)));
+      if (!made) return undefined;
+      replaced = replaced.filter((old) => old !== made.aging);
+      const local = made.unreachable ? [made.unreachable.pack, ...made.packs] : made.packs;
+      // Before the generation exists, so that no reader on this node downloads what the node has made.
+      let uploaded: readonly Pack[] | undefined;
+      const onUploaded = async (content: Pick<Generation, "packs" | "commitGraph">) => {
+        uploaded ??= content.packs;
+        await cache.adopt({ ...base, ...content }, local, made.commitGraphFile);
+      };
+      written = await storage.replacePacks({ ...made, base, replaced, onUploaded }, signal);
+      const areLinked = written?.pruneEpoch === base.pruneEpoch && linkedPacks.hasAll(base, made.aging ? base.packs : replaced);
+      for (const [i, pack] of (uploaded ?? []).entries()) {
+        // Reachable objects reference only reachable objects.
+        if (written && (areLinked || made.packs[i] === made.reachable)) linkedPacks.add(written, pack);
+      }
+    }
+    if (!written) return undefined;
+    await this.#refreshCache(written, replaced, signal);
+    return { version: storedVersion(written), hasPruned: written.pruneEpoch > pruneEpoch };
+  }
+
+  /** Warms the cache for the next reader, and discards the replaced packs. */
+  async #refreshCache(written: Generation, replaced: readonly Pack[], signal: AbortSignal): Promise<void> {
+    const { cache, logger } = this.#deps;
+    try {
+      await using pin = await cache.acquireGeneration(written, signal);
+      await pin.snapshot(signal);
+      cache.discard(replaced);
+    } catch (error) {
+      // The next reader does it.
+      logger.debug("a compacted repository is not ready in the cache", { relativePath: written.path, error });
+    }
+  }
+
+  /** Runs `work` once more if it failed because cached files were damaged. */
+  async #withRepair<T>(pin: RepositoryPin, signal: AbortSignal, work: (attempt: string) => Promise<T>): Promise<T> {
+    try {
+      return await work("first");
+    } catch (error) {
+      if (!(await new CacheRepair(pin, this.#deps).afterError(error, signal))) throw error;
+      return await work("second");
+    }
+  }
+
+  /**
+   * Whether a ref that changed after `base` needs an object that is neither in `packs` nor in a pack that was added since. With `hasGrace`,
+   * every added object is checked too.
+   */
+  async #needsMore(
+    base: RepositoryPin,
+    packs: readonly LocalPack[],
+    newest: Generation,
+    hasGrace: boolean,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    const { cache, git } = this.#deps;
+    await using pin = await cache.acquireGeneration(newest, signal);
+    await using scratch = await cache.quarantine();
+    const objectDir = join(scratch.dir, "source");
+    const old = new Set(base.generation.packs.map(({ pack }) => pack.name));
+    const added = newest.packs.filter(({ pack }) => !old.has(pack.name));
+    await linkPacks((await pin.snapshot(signal)).objectDir, newest, added, objectDir);
+    for (const file of packs.flatMap(({ packFile, indexFile }) => [packFile, indexFile])) {
+      await link(file, join(objectDir, "pack", basename(file)));
+    }
+    const { gitDir } = await base.snapshot(signal);
+    const { refs, symbolicRefs, head, objectFormat } = base;
+    const none = zeroOid(objectFormat);
+    const changed = [...pin.refs.withPrefix("")]
+      .map(({ name, oid }) => ({ ref: name, oldOid: refs.get(name)?.oid ?? none, newOid: oid }))
+      .filter(({ oldOid, newOid }) => oldOid !== newOid);
+    const view = { refs, symbolicRefs, head, objectFormat, snapshot: async () => ({ gitDir, objectDir }) };
+    const wanted: (readonly RefUpdate[])[] = [changed];
+    for (const pack of hasGrace ? added : [])
+      wanted.push(await objectsAsUpdates(`${packBaseIn(objectDir, newest, pack)}.idx`, objectFormat));
+    return (await git.disconnected(view, scratch.dir, wanted.flat(), signal)).length > 0;
+  }
+}
+
+/**
+ * Links the packs into a directory of their own: the pin's directory gets packs of later pushes, and git counts the objects that it finds.
+ */
+async function packsToReplace({ generation }: RepositoryPin, packs: readonly Pack[], snapshot: RepositorySnapshot, dir: string) {
+  const objectDir = join(dir, "source");
+  await linkPacks(snapshot.objectDir, generation, packs, objectDir);
+  return { ...snapshot, objectDir, objectFormat: generation.objectFormat };
+}
+
+function storedVersion(generation: Generation): StoredVersion {
+  return {
+    relativePath: generation.path,
+    generation: generation.n,
+    packs: generation.packs.map(({ pack, bitmap, objectCount }) => ({
+      id: pack.name,
+      objectCount,
+      sizeBytes: pack.sizeBytes,
+      hasBitmap: bitmap !== undefined,
+    })),
+    manyRefTables: hasManyRefTables(generation),
+  };
+}

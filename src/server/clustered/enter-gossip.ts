@@ -1,0 +1,210 @@
+import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
+import type { ClusterLocation, StoreWatch } from "../../cluster/index.ts";
+import {
+  clusterIdCodec,
+  type DecidedRing,
+  defaultRing,
+  encodeNodeMeta,
+  type FirstContact,
+  firstDecided,
+  grpcPeerOf,
+  InboundTest,
+  isAuthError,
+  isDecided,
+  isMember,
+  isMemberAddress,
+  isOwnAddress,
+  JoinLoop,
+  joinSeed,
+  Membership,
+  MembershipCheck,
+  type OwnEndpoints,
+  type PeerCredentials,
+  PeerMonitor,
+  type PeerResponse,
+  ProbeResponder,
+  peerNetwork,
+  persistHost,
+  persistRing,
+  type QueryPeersDeps,
+  queryMembers,
+  readPersistedPeers,
+  readPersistedRing,
+  ringConflicts,
+} from "../../cluster/index.ts";
+import type { Config } from "../../config/index.ts";
+import { createClusterGuard } from "../../gossip/index.ts";
+import { disposeAsync } from "../close-stack.ts";
+import { wantedAddress } from "../listeners/listeners.ts";
+import { NodeEndpoints } from "../listeners/node-endpoints.ts";
+import type { NodeParts } from "../node-parts.ts";
+import { type OpenedGossip, openGossip } from "./open-gossip.ts";
+
+/** How long a start waits for the members that the node knew before it stopped. */
+const persistedPeersTimeoutMs = 2000;
+
+export interface EnterGossip extends FirstContact {
+  readonly config: Config;
+  readonly parts: NodeParts;
+  readonly location: ClusterLocation;
+  readonly clusterId: string;
+  readonly calls: QueryPeersDeps;
+  readonly credentials: PeerCredentials;
+  readonly store: StoreWatch;
+}
+
+/** A node's part in its cluster's gossip. The caller runs `loop`, `monitor` and `check`. */
+export interface EnteredGossip {
+  readonly membership: Membership;
+  readonly own: OwnEndpoints;
+  readonly boundPort: number;
+  readonly loop: JoinLoop;
+  readonly monitor: PeerMonitor;
+  readonly check: MembershipCheck;
+}
+
+/**
+ * Starts gossip in the state `warming` and tries once to join: through the join targets, and through the members that the node knew
+ * before it stopped. Errors: `failed_precondition` if another live node has this name, `cluster_mismatch`; `unauthenticated` or
+ * `permission_denied` if the members refuse this node's token.
+ */
+export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Promise<EnteredGossip> {
+  const { parts, response, clusterId, calls, credentials, store } = enter;
+  const { clock, random, logger, metrics, views, status, closing } = parts;
+  signal.throwIfAborted();
+  const { membership, own, gossip } = await startMembership(enter);
+  const network = peerNetwork(credentials, { resolve: calls.resolve, ping: (to, options) => gossip.member.ping(to, options) });
+  const inbound = new InboundTest({ clock, logger, network, own });
+  const pushPull = membership.pushPull.bind(membership);
+  const monitor = new PeerMonitor({ clock, random, logger, views, status, network, clusterId, own, inbound, store, pushPull });
+  closing.use("peer monitor", monitor, (part) => part[Symbol.dispose]());
+  parts.probes.set(new ProbeResponder({ clock, network, clusterId, monitor, store, status }));
+
+  const { grpc, grpcs } = parts.listeners.advertisement.bound;
+  const bound = { grpc, grpcs, gossip: { host: enter.config.gossip.host, port: gossip.boundPort } };
+  const loop = new JoinLoop(parts.targets, {
+    ...calls,
+    clusterId,
+    self: parts.name,
+    // A member of version 0.1.0 reports its ring settings only in a response.
+    isKnown: (target, address) =>
+      isOwnAddress(target, address, bound, own) || (isDecided(membership.ring) && isMemberAddress(target, address, views.current)),
+    isMember: (response) => isMember(response, views.current),
+    join: (response, limited) => joinSeed(response, { clock, own, membership, monitor, view: () => views.current }, limited),
+    inherit: ({ decidedRing }) => membership.inherit(decidedRing),
+    alone: () => membership.alone,
+    refused: metrics.counter(
+      "gitaly_cluster_join_refused_total",
+      "Join addresses that were refused because they belong to another cluster",
+    ),
+  });
+  const check = new MembershipCheck({
+    clock,
+    logger,
+    metrics,
+    problems: () => (status.state === "draining" ? [] : [...loop.problems, ...monitor.problems, ...ringConflicts(views.current)]),
+    notes: () => [
+      ...loop.notes,
+      ...monitor.olderPeers.map((name) => `${name} has an older version and cannot verify the paths to this node`),
+    ],
+  });
+  await joinPersistedPeers(membership, enter, signal);
+  if (response) await loop.round(true, signal);
+  else {
+    // The node starts to serve, and the loop joins later.
+    loop.startWith(enter.errors);
+    membership.inherit((await queryKnownMembers(enter, signal))?.decidedRing ?? {});
+  }
+  return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
+}
+
+async function startMembership(enter: EnterGossip): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
+  const { config, parts, clusterId, calls } = enter;
+  const { name, dataDir, listeners, keptPorts, avoidPorts, closing } = parts;
+  const { advertisement } = listeners;
+  const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
+  const { weight, zone, requireId, storageName } = config.cluster;
+  const addresses = { grpcAddress: grpcsAddress ?? grpcAddress, grpcTls: grpcsAddress !== undefined, httpUrl };
+  const facts = { ...addresses, weight, zone, version: packageVersion, clusterId, httpOnLoopback: advertisement.httpOnLoopback };
+  // What is announced later must fit as well.
+  encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
+  const meta = encodeNodeMeta({ ...facts, state: "warming" });
+  const guard = createClusterGuard({ clusterId: () => clusterId, requireId }, clusterIdCodec);
+  const wanted = wantedAddress(config.gossip, keptPorts?.gossip, avoidPorts);
+  const gossip = await openGossip(
+    { name, config, wanted, avoidPorts, meta },
+    { ...parts, guard, ownHost: advertisement.host, resolve: calls.resolve },
+  );
+  const { ring, onInherited } = initialRing(enter);
+  const membership = closing.use(
+    "gossip",
+    new Membership({ ring, storageName, facts }, { ...parts, member: gossip.member, onInherited }),
+    disposeAsync,
+  );
+  const own = new NodeEndpoints({ ...gossip, name, supportsProbe: true }, advertisement, (endpoints) => {
+    membership.setEndpoints(endpoints);
+    persist("the advertised address", parts, () => persistHost(dataDir, advertisement.host.chosen));
+  });
+  return { membership, own, gossip };
+}
+
+/** The ring settings in this order: configured, a member's, inherited at an earlier start. Only a node that joins nobody takes the defaults. */
+function initialRing({ config, parts, location, response, clusterId }: EnterGossip): {
+  ring: DecidedRing;
+  onInherited: (ring: DecidedRing) => void;
+} {
+  const { cluster } = config;
+  const onInherited = ({ replicas, hashSeed }: DecidedRing) => {
+    const inherited = {
+      replicas: cluster.replicas === undefined ? replicas : undefined,
+      hashSeed: cluster.hashSeed === undefined ? hashSeed : undefined,
+    };
+    persist("the ring settings", parts, () => persistRing(parts.dataDir, clusterId, inherited));
+  };
+  const earlier = readPersistedRing(parts.dataDir, clusterId) ?? (response ? undefined : location);
+  const known = firstDecided(cluster, response?.decidedRing, earlier);
+  if (parts.targets.length === 0) return { ring: firstDecided(known, defaultRing), onInherited };
+  onInherited(known);
+  return { ring: known, onInherited };
+}
+
+/** A node on a full disk can still serve reads. */
+function persist(what: string, { logger }: NodeParts, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    logger.warn("a setting is not persisted for the next start", { what, error });
+  }
+}
+
+/** Gossip itself retries the members that do not respond now. */
+async function joinPersistedPeers(membership: Membership, { parts, clusterId }: EnterGossip, signal: AbortSignal): Promise<void> {
+  const peers = (readPersistedPeers(parts.dataDir, clusterId)?.gossip ?? []).filter((address) => address !== membership.address);
+  if (peers.length === 0) return;
+  using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
+  try {
+    await membership.join(peers, deadline.signal);
+  } catch (error) {
+    signal.throwIfAborted();
+    if (CodedError.is(error, "failed_precondition")) throw error;
+    if (CodedError.is(error, "cluster_mismatch"))
+      parts.logger.error("the members that this node knew before it stopped refuse it", { error });
+    else parts.logger.warn("the members that this node knew before it stopped do not respond", { peers, error });
+  }
+}
+
+/**
+ * Queries the members that the node found by gossip alone; undefined if none responds. They may have another token, and clients could then
+ * not follow redirects between them. Errors: `unauthenticated`, `permission_denied`.
+ */
+async function queryKnownMembers({ parts, calls }: EnterGossip, signal: AbortSignal): Promise<PeerResponse | undefined> {
+  const members = parts.views.current.members.filter(({ name, status }) => name !== parts.name && status === "ready");
+  if (members.length === 0) return undefined;
+  using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
+  return await queryMembers(members.map(grpcPeerOf), calls, deadline.signal).catch((error: unknown) => {
+    signal.throwIfAborted();
+    if (isAuthError(error)) throw error;
+    parts.logger.warn("the members that this node knows by gossip do not respond to its requests", { error });
+    return undefined;
+  });
+}

@@ -1,0 +1,78 @@
+import { abortable, type Clock, CodedError, type Random, startDeadline } from "../../base/index.ts";
+import { gossipEncryption } from "../../cluster/index.ts";
+import type { Config } from "../../config/index.ts";
+import { bindUdpTcp, type ClusterGuard, createMember, type LocalMember } from "../../gossip/index.ts";
+import type { Logger, Metrics } from "../../observability/index.ts";
+import { listenOnFree, type WantedAddress } from "../listeners/free-port.ts";
+import type { NodeEndpointsOptions } from "../listeners/node-endpoints.ts";
+import type { OwnHost } from "../listeners/own-host.ts";
+
+export interface OpenGossipOptions {
+  readonly name: string;
+  readonly config: Config;
+  readonly wanted: WantedAddress;
+  readonly avoidPorts: ReadonlySet<number>;
+  readonly meta: Uint8Array;
+}
+
+export interface OpenGossipDeps {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+  readonly guard: ClusterGuard;
+  readonly ownHost: OwnHost;
+  readonly resolve: (host: string) => Promise<readonly string[]>;
+}
+
+/** A gossip member that has joined nobody yet. */
+export interface OpenedGossip extends Pick<NodeEndpointsOptions, "gossipHost" | "gossipPort"> {
+  readonly member: LocalMember;
+  readonly boundPort: number;
+}
+
+const resolveTimeoutMs = 15_000;
+
+/** Binds the gossip port. Errors: `failed_precondition` if it is taken, or if `advertise_host` does not resolve. */
+export async function openGossip(options: OpenGossipOptions, deps: OpenGossipDeps): Promise<OpenedGossip> {
+  const { name, config, wanted, avoidPorts, meta } = options;
+  const { cluster, advertiseHost, advertisePorts } = config;
+  const { clock, random, logger, metrics, guard, ownHost } = deps;
+  const resolved = advertiseHost === undefined ? [] : await resolveAdvertised(advertiseHost, deps);
+  const transport = await listenOnFree("gossip", wanted, avoidPorts, (host, port) => bindUdpTcp({ host, port }, deps));
+  const bound = transport.address;
+  const gossipHost = (chosen: string | undefined) => ownHost.gossipHostFor(bound.host, chosen, advertiseHost, resolved);
+  const gossipPort = advertisePorts?.gossip ?? bound.port;
+  try {
+    const member = await createMember(
+      {
+        name,
+        meta,
+        bindHost: bound.host,
+        bindPort: bound.port,
+        advertiseHost: gossipHost(ownHost.chosen),
+        advertisePort: gossipPort,
+        preset: cluster.gossipPreset,
+        label: cluster.label,
+        ...gossipEncryption(cluster),
+        ...(cluster.suspicionMultiplier === undefined ? {} : { suspicionMultiplier: cluster.suspicionMultiplier }),
+        ...(cluster.suspicionMaxMultiplier === undefined ? {} : { suspicionMaxMultiplier: cluster.suspicionMaxMultiplier }),
+        ...(cluster.probeIntervalMs === undefined ? {} : { probeIntervalMs: cluster.probeIntervalMs }),
+        ...(cluster.probeTimeoutMs === undefined ? {} : { probeTimeoutMs: cluster.probeTimeoutMs }),
+      },
+      { clock, random, logger, metrics, guard, transport: async () => transport },
+    );
+    return { member, boundPort: bound.port, gossipHost, gossipPort };
+  } catch (error) {
+    await transport.close();
+    throw error;
+  }
+}
+
+async function resolveAdvertised(host: string, { clock, resolve }: OpenGossipDeps): Promise<readonly string[]> {
+  using deadline = startDeadline(clock, resolveTimeoutMs);
+  return await abortable(resolve(host), deadline.signal).catch((cause: unknown) => {
+    const message = "advertise_host does not resolve; correct DNS or the hosts file, or use an IP address";
+    throw new CodedError("failed_precondition", message, { host }, { cause });
+  });
+}

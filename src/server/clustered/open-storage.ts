@@ -1,0 +1,60 @@
+import { afterPollPhase, CodedError } from "../../base/index.ts";
+import type { ClusterLocation } from "../../cluster/index.ts";
+import { isMarked, markDataDir, openClusterStore, verifyStore } from "../../cluster/index.ts";
+import type { Config } from "../../config/index.ts";
+import { createRepositoryStorage, type ObjectStore, type ProbedRepositoryStorage } from "../../storage/index.ts";
+import { disposeAsync } from "../close-stack.ts";
+import type { NodeParts } from "../node-parts.ts";
+
+export interface OpenStorageDeps {
+  readonly node: NodeParts;
+  readonly onWaiting: (reason: string) => void;
+  /** The newest record format that every member reads. */
+  readonly recordFormat: () => number;
+  readonly lostRecords: (path: string, signal: AbortSignal) => Promise<readonly string[]>;
+}
+
+/** A verified object store and the cluster in it. The node closes both. */
+export interface OpenedStorage {
+  readonly store: ObjectStore;
+  readonly storage: ProbedRepositoryStorage;
+  readonly clusterId: string;
+}
+
+/**
+ * Opens the cluster's object store, however long that takes, and marks the data directory with the cluster's id.
+ * Errors: `cluster_mismatch`, `failed_precondition`, `bad_config`, the signal's reason.
+ */
+export async function openStorage(
+  config: Config,
+  location: ClusterLocation,
+  { node, onWaiting, recordFormat, lostRecords }: OpenStorageDeps,
+  signal: AbortSignal,
+): Promise<OpenedStorage> {
+  const { clock, random, logger, metrics, tracer, closing, dataDir, name } = node;
+  const deps = { clock, random, logger, metrics, tracer, onWaiting };
+  onWaiting("the object store");
+  const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
+  const opened = await openClusterStore(location.storeUrl, storeOptions, deps, signal);
+  const store = closing.use("object store", opened, disposeAsync);
+  const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
+  const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
+  const storage = closing.use(
+    "storage",
+    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, lostRecords, gathered: afterPollPhase }),
+    disposeAsync,
+  );
+  const clusterId = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);
+  checkClusterId(clusterId, location.clusterId);
+  signal.throwIfAborted();
+  markDataDir(dataDir, clusterId);
+  return { store, storage, clusterId };
+}
+
+function checkClusterId(found: string, named: string | undefined): void {
+  if (named === undefined || named === found) return;
+  throw new CodedError("cluster_mismatch", "the object store belongs to another cluster than the one that the members named", {
+    theirs: found,
+    ours: named,
+  });
+}

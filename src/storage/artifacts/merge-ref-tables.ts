@@ -1,0 +1,56 @@
+import { randomHex } from "../../base/index.ts";
+import { type ChangeDeps, type ChangeOptions, changeRepository } from "../commit/change-repository.ts";
+import { commitBlocker, type Incarnation } from "../commit/commit-blocker.ts";
+import type { Artifact, Generation } from "../records/generation.ts";
+import { idByteCount } from "../records/keys.ts";
+import type { Content } from "../records/successor.ts";
+import { uploadBytes } from "./artifacts.ts";
+import type { RefTables } from "./ref-tables.ts";
+import { newestToMerge } from "./store-refs.ts";
+
+interface Merge {
+  /** The incarnation and the epoch under which the merged table was uploaded. */
+  readonly life: Incarnation;
+  readonly replaced: readonly Artifact[];
+  /** Undefined if no ref is left. */
+  readonly merged: Artifact | undefined;
+}
+
+/** Merges stored ref tables if a repository has too many. Returns whether it did. */
+export async function mergeStoredRefTables(
+  path: string,
+  options: ChangeOptions,
+  deps: ChangeDeps & { readonly refTables: RefTables },
+  signal: AbortSignal,
+): Promise<boolean> {
+  let merge: Merge | undefined;
+  const change = async (base: Generation, limited: AbortSignal) => {
+    merge ??= await mergeNewest(base, deps, limited);
+    return merge && replaceIn(base, merge);
+  };
+  return (await changeRepository({ path, kind: "compact refs", change }, options, deps, signal)).written;
+}
+
+async function mergeNewest(
+  base: Generation,
+  { store, random, refTables }: ChangeDeps & { readonly refTables: RefTables },
+  signal: AbortSignal,
+): Promise<Merge | undefined> {
+  const count = newestToMerge(base.refTables.map(({ sizeBytes }) => sizeBytes));
+  if (count < 2) return undefined;
+  const stored = (await refTables.of(base, signal)).older;
+  const table = stored?.compact(count).newest;
+  if (!table) return undefined;
+  const scope = { ...base, txid: randomHex(random, idByteCount) };
+  const merged = table.size === 0 ? undefined : await uploadBytes(store, scope, "refs", table.toPackedRefs(), signal);
+  return { life: base, replaced: base.refTables.slice(-count), merged };
+}
+
+/** Undefined if the tables are no longer adjacent, or if the merged one may be collected. */
+function replaceIn(base: Generation, { life, replaced, merged }: Merge): Partial<Content> | undefined {
+  if (commitBlocker(life, base)) return undefined;
+  const at = base.refTables.findIndex(({ name }) => name === replaced[0]?.name);
+  const isPresent = at !== -1 && replaced.every(({ name }, i) => base.refTables[at + i]?.name === name);
+  if (!isPresent) return undefined;
+  return { refTables: [...base.refTables.slice(0, at), ...(merged ? [merged] : []), ...base.refTables.slice(at + replaced.length)] };
+}

@@ -1,0 +1,43 @@
+import { type ByteString, randomHex } from "../../base/index.ts";
+import { planSymbolicRef, type RefEntry, type RefStack, zeroOid } from "../../refs/index.ts";
+import { uploadBytes } from "../artifacts/artifacts.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
+import { storeRefs } from "../artifacts/store-refs.ts";
+import type { ForkOptions } from "../lifecycle/fork.ts";
+import type { Generation } from "../records/generation.ts";
+import { idByteCount } from "../records/keys.ts";
+import type { Content } from "../records/successor.ts";
+import { type ChangeDeps, changeRepository } from "./change-repository.ts";
+
+/** Points a symbolic ref at `target`; without a target, removes it. Errors: those of `planSymbolicRef`. */
+export async function changeSymbolicRef(
+  path: string,
+  { ref, target }: { readonly ref: ByteString; readonly target: ByteString | undefined },
+  options: ForkOptions,
+  deps: ChangeDeps & { readonly refTables: RefTables },
+  signal: AbortSignal,
+): Promise<Generation> {
+  const change = async (base: Generation, limited: AbortSignal): Promise<Partial<Content> | undefined> => {
+    const refs = await deps.refTables.of(base, limited);
+    const plan = planSymbolicRef({ ...base, refs }, ref, target);
+    if (!plan) return undefined;
+    const { symbolicRefs, head, replaced } = plan;
+    return { symbolicRefs, head, ...(replaced ? await storeRefsWithout(replaced, base, refs, options, deps, limited) : {}) };
+  };
+  return (await changeRepository({ path, kind: "set symbolic ref", change }, options, deps, signal)).generation;
+}
+
+async function storeRefsWithout(
+  { name, oid }: RefEntry,
+  base: Generation,
+  refs: RefStack,
+  { inlineRefTableBytes }: ForkOptions,
+  { store, random }: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Pick<Content, "refTables" | "inlineRefTable">> {
+  const scope = { ...base, txid: randomHex(random, idByteCount) };
+  const remaining = refs.update([{ ref: name, oldOid: oid, newOid: zeroOid(base.objectFormat) }]);
+  const upload = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
+  const { refTables, inlineRefTable } = await storeRefs(base, remaining, inlineRefTableBytes, upload);
+  return { refTables, inlineRefTable };
+}

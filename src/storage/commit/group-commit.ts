@@ -1,0 +1,240 @@
+import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../../refs/index.ts";
+import { uploadBytes } from "../artifacts/artifacts.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
+import { storeRefs } from "../artifacts/store-refs.ts";
+import type { ObjectStore } from "../object-store.ts";
+import { damageError } from "../records/damage-error.ts";
+import type { Generation } from "../records/generation.ts";
+import type { GenerationReader } from "../records/generation-reader.ts";
+import { idByteCount } from "../records/keys.ts";
+import { fillSlot, type RecordEncoder, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
+import { successor, type Transaction } from "../records/successor.ts";
+import type { StorageMetrics } from "../storage-metrics.ts";
+import { commitTimeoutError, withCommitTimeout } from "./commit-timeout.ts";
+import { type MergedGroup, mergeGroup } from "./merge.ts";
+import type { PushMember } from "./push-member.ts";
+
+/** Limits of one commit. */
+export interface GroupCommitOptions {
+  /** The name of this node, which its records contain. */
+  readonly writer: string;
+  /** Timeout of a commit, in milliseconds. Default 60,000. */
+  readonly commitTimeoutMs: number;
+  /** Additional time to resolve an unknown outcome, in milliseconds. Default 10,000. */
+  readonly poisonTimeoutMs: number;
+  /** Largest ref table that is stored inside the record, in bytes. Default 16,384. */
+  readonly inlineRefTableBytes: number;
+}
+
+export interface GroupCommitDeps {
+  readonly store: ObjectStore;
+  readonly reader: GenerationReader;
+  readonly refTables: RefTables;
+  readonly encode: RecordEncoder;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: StorageMetrics;
+}
+
+interface Plan {
+  readonly base: Generation;
+  readonly members: readonly PushMember[];
+  readonly refs: RefStack;
+  readonly merged: MergedGroup;
+  /** Whether the commit would change nothing. */
+  readonly isEmpty: boolean;
+}
+
+/** Commits a fixed group of pushes to one repository in one generation. Settles every member; `run` never rejects. */
+export class GroupCommit {
+  readonly #options: GroupCommitOptions;
+  readonly #deps: GroupCommitDeps;
+  #members: PushMember[];
+
+  constructor(members: readonly PushMember[], options: GroupCommitOptions, deps: GroupCommitDeps) {
+    this.#members = [...members];
+    this.#options = options;
+    this.#deps = deps;
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    const [{ request }] = this.#members as [PushMember, ...PushMember[]];
+    const limit = { clock: this.#deps.clock, path: request.path, timeoutMs: this.#options.commitTimeoutMs };
+    try {
+      await withCommitTimeout(limit, signal, (limited) => this.#loop(limited, signal));
+    } catch (error) {
+      // No slot is unresolved here, so no record of these pushes is in the store or still in flight.
+      this.#deps.metrics.commits.add(1, { outcome: "failed" });
+      for (const member of this.#members) member.fail(error);
+    }
+  }
+
+  async #loop(signal: AbortSignal, closing: AbortSignal): Promise<void> {
+    let base = this.#newestKnown();
+    // Whether `base` is at least as new as the newest generation was when these pushes arrived.
+    let probed = false;
+    const probe = async () => {
+      base = await this.#probe(signal);
+      probed = true;
+    };
+    let losses = 0;
+    for (;;) {
+      this.#failBlocked(base);
+      if (this.#members.length === 0) return;
+      const refs = await this.#refsOf(base, probed, signal);
+      const plan = refs && (await this.#plan(base, refs, signal));
+      // If there is something to write, the slot write shows whether these refs are the newest, and no member gets a result before that. A
+      // refusal may also depend on what another member of the group is about to write.
+      if (!plan || (!probed && plan.isEmpty)) {
+        await probe();
+        continue;
+      }
+      if (plan.isEmpty) return this.#settleMerged(plan, base);
+      const { record, stack } = await this.#build(plan, signal);
+      const outcome = await this.#fill(base, record, signal, closing);
+      if (outcome.outcome === "won") {
+        this.#deps.metrics.commits.add(1, { outcome: "won" });
+        this.#deps.metrics.groupSize.observe(this.#members.reduce((sum, { request }) => sum + (request.pushes ?? 1), 0));
+        this.#deps.refTables.put(record.generation, stack);
+        this.#deps.reader.adopt(record.generation);
+        this.#settleMerged(plan, record.generation);
+        return;
+      }
+      if (outcome.outcome === "refused") throw outcome.error;
+      if (outcome.outcome === "unresolved") return this.#settleUnknown(base, outcome.error);
+      this.#deps.metrics.racesLost.add();
+      this.#deps.reader.adopt(outcome.record);
+      base = outcome.record;
+      // The record in the slot is the next base. A commit that lost twice may be far behind, so it probes for the newest.
+      if (++losses > 1) await probe();
+    }
+  }
+
+  #newestKnown(): Generation {
+    const [first] = this.#members as [PushMember, ...PushMember[]];
+    let newest = this.#deps.reader.known(first.request.path) ?? first.request.base;
+    for (const { request } of this.#members) if (request.base.n > newest.n) newest = request.base;
+    return newest;
+  }
+
+  async #probe(signal: AbortSignal): Promise<Generation> {
+    const [first] = this.#members as [PushMember, ...PushMember[]];
+    const { path, base } = first.request;
+    const newest = await this.#deps.reader.newest(path, signal);
+    if (newest && newest.n >= base.n) return newest;
+    throw damageError("the store lost generations of a repository", {
+      relativePath: path,
+      known: base.n,
+      found: newest?.n ?? 0,
+    });
+  }
+
+  #failBlocked(base: Generation): void {
+    this.#members = this.#members.filter((member) => {
+      const blocker = member.blocker(base);
+      if (blocker) member.fail(blocker);
+      return !blocker;
+    });
+  }
+
+  /** Undefined if the generation was superseded so long ago that its tables were collected. */
+  async #refsOf(base: Generation, probed: boolean, signal: AbortSignal): Promise<RefStack | undefined> {
+    try {
+      return await this.#deps.refTables.of(base, signal);
+    } catch (error) {
+      if (probed || !CodedError.is(error, "artifact_missing")) throw error;
+      return undefined;
+    }
+  }
+
+  async #plan(base: Generation, refs: RefStack, signal: AbortSignal): Promise<Plan> {
+    const checked = await Promise.all(
+      this.#members.map(async (member) => {
+        try {
+          const { keepsTargets, updates, base: seen } = member.request;
+          if (keepsTargets) checkSameTargets(updates, seen.symbolicRefs, base.symbolicRefs);
+          return { member, disconnected: await member.disconnectedOn(base, signal) };
+        } catch (error) {
+          signal.throwIfAborted();
+          member.fail(error);
+          return undefined;
+        }
+      }),
+    );
+    const remaining = checked.filter((found) => found !== undefined);
+    this.#members = remaining.map(({ member }) => member);
+    const merged = await runInSlices(
+      mergeGroup(
+        { refs, symbolicRefs: base.symbolicRefs, objectFormat: base.objectFormat },
+        remaining.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
+      ),
+    );
+    const isEmpty = merged.isEmpty && !this.#members.some(({ isObjectsOnly }) => isObjectsOnly);
+    return { base, members: this.#members, refs, merged, isEmpty };
+  }
+
+  #settleMerged({ members, merged }: Plan, generation: Generation): void {
+    members.forEach((member, i) => void member.settle(generation, (merged.pushes[i] as MergedGroup["pushes"][number]).results));
+  }
+
+  #settleUnknown(base: Generation, error: unknown): void {
+    this.#deps.metrics.commits.add(1, { outcome: "unknown" });
+    this.#deps.logger.warn("the outcome of a push is unknown", { relativePath: base.path, generation: base.n + 1, error });
+    for (const member of this.#members) member.settleAll(base, "unknown", "outcome unknown: fetch and compare before pushing again");
+  }
+
+  async #build({ base, members, refs, merged }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
+    // Each slot gets a new transaction id. It distinguishes this record from one that arrives late.
+    const transaction = this.#transaction("push");
+    const next = await runInSlices(refs.updateSteps(merged.changes));
+    const { refTables, inlineRefTable, stack } = await storeRefs(base, next, this.#options.inlineRefTableBytes, (table) =>
+      uploadBytes(this.#deps.store, { ...base, txid: transaction.txid }, "refs", table, signal),
+    );
+    const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.isObjectsOnly ? member.packs : []));
+    // Computed for each slot, since the winner of a lost race may have created the first branches.
+    const choosesHead = !base.headChosen && initialHead(refs) === undefined;
+    const head = choosesHead ? initialHead(await runInSlices(refs.updateSteps(changesForHead(merged, members)))) : undefined;
+    const draft = successor(base, transaction, {
+      refTables,
+      inlineRefTable,
+      symbolicRefs: merged.symbolicRefs,
+      packs: [...base.packs, ...packs],
+      head: head ?? base.head,
+    });
+    return { record: this.#deps.encode(draft), stack };
+  }
+
+  #transaction(kind: string): Transaction {
+    const actors = new Set(this.#members.map(({ request }) => request.actor ?? "").filter((actor) => actor !== ""));
+    return {
+      txid: randomHex(this.#deps.random, idByteCount),
+      writer: this.#options.writer,
+      writtenAtMs: this.#deps.clock.now(),
+      change: { kind, actor: [...actors].join(", ").slice(0, 200) },
+    };
+  }
+
+  /**
+   * Fills the slot. If that times out with an unknown outcome, tries to poison the slot with a no-op record, after which the push can no
+   * longer land there.
+   */
+  async #fill(base: Generation, record: SlotRecord, signal: AbortSignal, closing: AbortSignal): Promise<SlotOutcome> {
+    const outcome = await fillSlot(this.#deps, record, signal);
+    if (outcome.outcome !== "unresolved") return outcome;
+    using grace = startDeadline(this.#deps.clock, this.#options.poisonTimeoutMs, closing);
+    const poison = this.#deps.encode(successor(base, this.#transaction("no change")));
+    const settled = await fillSlot(this.#deps, poison, grace.signal);
+    if (settled.outcome === "lost" && settled.record.txid === record.generation.txid) return { outcome: "won" };
+    if (settled.outcome === "won" || settled.outcome === "lost") return { outcome: "refused", error: commitTimeoutError(base.path) };
+    return outcome;
+  }
+}
+
+/** The changes that may set HEAD. */
+function changesForHead({ changes }: MergedGroup, members: readonly PushMember[]): readonly RefUpdate[] {
+  const others = new Set(members.flatMap(({ request }) => (request.keepsHead ? request.updates.map(({ ref }) => ref) : [])));
+  return changes.filter(({ ref }) => !others.has(ref));
+}

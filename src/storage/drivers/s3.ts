@@ -1,0 +1,277 @@
+import type { Readable } from "node:stream";
+import type { S3Client } from "@aws-sdk/client-s3";
+import { type Clock, CodedError, type Random } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import { withFileBody } from "../artifacts/file-body.ts";
+import {
+  type ByteRange,
+  type CreateResult,
+  checkListRequest,
+  checkRange,
+  checkRangeStart,
+  checkStoreKey,
+  continueAfter,
+  type ListedObject,
+  type ListPage,
+  type ListRequest,
+  type ObjectStream,
+  type PutBody,
+} from "../object-store.ts";
+import { createS3Client, createS3Signer, refreshRefusedCredentials } from "./s3-client.ts";
+import { S3DirectAccess } from "./s3-direct-access.ts";
+import {
+  describeS3Error,
+  isNoSuchKey,
+  isOccupied,
+  isRangeNotSatisfiable,
+  isRefusal,
+  overloadPauseMs,
+  translateS3Error,
+} from "./s3-errors.ts";
+import { S3Multipart } from "./s3-multipart.ts";
+import { S3Requests } from "./s3-requests.ts";
+import { removeStaleUploads } from "./s3-stale-uploads.ts";
+import type { S3Location } from "./s3-url.ts";
+import type { MultipartUploads, StoreDriver } from "./store-driver.ts";
+
+type Sdk = typeof import("@aws-sdk/client-s3");
+type Presigner = typeof import("@aws-sdk/s3-request-presigner");
+
+/** The delay before a create-only write is retried, if an overloaded store specifies none. */
+const minPauseMs = 500;
+/** The maximum size of a single PUT. */
+const maxPutBytes = 5 * 1024 ** 3;
+
+export interface S3StoreDeps {
+  readonly logger: Logger;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** Opens a bucket. Sends no request. */
+export async function openS3Store(location: S3Location, deps: S3StoreDeps): Promise<S3Store> {
+  // The SDK warns about older versions of Node as a raw line on stderr; the version of Node that it needs is pinned with its own.
+  process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
+  const [sdk, presigner] = await Promise.all([import("@aws-sdk/client-s3"), import("@aws-sdk/s3-request-presigner")]);
+  const client = createS3Client(sdk, location, deps);
+  return new S3Store(location, { ...deps, sdk, presigner, client });
+}
+
+/** Object storage in an S3 bucket. Each call makes one attempt. */
+export class S3Store implements StoreDriver {
+  readonly description: string;
+  readonly direct: S3DirectAccess;
+  readonly parts: MultipartUploads;
+  readonly #bucket: string;
+  readonly #prefix: string;
+  readonly #sdk: Sdk;
+  readonly #client: S3Client;
+  readonly #requests: S3Requests;
+  readonly #clock: Clock;
+  readonly #isForeign: boolean;
+
+  constructor(location: S3Location, deps: S3StoreDeps & { readonly sdk: Sdk; readonly presigner: Presigner; readonly client: S3Client }) {
+    this.description = `s3://${location.bucket}/${location.prefix}${location.endpoint === undefined ? "" : ` at ${location.endpoint}`}`;
+    this.#bucket = location.bucket;
+    this.#prefix = location.prefix;
+    this.#isForeign = location.isForeign ?? false;
+    this.#sdk = deps.sdk;
+    this.#client = deps.client;
+    this.#clock = deps.clock;
+    const renewing = refreshRefusedCredentials(deps.client, deps.clock);
+    this.#requests = new S3Requests({ ...deps, renewing, at: (key) => this.#at(key) });
+    this.parts = new S3Multipart({ ...deps, at: (key) => this.#at(key) });
+    const signer = createS3Signer(deps.sdk, location, deps.client);
+    this.direct = new S3DirectAccess({ maxBytes: maxPutBytes }, { ...deps, signer, at: (key) => this.#at(key) });
+  }
+
+  async get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
+    await using stream = await this.open(key, signal);
+    if (!stream) return undefined;
+    const tooLarge = () => new CodedError("limit_exceeded", "the object is larger than the caller allows", { key, maxBytes });
+    if (stream.sizeBytes > maxBytes) throw tooLarge();
+    const chunks: Uint8Array[] = [];
+    let length = 0;
+    for await (const chunk of stream.body) {
+      length += chunk.length;
+      if (length > maxBytes) throw tooLarge();
+      chunks.push(chunk);
+    }
+    if (length !== stream.sizeBytes) {
+      const fields = { op: "get", key, expected: stream.sizeBytes, received: length, transient: true };
+      throw new CodedError("store_unavailable", "the object store's response ended early", fields);
+    }
+    return Buffer.concat(chunks);
+  }
+
+  async open(key: string, signal: AbortSignal, range: ByteRange = { from: 0 }): Promise<ObjectStream | undefined> {
+    checkRange(range);
+    const whole = range.from === 0 && range.to === undefined;
+    const headers = whole ? {} : { range: `bytes=${range.from}-${range.to === undefined ? "" : range.to - 1}` };
+    this.#checkKey(key);
+    try {
+      const { headers: responseHeaders, body } = await this.#requests.get(key, headers, signal);
+      const onAbort = () => void body.destroy();
+      // Without a listener, destroying an unread body would be an uncaught error.
+      body.on("error", () => {});
+      if (signal.aborted) onAbort();
+      signal.addEventListener("abort", onAbort, { once: true });
+      const close = async () => {
+        signal.removeEventListener("abort", onAbort);
+        body.destroy();
+      };
+      const length = responseHeaders["content-length"];
+      if (length === undefined) {
+        await close();
+        throw new CodedError("store_unavailable", "the object store did not say how long the object is", {
+          op: "get",
+          key,
+          transient: true,
+        });
+      }
+      const chunks = withTranslatedErrors(body, key, signal);
+      const totalSize = /^bytes \d+-\d+\/(\d+)$/.exec(responseHeaders["content-range"] ?? "")?.[1];
+      return {
+        sizeBytes: Number(totalSize ?? length),
+        // A store that ignores ranges sends the whole object.
+        body: whole || totalSize !== undefined ? chunks : sliceRange(chunks, range),
+        [Symbol.asyncDispose]: close,
+      };
+    } catch (error) {
+      signal.throwIfAborted();
+      if (isNoSuchKey(error)) return undefined;
+      if (isRangeNotSatisfiable(error)) checkRangeStart(key, range, 0);
+      throw translateS3Error(error, "get", key);
+    }
+  }
+
+  async put(key: string, body: PutBody, signal: AbortSignal, onProgress: () => void = () => {}): Promise<void> {
+    this.#checkKey(key);
+    signal.throwIfAborted();
+    const send = (content: Uint8Array | Readable, sizeBytes: number, limited: AbortSignal) =>
+      this.#requests.put(key, content, { "content-length": `${sizeBytes}` }, limited);
+    try {
+      if (body instanceof Uint8Array) await send(body, body.length, signal);
+      else await withFileBody({ ...body, from: 0 }, signal, onProgress, (stream, limited) => send(stream, body.sizeBytes, limited));
+    } catch (error) {
+      signal.throwIfAborted();
+      throw translateS3Error(error, "put", key);
+    }
+  }
+
+  async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
+    this.#checkKey(key);
+    signal.throwIfAborted();
+    try {
+      await this.#requests.put(key, body, { "content-length": `${body.length}`, "if-none-match": "*" }, signal);
+      return { outcome: "created" };
+    } catch (error) {
+      if (isOccupied(error)) return { outcome: "occupied" };
+      const detail = signal.aborted ? "timed out" : describeS3Error(error);
+      const pauseMs = overloadPauseMs(error);
+      return {
+        outcome: "unknown",
+        detail,
+        refused: isRefusal(error),
+        ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
+      };
+    }
+  }
+
+  async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
+    const maxKeys = checkListRequest(this.#isForeign ? { ...request, prefix: "", startAfter: "" } : request);
+    try {
+      const response = await this.#client.send(
+        new this.#sdk.ListObjectsV2Command({
+          Bucket: this.#bucket,
+          Prefix: this.#prefix + request.prefix,
+          MaxKeys: maxKeys,
+          ...(request.startAfter ? { StartAfter: this.#prefix + request.startAfter } : {}),
+          ...(request.delimiter ? { Delimiter: request.delimiter } : {}),
+        }),
+        { abortSignal: signal },
+      );
+      const objects: ListedObject[] = (response.Contents ?? []).map((found) => ({
+        key: this.#relative(found.Key),
+        sizeBytes: found.Size ?? 0,
+        lastModifiedMs: found.LastModified?.getTime() ?? 0,
+      }));
+      const prefixes = (response.CommonPrefixes ?? []).map((found) => this.#relative(found.Prefix));
+      const next = response.IsTruncated ? continueAfter(objects.at(-1)?.key, prefixes.at(-1)) : undefined;
+      if (response.IsTruncated && next === undefined) {
+        throw new CodedError("store_unavailable", "the object store cut a list off before its first entry", {
+          op: "list",
+          transient: true,
+        });
+      }
+      return { objects, prefixes, next };
+    } catch (error) {
+      signal.throwIfAborted();
+      throw translateS3Error(error, "list", request.prefix);
+    }
+  }
+
+  async delete(key: string, signal: AbortSignal): Promise<void> {
+    this.#checkKey(key);
+    try {
+      await this.#requests.delete(key, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      if (!isNoSuchKey(error)) throw translateS3Error(error, "delete", key);
+    }
+  }
+
+  async removeStaleUploads(signal: AbortSignal): Promise<number> {
+    // The client derives this machine's clock skew from the store's responses.
+    const nowMs = this.#clock.now() + this.#client.config.systemClockOffset;
+    const deps = { sdk: this.#sdk, client: this.#client, bucket: this.#bucket };
+    try {
+      return await removeStaleUploads(deps, this.#prefix, nowMs, signal);
+    } catch (error) {
+      signal.throwIfAborted();
+      throw translateS3Error(error, "list", "");
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#client.destroy();
+  }
+
+  #checkKey(key: string): void {
+    if (!this.#isForeign) checkStoreKey(key);
+  }
+
+  #at(key: string): { Bucket: string; Key: string } {
+    this.#checkKey(key);
+    return { Bucket: this.#bucket, Key: this.#prefix + key };
+  }
+
+  #relative(key: string | undefined): string {
+    if (key?.startsWith(this.#prefix)) return key.slice(this.#prefix.length);
+    throw new CodedError("store_unavailable", "the object store listed a key outside of what was asked", { op: "list" });
+  }
+}
+
+async function* withTranslatedErrors(body: Readable, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  try {
+    yield* body as AsyncIterable<Uint8Array>;
+  } catch (error) {
+    if (signal.aborted) throw signal.reason;
+    throw translateS3Error(error, "get", key);
+  }
+  // A destroyed stream may end without an error.
+  signal.throwIfAborted();
+}
+
+async function* sliceRange(
+  chunks: AsyncIterable<Uint8Array>,
+  { from, to = Number.POSITIVE_INFINITY }: ByteRange,
+): AsyncGenerator<Uint8Array> {
+  let at = 0;
+  for await (const chunk of chunks) {
+    const part = chunk.subarray(Math.max(0, from - at), Math.max(0, Math.min(chunk.length, to - at)));
+    if (part.length > 0) yield part;
+    at += chunk.length;
+    if (at >= to) return;
+  }
+}

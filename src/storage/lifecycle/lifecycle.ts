@@ -1,0 +1,123 @@
+import { type ByteString, CodedError } from "../../base/index.ts";
+import { isRefName, noSymbolicRefs, RefStack } from "../../refs/index.ts";
+import { allOrAbort } from "../all-or-abort.ts";
+import { type UploadScope, uploadBytes, uploadPack } from "../artifacts/artifacts.ts";
+import { storeRefs } from "../artifacts/store-refs.ts";
+import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "../commit/change-repository.ts";
+import { firstGeneration } from "../records/first-generation.ts";
+import type { Generation } from "../records/generation.ts";
+import type { Content } from "../records/successor.ts";
+import type { CreateOptions } from "../repository-storage.ts";
+import { beginIncarnation, lastOfEndedLife, newScope } from "./begin-incarnation.ts";
+
+/** Creates a repository with a new id and a new pool. */
+export async function createRepository(
+  path: string,
+  { objectFormat, head, headChosen = false, expiresAtMs = 0, actor = "", content: initial }: CreateOptions,
+  options: ChangeOptions & { readonly inlineRefTableBytes: number },
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  checkHead(path, head);
+  const content = async (scope: UploadScope, limited: AbortSignal) => {
+    if (!initial) return { head, headChosen, expiresAtMs };
+    await initial.attach(scope, limited);
+    const upload = (table: Uint8Array) => uploadBytes(deps.store, scope, "refs", table, limited);
+    const stack = RefStack.of(initial.refs, objectFormat);
+    const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, stack, options.inlineRefTableBytes, upload);
+    const uploads = initial.packs.map((pack) => (own: AbortSignal) => uploadPack(deps.store, scope, pack, own));
+    return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await allOrAbort(uploads, limited) };
+  };
+  return await beginIncarnation({ path, kind: "create", actor, objectFormat, content }, options, deps, signal);
+}
+
+/** See `RepositoryStorage.draft`. */
+export async function draftRepository(
+  path: string,
+  { objectFormat, head }: CreateOptions,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  checkHead(path, head);
+  const before = await lastOfEndedLife(path, deps, signal);
+  const life = { path, n: before?.n ?? 0, parentDigest: "", ...newScope(undefined, deps.random), objectFormat };
+  return { ...firstGeneration(life, newTransaction({ kind: "create", actor: "" }, options, deps)), head, digest: life.repoId };
+}
+
+/**
+ * Removes a repository: writes a generation in state `deleted` that references no artifacts. With `expiredAtMs`, only if the newest
+ * generation has expired by then.
+ */
+export async function removeRepository(
+  path: string,
+  { actor = "", expiredAtMs }: { readonly actor?: string; readonly expiredAtMs?: number },
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<{ readonly generation: Generation; readonly written: boolean }> {
+  const tombstone: Partial<Content> = {
+    state: "deleted",
+    refTables: [],
+    inlineRefTable: new Uint8Array(),
+    packs: [],
+    symbolicRefs: noSymbolicRefs,
+    commitGraph: undefined,
+    expiresAtMs: 0,
+    ancestors: [],
+  };
+  const change = (base: Generation) => (expiredAtMs === undefined || isExpired(base, expiredAtMs) ? tombstone : undefined);
+  return await changeRepository({ path, kind: expiredAtMs === undefined ? "remove" : "expire", actor, change }, options, deps, signal);
+}
+
+/** Whether a live repository's expiry time has passed. */
+export function isExpired({ state, expiresAtMs }: Generation, nowMs: number): boolean {
+  return state === "live" && expiresAtMs > 0 && expiresAtMs <= nowMs;
+}
+
+/** Changes when a repository expires; 0 means never. */
+export async function changeExpiry(
+  path: string,
+  expiresAtMs: number,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  const change = (base: Generation) => (base.expiresAtMs === expiresAtMs ? undefined : { expiresAtMs });
+  return (await changeRepository({ path, kind: "set expiry", change }, options, deps, signal)).generation;
+}
+
+/** Changes the operator's settings; omitted ones are unchanged. */
+export async function changeSettings(
+  path: string,
+  changes: Partial<Generation["settings"]>,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  const change = ({ settings: known }: Generation) => {
+    const settings = { ...known, ...changes };
+    return settings.replicas === known.replicas && settings.placement === known.placement ? undefined : { settings };
+  };
+  return (await changeRepository({ path, kind: "set placement", change }, options, deps, signal)).generation;
+}
+
+/** Points HEAD to a branch, which need not exist, or to the target of a symbolic ref. From then on HEAD counts as chosen. */
+export async function changeHead(
+  path: string,
+  head: ByteString,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  checkHead(path, head);
+  const change = (base: Generation) => {
+    const target = base.symbolicRefs.get(head) ?? head;
+    return base.head === target && base.headChosen ? undefined : { head: target, headChosen: true };
+  };
+  return (await changeRepository({ path, kind: "set HEAD", change }, options, deps, signal)).generation;
+}
+
+function checkHead(path: string, head: ByteString): void {
+  if (!isRefName(head)) throw new CodedError("invalid_argument", "HEAD must name a reference below refs/", { relativePath: path });
+}

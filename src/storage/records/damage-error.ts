@@ -1,0 +1,19 @@
+import { CodedError, type Fields } from "../../base/index.ts";
+
+/** The error for stored data that is damaged or lost. Clients see only the message, so it names the remedy. */
+export function damageError(what: string, fields: Fields, code: "corrupt" | "artifact_missing" = "corrupt"): CodedError {
+  return new CodedError(code, `${what}; an operator must run gitaly repo fsck --repair on the repository`, fields);
+}
+
+/** A rejection handler that turns a `corrupt` error into `fallback`. */
+export function ifDamaged<T>(fallback: T): (error: unknown) => T {
+  return (error) => {
+    if (!CodedError.is(error, "corrupt")) throw error;
+    return fallback;
+  };
+}
+
+/** Whether a record cannot be read because it is damaged, or because a newer version wrote it. */
+export function isUnreadable(error: unknown): boolean {
+  return CodedError.is(error, "corrupt") || CodedError.is(error, "failed_precondition");
+}

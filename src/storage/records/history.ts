@@ -1,0 +1,88 @@
+import { CodedError } from "../../base/index.ts";
+import { emptyRefTable, type RefChange, RefStack } from "../../refs/index.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
+import { readableUpTo, type SlotReadDeps } from "../repair/stored-slot.ts";
+import { damageError, ifDamaged } from "./damage-error.ts";
+import type { Generation } from "./generation.ts";
+import { encodeRepositoryPath } from "./keys.ts";
+
+/** One generation of a repository, with what its transaction did to the refs. */
+export interface HistoryEntry {
+  readonly generation: Generation;
+  /** The first 100 refs that changed. Undefined if the refs of a generation were collected or are damaged. */
+  readonly changes: readonly RefChange[] | undefined;
+}
+
+/** A generation whose record is damaged or lost. */
+export interface UnreadableEntry {
+  readonly unreadable: number;
+}
+
+type HistoryDeps = SlotReadDeps & { readonly refTables: RefTables };
+
+const maxChanges = 100;
+
+export interface HistoryRequest {
+  /** The newest generation to read. Default: the repository's newest. */
+  readonly from?: number;
+  readonly limit: number;
+}
+
+/** Reads generations of a path, newest first. Errors: `corrupt` if one of them is damaged or lost. */
+export async function readHistory(
+  path: string,
+  request: HistoryRequest,
+  deps: HistoryDeps,
+  signal: AbortSignal,
+): Promise<readonly HistoryEntry[]> {
+  return (await readHistoryPastDamage(path, request, deps, signal)).map((entry) => {
+    if ("unreadable" in entry) throw damageError("a generation record is damaged", { path, n: entry.unreadable });
+    return entry;
+  });
+}
+
+/** Like `readHistory`, but lists damaged and lost generations. The changes of the next one are relative to the last readable one. */
+export async function readHistoryPastDamage(
+  path: string,
+  { from = Number.MAX_SAFE_INTEGER, limit }: HistoryRequest,
+  deps: HistoryDeps,
+  signal: AbortSignal,
+): Promise<readonly (HistoryEntry | UnreadableEntry)[]> {
+  const { reader, refTables } = deps;
+  const newest = await reader.newest(path, signal).catch(ifDamaged("damaged" as const));
+  if (!newest) return [];
+  const newestN = newest === "damaged" ? ((await reader.newestNumber(encodeRepositoryPath(path), signal)) ?? 0) : newest.n;
+  const first = Math.min(newestN, Math.max(1, from));
+  const entries: (HistoryEntry | UnreadableEntry)[] = [];
+  let generation = newest !== "damaged" && first === newest.n ? newest : await readableUpTo(path, first, deps, signal);
+  for (let n = first; n >= 1 && entries.length < limit; n--) {
+    if (generation?.n === n) {
+      const before = await readableUpTo(path, n - 1, deps, signal);
+      entries.push({ generation, changes: await refChanges(before, generation, refTables, signal) });
+      generation = before;
+    } else entries.push({ unreadable: n });
+  }
+  return entries;
+}
+
+async function refChanges(
+  before: Generation | undefined,
+  after: Generation,
+  refTables: RefTables,
+  signal: AbortSignal,
+): Promise<readonly RefChange[] | undefined> {
+  try {
+    const refs = await refTables.resolved(after, signal);
+    const none = RefStack.of(emptyRefTable(after.objectFormat), after.objectFormat);
+    const old = before?.repoId === after.repoId ? await refTables.resolved(before, signal) : none;
+    const changes: RefChange[] = [];
+    for (const change of refs.changesSince(old)) {
+      if (changes.length === maxChanges) break;
+      changes.push(change);
+    }
+    return changes;
+  } catch (error) {
+    if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,76 @@
+import { allOrAbort } from "../all-or-abort.ts";
+import { firstOfIncarnation } from "../lifecycle/incarnation-span.ts";
+import type { ObjectStore } from "../object-store.ts";
+import type { Generation } from "./generation.ts";
+import type { GenerationReader } from "./generation-reader.ts";
+import {
+  encodeRepositoryPath,
+  endMarksPrefix,
+  forkMarkersPrefix,
+  type MarkerParts,
+  markerName,
+  markersPrefix,
+  parseMarkerName,
+} from "./keys.ts";
+
+/** An incarnation of a repository as a member of a pool. */
+export interface MarkedIncarnation extends MarkerParts {
+  readonly poolId: string;
+}
+
+/**
+ * The markers that an incarnation has until it ends. A fork has two: it uses files that carry the id of its source, so nothing else in the
+ * pool would show that it exists if its only marker were lost.
+ */
+export function markerKeys(incarnation: MarkedIncarnation, isFork: boolean): readonly string[] {
+  return markerPrefixes(incarnation.poolId, isFork).map((prefix) => prefix + markerName(incarnation));
+}
+
+/** Writes markers. Their body is the path, since a key may hold only its digest. */
+export async function writeMarkers(store: ObjectStore, keys: readonly string[], path: string, signal: AbortSignal): Promise<void> {
+  const writes = keys.map((key) => (limited: AbortSignal) => store.put(key, Buffer.from(path, "utf8"), limited));
+  await allOrAbort(writes, signal);
+}
+
+/**
+ * Replaces the markers of an incarnation that needs no files any more, or that never began, with its end mark. The mark is permanent, so
+ * that a collector can attribute the incarnation's files however late they arrive or become garbage.
+ */
+export async function markEnded(
+  store: ObjectStore,
+  incarnation: MarkedIncarnation,
+  markers: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  await store.put(endMarksPrefix(incarnation.poolId) + markerName(incarnation), new Uint8Array(), signal);
+  await Promise.all(markers.map((key) => store.delete(key, signal)));
+}
+
+/** Finds the marker, fork marker or end mark of an incarnation, by the prefix of that kind. */
+export async function findMarker(
+  store: ObjectStore,
+  prefix: string,
+  repoId: string,
+  signal: AbortSignal,
+): Promise<MarkerParts | undefined> {
+  const { objects } = await store.list({ prefix: `${prefix}${repoId}.`, maxKeys: 1 }, signal);
+  return objects[0] && parseMarkerName(objects[0].key.slice(prefix.length));
+}
+
+/** The keys of the markers that a generation's incarnation should have but that are missing. `writeMarkers` restores them. */
+export async function missingMarkers(
+  generation: Generation,
+  deps: { readonly store: ObjectStore; readonly reader: GenerationReader },
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const { poolId, repoId, path, ancestors } = generation;
+  const prefixes = markerPrefixes(poolId, ancestors.length > 0);
+  const found = await Promise.all(prefixes.map((prefix) => findMarker(deps.store, prefix, repoId, signal)));
+  const { n } = found.find((marker) => marker !== undefined) ?? (await firstOfIncarnation(generation, deps, signal));
+  const name = markerName({ repoId, n, encodedPath: encodeRepositoryPath(path) });
+  return prefixes.filter((_, at) => found[at] === undefined).map((prefix) => prefix + name);
+}
+
+function markerPrefixes(poolId: string, isFork: boolean): readonly string[] {
+  return isFork ? [markersPrefix(poolId), forkMarkersPrefix(poolId)] : [markersPrefix(poolId)];
+}

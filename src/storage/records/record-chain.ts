@@ -1,0 +1,141 @@
+import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
+import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
+import type { ObjectStore } from "../object-store.ts";
+import { damageError } from "./damage-error.ts";
+
+export interface RecordChainDeps {
+  readonly store: ObjectStore;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** One record of a chain. */
+export interface ChainRecord {
+  readonly n: number;
+  /** Identifies the attempt that wrote the record, and holds the checksum. */
+  readonly writeId: string;
+  readonly body: string;
+}
+
+const maxRecordBytes = 16 * 1024 * 1024;
+const appendTimeoutMs = 30_000;
+const initialBackoffMs = 50;
+const maxBackoffMs = 1000;
+/** An outdated record that is longer than this is emptied. */
+const maxOutdatedLength = 256;
+
+/**
+ * Small records 1, 2, 3, … below a prefix, for state that several nodes change. A record is written create-only and its slot is never
+ * freed, so of two writers that build on one record, one wins. The newest record is the state.
+ */
+export class RecordChain {
+  readonly #prefix: string;
+  readonly #deps: RecordChainDeps;
+
+  /** `prefix` ends in a slash. */
+  constructor(prefix: string, deps: RecordChainDeps) {
+    this.#prefix = prefix;
+    this.#deps = deps;
+  }
+
+  /** The number of the newest record, even a damaged one; 0 if there is none. Errors: `store_unavailable`. */
+  async newestNumber(signal: AbortSignal): Promise<number> {
+    const [found] = (await this.#deps.store.list({ prefix: this.#prefix, maxKeys: 1 }, signal)).objects;
+    return found ? Number.MAX_SAFE_INTEGER - Number.parseInt(found.key.slice(this.#prefix.length), 16) : 0;
+  }
+
+  /** The newest record, read after the call; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
+  async newest(signal: AbortSignal): Promise<ChainRecord | undefined> {
+    for (let emptied = 0; ; ) {
+      const n = await this.newestNumber(signal);
+      if (n === 0) return undefined;
+      if (n === emptied) throw this.#damaged(n);
+      const record = await this.read(n, signal);
+      if (record && record.body !== "") return record;
+      // An emptied record means that a newer one was written since the list.
+      emptied = n;
+    }
+  }
+
+  /**
+   * Writes the record after `before`. Returns undefined if another writer won the race. Errors: `store_unavailable`; `outcome_unknown` if
+   * the store does not confirm in time whether the record was written.
+   */
+  async append(before: ChainRecord | undefined, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    const record = await this.appendAfter(before?.n ?? 0, body, signal);
+    if (record && before && before.body.length > maxOutdatedLength) {
+      // Only saves space. The write id stays, because the record's writer may still want to know whether it won.
+      await this.#deps.store.put(this.#key(before.n), encode({ ...before, body: "" }), signal).catch(() => {});
+    }
+    return record;
+  }
+
+  /** Like `append`, for a body that does not depend on record `n`. */
+  async appendAfter(n: number, body: string, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    const record = { n: n + 1, writeId: checksummedId(randomHex(this.#deps.random, 16), body), body };
+    using deadline = startDeadline(this.#deps.clock, appendTimeoutMs, signal);
+    return (await this.#write(record, deadline.signal)) ? record : undefined;
+  }
+
+  /** Any outcome but "created" leaves the slot's owner unknown, so the slot is read until it is known. */
+  async #write(record: ChainRecord, signal: AbortSignal): Promise<boolean> {
+    const { store, clock, random } = this.#deps;
+    const bytes = encode(record);
+    let sent = false;
+    try {
+      const backoff = new Backoff({ firstMs: initialBackoffMs, maxMs: maxBackoffMs, jitter: "centered" }, { clock, random });
+      for (;;) {
+        const { outcome } = await store.createIfAbsent(this.#key(record.n), bytes, signal);
+        if (outcome === "created") return true;
+        sent = true;
+        const found = await this.read(record.n, signal).catch(ignoreOutage);
+        if (found) return found.writeId === record.writeId;
+        await backoff.wait(signal);
+      }
+    } catch (cause) {
+      if (!sent) throw cause;
+      throw new CodedError(
+        "outcome_unknown",
+        "outcome unknown: the object store did not confirm the change; check before you retry",
+        {},
+        { cause },
+      );
+    }
+  }
+
+  /** Record `n`; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
+  async read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
+    const bytes = await this.#deps.store.get(this.#key(n), maxRecordBytes, signal);
+    if (!bytes) return undefined;
+    const text = Buffer.from(bytes).toString("utf8");
+    if (text.indexOf("\n") !== 32) throw this.#damaged(n);
+    const [writeId, body] = [text.slice(0, 32), text.slice(33)];
+    const hasNoChecksum = body === "" || /^[0-9a-f]{32}$/.test(writeId);
+    if (!hasNoChecksum && writeId !== checksummedId(writeId.slice(1), body)) throw this.#damaged(n);
+    return { n, writeId, body };
+  }
+
+  #damaged(n: number): CodedError {
+    return damageError("a record of LFS locks or forks is damaged", { key: this.#key(n) });
+  }
+
+  /** The newest record sorts first. */
+  #key(n: number): string {
+    return this.#prefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
+  }
+}
+
+/** "+", 19 random hex digits and 12 of a checksum. Commit bdc00960 writes 32 random hex digits, and reads any 32 characters. */
+function checksummedId(random: string, body: string): string {
+  const id = `+${random.slice(0, 19)}`;
+  return id + digestOfBytes(Buffer.from(id + body)).slice(0, 12);
+}
+
+/** The slot is read again later. */
+function ignoreOutage(error: unknown): undefined {
+  if (!CodedError.is(error, "store_unavailable")) throw error;
+}
+
+function encode({ writeId, body }: ChainRecord): Uint8Array {
+  return Buffer.from(`${writeId}\n${body}`);
+}

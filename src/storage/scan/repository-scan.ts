@@ -1,0 +1,67 @@
+import { CodedError } from "../../base/index.ts";
+import type { ArtifactDeps } from "../artifacts/artifacts.ts";
+import { RefTables } from "../artifacts/ref-tables.ts";
+import type { Generation } from "../records/generation.ts";
+import { GenerationReader } from "../records/generation-reader.ts";
+import { decodeRepositoryPath, encodeRepositoryPath, repositoriesPrefix } from "../records/keys.ts";
+
+/** A repository, present or removed, as the store's keys name it. */
+export interface ScannedRepository {
+  /** The path as it is encoded in keys. */
+  readonly encodedPath: string;
+  /** Undefined if the key holds only the digest of a long path. */
+  readonly path: string | undefined;
+}
+
+/**
+ * Reads all repositories once, without a cache, so that a scan does not evict the repositories in use from a node's caches. Every result
+ * comes from a request that was sent after the call. Errors: `store_unavailable`; for single repositories `corrupt`, `artifact_missing` and
+ * `failed_precondition`.
+ */
+export class RepositoryScan {
+  readonly #store: ArtifactDeps["store"];
+  readonly #reader: GenerationReader;
+  readonly #refTables: RefTables;
+
+  /** The caller owns the store. */
+  constructor(deps: ArtifactDeps) {
+    this.#store = deps.store;
+    this.#reader = new GenerationReader({ knownGenerations: 1, knownGenerationsBytes: 1 }, deps);
+    this.#refTables = new RefTables({ refTableCacheBytes: 1 }, deps);
+  }
+
+  /**
+   * Every name in the store, also of removed repositories, in pages of up to 1000. With `from`, begins at that name. Throws if the list cannot
+   * be read to its end.
+   */
+  async *pages(signal: AbortSignal, from?: ScannedRepository): AsyncGenerator<readonly ScannedRepository[]> {
+    for (let startAfter = from && repositoriesPrefix + from.encodedPath; ; ) {
+      const start = startAfter === undefined ? {} : { startAfter };
+      const { prefixes, next } = await this.#store.list({ prefix: repositoriesPrefix, delimiter: "/", ...start }, signal);
+      const names = prefixes.map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
+      yield names.map((encodedPath) => ({ encodedPath, path: decodeRepositoryPath(encodedPath) }));
+      if (next === undefined) return;
+      startAfter = next;
+    }
+  }
+
+  /** The newest generation, live or deleted, of a path or of a name from `pages`; undefined if there never was one. */
+  async newest(repository: string | ScannedRepository, signal: AbortSignal): Promise<Generation | undefined> {
+    const encodedPath = typeof repository === "string" ? encodeRepositoryPath(repository) : repository.encodedPath;
+    const generation = await this.#reader.newestOfEncoded(encodedPath, signal);
+    if (generation && typeof repository === "string" && generation.path !== repository) {
+      throw new CodedError("corrupt", "a generation record is damaged", { path: repository, problem: "record is of another path" });
+    }
+    return generation;
+  }
+
+  /** Whether a generation follows `n`. Costs one small request. */
+  async hasNewer(path: string, n: number, signal: AbortSignal): Promise<boolean> {
+    return (await this.#reader.slot(path, n + 1, signal)) !== undefined;
+  }
+
+  /** How many refs a generation has. */
+  async refCount(generation: Generation, signal: AbortSignal): Promise<number> {
+    return (await this.#refTables.resolved(generation, signal)).size;
+  }
+}

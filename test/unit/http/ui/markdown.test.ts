@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { renderMarkdown } from "../../../../src/http/ui/text/markdown.ts";
+
+const urls = { blob: "/a.git/-/blob/main", tree: "/a.git/-/tree/main", raw: "/a.git/-/raw/main" };
+const render = (text: string, directory = "") => renderMarkdown({ kind: "markdown", text, directory, urls }).trim();
+
+test.each<[string, string, string]>([
+  ["a file beside the document", "[x](b.md)", '<p><a href="/a.git/-/blob/main/docs/b.md">x</a></p>'],
+  ["a file above it", "[x](../LICENSE#top)", '<p><a href="/a.git/-/blob/main/LICENSE#top">x</a></p>'],
+  ["no file above the repository", "[x](../../../../b.git/-/owners)", '<p><a href="/a.git/-/blob/main/b.git/-/owners">x</a></p>'],
+  ["a directory", "[x](/src/)", '<p><a href="/a.git/-/tree/main/src/">x</a></p>'],
+  ["a heading", "[x](#What-next)", '<p><a href="#user-content-what-next">x</a></p>'],
+  ["another site", "[x](https://example.com)", '<p><a href="https://example.com/" rel="nofollow noreferrer">x</a></p>'],
+  ["an image of the repository", "![x](a.png)", '<p><img src="/a.git/-/raw/main/docs/a.png" alt="x" loading="lazy"></p>'],
+  [
+    "the address of a foreign image",
+    "![x](https://example.com/a.png)",
+    '<p><a href="https://example.com/a.png" rel="nofollow noreferrer">x</a></p>',
+  ],
+  ["no link within a link", "[![x](//example.com/a.png)](b.md)", '<p><a href="/a.git/-/blob/main/docs/b.md">x</a></p>'],
+])("a link leads to %s", (_what, text, html) => {
+  expect(render(text, "docs")).toBe(html);
+});
+
+test("headings that are the same have different names", () => {
+  expect(render("# Über *uns*!\n\n# Über uns")).toBe(
+    '<h1 id="user-content-über-uns">Über <em>uns</em>!</h1>\n<h1 id="user-content-über-uns-1">Über uns</h1>',
+  );
+});
+
+test.each([
+  "<script>alert(1)</script>",
+  "<img src=x onerror=alert(1)>",
+  '<a href="javascript:alert(1)">x</a>',
+  '<a href="  java\tscript:alert(1)">x</a>',
+  '<a href="data:text/html,<script>alert(1)</script>">x</a>',
+  '<a href="vbscript:alert(1)">x</a>',
+  '<p style="position: fixed">x</p>',
+  '<svg><animate onbegin="alert(1)"/></svg>',
+  '<iframe src="https://example.com"></iframe>',
+  '<form action="/-/create" method="post"><button>x</button></form>',
+  '<p class="notice" onclick="alert(1)">x</p>',
+])("%s loses what is dangerous and keeps its text", (text) => {
+  expect(render(text)).not.toMatch(/script|alert|onerror|style|class|<(?:svg|form|button|iframe)/i);
+});
+
+test("blocks of code are highlighted if their language is known", () => {
+  expect(render("```js\nlet a\n```")).toBe(
+    '<pre tabindex="0"><code class="language-js"><span class="hl-keyword">let</span> a\n</code></pre>',
+  );
+  expect(render("```nothing\na < b\n```")).toBe('<pre tabindex="0"><code class="language-nothing">a &#x3C; b\n</code></pre>');
+});
