@@ -78,8 +78,13 @@ export function* sortSteps<T>(items: readonly T[], compare: (a: T, b: T) => numb
   yield middle;
   const second = yield* sortSteps(items.slice(middle), compare);
   yield middle;
-  // The engine's sort finds the two sorted runs, and only merges them.
-  return first.concat(second).sort(compare);
+  const merged: T[] = [];
+  for (let i = 0, j = 0; merged.length < items.length; ) {
+    const takesFirst = j === second.length || (i < first.length && compare(first[i] as T, second[j] as T) <= 0);
+    merged.push((takesFirst ? first[i++] : second[j++]) as T);
+    if (merged.length % (8 * itemsPerSlice) === 0) yield itemsPerSlice;
+  }
+  return merged;
 }
 
 /** Lets the event loop run between items that each take long to make. */

@@ -50,7 +50,7 @@ export class HeldDir {
     const { path } = this.#current;
     if (!this.#checked && path !== undefined && !(await this.existsAt(path))) this.#dirs.retire(this.#current);
     this.#checked = true;
-    if (this.#released) throw new CodedError("cancelled", "the lease was disposed while its snapshot was being made");
+    if (this.#released) throw new CodedError("cancelled", "the pin was disposed while its snapshot was being made");
     if (!this.#current.retired) return;
     this.#former.push(this.#current);
     this.#current = this.#pin();

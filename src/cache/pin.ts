@@ -110,7 +110,7 @@ export class Pin implements RepositoryPin {
 
   /** Retries `open` if it returned undefined or found files missing, because another program is removing the cache. */
   async #withCache<T>(signal: AbortSignal, open: (signal: AbortSignal, isLast: boolean) => Promise<T | undefined>): Promise<T> {
-    if (this.#released) throw new CodedError("internal", "snapshot() was called on a disposed lease");
+    if (this.#released) throw new CodedError("internal", "snapshot() was called on a disposed pin");
     using linked = linkSignals(signal, this.#options.stopped);
     for (let attempt = 1; ; attempt++) {
       const isLast = attempt === maxAttempts;

@@ -14,20 +14,20 @@ export interface Stage {
 /** Shows the progress of a long operation on stderr: a bar on a terminal, else a line every 5 s. */
 export class Progress {
   readonly #context: CliContext;
-  #shownAtMs: number;
+  #printedAtMs: number;
   #drawnLength = 0;
 
   constructor(context: CliContext) {
     this.#context = context;
-    this.#shownAtMs = context.deps.clock.monotonic();
+    this.#printedAtMs = context.deps.clock.monotonic();
   }
 
   /** Call this after each step. `stage` is called only if the progress is shown now. */
   show(stage: () => Stage): void {
     const { io, deps } = this.#context;
     const nowMs = deps.clock.monotonic();
-    if (nowMs - this.#shownAtMs < (io.isTerminal ? terminalIntervalMs : lineIntervalMs)) return;
-    this.#shownAtMs = nowMs;
+    if (nowMs - this.#printedAtMs < (io.isTerminal ? terminalIntervalMs : lineIntervalMs)) return;
+    this.#printedAtMs = nowMs;
     const { share, text } = stage();
     if (io.isTerminal) this.#draw(`${bar(share)} ${text}`);
     else io.stderr(`gitaly: ${text}\n`);

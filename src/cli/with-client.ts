@@ -1,10 +1,10 @@
-import { grpcUrl, startDeadline } from "../base/index.ts";
+import { errnoOf, grpcUrl, startDeadline } from "../base/index.ts";
 import { socketPathOf } from "../client/index.ts";
+import { secretInFile } from "../policy/auth/index.ts";
 import type { CliClient } from "./client.ts";
-import type { CliContext } from "./context.ts";
+import type { CliContext, CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 import { tlsReader } from "./read-tls.ts";
-import { readToken } from "./read-token.ts";
 
 /** The options with which commands reach a node. */
 export interface AddrOptions {
@@ -60,4 +60,21 @@ function normalizeAddress(text: string): string {
     throw new UsageError("--addr must be http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", "for example --addr http://127.0.0.1:8075");
   }
   return grpcUrl(`${host}:${port}`, scheme === "https" || scheme === "grpcs");
+}
+
+/**
+ * The cluster's token, from the file or else from `GITALY_AUTH_TOKEN`, as for a node. Undefined if there is none. Errors:
+ * {@link UsageError} if the file cannot be read or is empty.
+ */
+function readToken(file: string | undefined, { env, readFile }: Pick<CliIo, "env" | "readFile">): string | undefined {
+  if (file === undefined) return env["GITALY_AUTH_TOKEN"] || undefined;
+  let text: string;
+  try {
+    text = readFile(file);
+  } catch (error) {
+    throw new UsageError(`cannot read the token file ${file}: ${errnoOf(error) ?? "unreadable"}`);
+  }
+  const token = secretInFile(text);
+  if (token === "") throw new UsageError(`the token file ${file} is empty`);
+  return token;
 }

@@ -23,7 +23,6 @@ import { type Consistency, consistencyKey } from "./consistency.ts";
 import { type CallRoutingOptions, ownersIn } from "./known-nodes.ts";
 import type { OwnerCache } from "./owner-cache.ts";
 import type { RingWatch } from "./ring-watch.ts";
-import { RunningCalls } from "./running-calls.ts";
 
 /** The `grpc-timeout` header has at most eight digits, so an infinite deadline is sent as 10,000 years. */
 const maxDeadlineMs = 10_000 * 365 * 86_400_000;
@@ -306,4 +305,25 @@ function requestMetadata(values: Readonly<Record<string, string>>): Metadata {
     metadata.set(key, value);
   }
   return metadata;
+}
+
+/** Counts in-flight calls per node, so that reads go to the less loaded ones. */
+class RunningCalls {
+  readonly #counts = new Map<string, number>();
+
+  at(url: string): number {
+    return this.#counts.get(url) ?? 0;
+  }
+
+  /** Counts a call until the result is disposed. */
+  begin(url: string): Disposable {
+    this.#counts.set(url, this.at(url) + 1);
+    return {
+      [Symbol.dispose]: () => {
+        const left = this.at(url) - 1;
+        if (left > 0) this.#counts.set(url, left);
+        else this.#counts.delete(url);
+      },
+    };
+  }
 }

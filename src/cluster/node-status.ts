@@ -13,7 +13,7 @@ export class NodeStatus {
   /** What a warming node waits for, in a few words; "" when nothing. */
   waitingFor = "starting";
   /** Why the cache cannot store repositories; "" when it can. */
-  cacheTrouble = "";
+  cacheError = "";
   /** Why the node has withdrawn from the ring; "" if it has not. */
   withdrawal = "";
   /** Live members that did not confirm the node's drain in time. */
@@ -24,6 +24,6 @@ export class NodeStatus {
   /** Why the node is not ready, in a few words; "" when it is. */
   get notReadyReason(): string {
     if (this.state === "warming") return this.waitingFor || this.state;
-    return this.state === "ready" ? this.cacheTrouble || this.withdrawal || this.storageError() : this.state;
+    return this.state === "ready" ? this.cacheError || this.withdrawal || this.storageError() : this.state;
   }
 }

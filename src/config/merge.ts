@@ -36,7 +36,7 @@ interface Setting {
   /** Validated and converted. */
   readonly value: unknown;
   /** Finds the location in the file of a value inside `raw`. */
-  readonly placeOf?: Candidate["placeOf"];
+  readonly locationOf?: Candidate["locationOf"];
 }
 
 /** The merged sources, with the problems of all of them. */
@@ -55,7 +55,7 @@ interface Candidate {
   readonly name: string;
   readonly raw: unknown;
   /** Finds the location of a value inside `raw`. */
-  readonly placeOf?: (path: readonly PropertyKey[]) => { readonly where: string; readonly name: string };
+  readonly locationOf?: (path: readonly PropertyKey[]) => { readonly where: string; readonly name: string };
 }
 
 /** Merges file, environment and flags. Validates every value, even those that a later source overrides. Never throws. */
@@ -80,7 +80,7 @@ export function mergeSources(input: ConfigInput): Merged {
     else if (result.success) settings.set(candidate.key, { ...candidate, value: result.data });
     else
       for (const { message, path } of result.error.issues) {
-        const inside = spec.kind === "tables" ? candidate.placeOf?.(path) : undefined;
+        const inside = spec.kind === "tables" ? candidate.locationOf?.(path) : undefined;
         addProblem("bad_config", issueText(spec.kind, message, path[0], candidate.raw), inside && { ...candidate, ...inside });
       }
   }
@@ -121,7 +121,7 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
   const given = [...content.values].filter(([name, { value }]) => value !== "" || !emptyIsUnset.includes(name));
   return given.map(([name, { value, line }]) => {
     const from = `${path}:${line}`;
-    const placeOf = (inside: readonly PropertyKey[]) => {
+    const locationOf = (inside: readonly PropertyKey[]) => {
       const keyPath = inside.reduce<string>(
         (outer, step) => (typeof step === "number" ? tomlIndex(outer, step) : `${outer}.${String(step)}`),
         name,
@@ -131,7 +131,7 @@ function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): C
         name: keyPath,
       };
     };
-    return { key: name as KeyName, source: "file", from, where: from, name, raw: value, placeOf };
+    return { key: name as KeyName, source: "file", from, where: from, name, raw: value, locationOf };
   });
 }
 

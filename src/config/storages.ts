@@ -63,7 +63,7 @@ export function storageProblems(merged: Merged, cwd: string, problemAt: (key: Ke
   for (const [index, storage] of storages.entries()) {
     for (const other of storages.slice(0, index)) {
       const message = conflict(storage, other);
-      const location = merged.settings.get("storage")?.placeOf?.([index]);
+      const location = merged.settings.get("storage")?.locationOf?.([index]);
       if (message !== undefined) problems.push({ ...problemAt("storage", message), ...location });
     }
   }

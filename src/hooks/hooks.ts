@@ -3,7 +3,6 @@ import { type Clock, CodedError, startDeadline } from "../base/index.ts";
 import type { Git, WriteToClient } from "../git/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
 import type { HttpPost } from "../policy/auth/index.ts";
-import { boundedOutput } from "./bounded-output.ts";
 import { gitlabAccess, gitlabCounter, gitlabListener } from "./gitlab.ts";
 import { GitlabClient, type GitlabOptions } from "./gitlab-client.ts";
 import {
@@ -201,4 +200,17 @@ export class RepositoryHooks {
       return undecidedRefusal("the server's hooks did not respond");
     }
   }
+}
+
+const truncationNote = "\n(the remaining output of the server's hooks is truncated)\n";
+
+/** Forwards at most `maxBytes` of hook output. */
+function boundedOutput(writeToClient: WriteToClient, maxBytes: number): WriteToClient {
+  let leftBytes = maxBytes;
+  return (text, stream) => {
+    if (leftBytes < 0 || text.length === 0) return;
+    if (text.length <= leftBytes) writeToClient(text, stream);
+    else writeToClient(Buffer.concat([text.subarray(0, leftBytes), Buffer.from(truncationNote)]), stream);
+    leftBytes -= text.length;
+  };
 }

@@ -135,10 +135,10 @@ interface Base {
 /** Opens what a node has before it knows its repositories: name, git, listeners. The rest starts in the background. */
 async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const { closing, lock, clock, random, metrics } = base;
-  const keptPorts = readPersistedPorts(lock.dir);
-  const targets = joinTargets(config, keptPorts);
+  const persistedPorts = readPersistedPorts(lock.dir);
+  const targets = joinTargets(config, persistedPorts);
   const avoidPorts = reservedPorts(config, targets);
-  const grpcPort = config.grpc && (await findGrpcPort(wantedAddress(config.grpc, keptPorts?.grpc, avoidPorts), avoidPorts));
+  const grpcPort = config.grpc && (await findGrpcPort(wantedAddress(config.grpc, persistedPorts?.grpc, avoidPorts), avoidPorts));
   const { name, isGenerated } = chooseNodeName({ given: config.nodeName, dataDir: lock.dir, hostname: hostname(), grpcPort });
   const logger = base.logger.child({ node: name });
   const tracer = config.tracing && closing.use("traces", await openTracer(name, config.tracing, { clock, random, logger }), disposeAsync);
@@ -171,10 +171,10 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
     backupSink: await openBackupSink(config.backup?.goCloudUrl, gitOptions.tempDir, { ...parts, closing }),
     gitalyVersion: config.gitlab?.gitalyVersion,
-    openLargeFile: await lfsObjectFinder(config, late.lfsService, clock),
+    openLfsObject: await lfsObjectFinder(config, late.lfsService, clock),
     smartHttp: createSmartHttp(repositories, { limits }),
-    asksForPasswords: () => late.httpAccess.value.requiresAuth,
-    conversations: createGitSessions(repositories, { clock, limits }),
+    requiresHttpAuth: () => late.httpAccess.value.requiresAuth,
+    sessions: createGitSessions(repositories, { clock, limits }),
     standalone,
     storageNames,
     view: () => views.current,
@@ -193,13 +193,13 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   };
   const ownHost = new OwnHost(readPersistedHost(lock.dir));
   const listenersDeps = { ...parts, ...late, spread: new ReadSpread(parts), closing, services, limits, audit, tls, status, ownHost };
-  const listeners = await openListeners(config, grpcPort, keptPorts, avoidPorts, listenersDeps);
+  const listeners = await openListeners(config, grpcPort, persistedPorts, avoidPorts, listenersDeps);
   // The name contains the port. If another node has the port by now, it also has the name.
   if (isGenerated && listeners.advertisement.bound.grpc?.port !== grpcPort)
     throw new CodedError("conflict", "another process took the port that names this node");
   persistNodeName(lock.dir, name);
   lock.describe(name, standalone ? "" : listeners.advertisement.current.grpcAddress);
-  const found = { dataDir: lock.dir, name, targets, keptPorts, avoidPorts };
+  const found = { dataDir: lock.dir, name, targets, persistedPorts, avoidPorts };
   const nodeParts = { ...parts, ...late, ...found, closing, audit, tls, git, listeners, status, views, repositories };
   node = new RunningNode(config, standalone ? startStandalone : startClustered, nodeParts);
   metrics.gauge("gitaly_ready", "1 while the node is ready, as `/-/ready` says", [], (gauge) =>
@@ -248,7 +248,7 @@ function nodeFacts(
     ...fixed,
     version: packageVersion,
     clusterId: () => presence()?.clusterId ?? "",
-    locations: () => presence()?.places ?? { objectStorage: "", database: "" },
+    locations: () => presence()?.locations ?? { objectStorage: "", database: "" },
     storages: () => {
       const baseUrl = about.node()?.httpUrl ?? "";
       return about.storageNames.map((name, index) => ({ name, httpUrl: index === 0 ? baseUrl : storageUrl(baseUrl, name) }));
@@ -260,7 +260,7 @@ function nodeFacts(
       state: status.state,
       checks: [
         ...(status.state === "warming" ? [{ name: "start", ok: false, message: status.waitingFor }] : []),
-        ...(about.standalone ? [] : [{ name: "cache", ok: status.cacheTrouble === "", message: status.cacheTrouble }]),
+        ...(about.standalone ? [] : [{ name: "cache", ok: status.cacheError === "", message: status.cacheError }]),
         ...(status.withdrawal === "" ? [] : [{ name: "ring", ok: false, message: `withdrawn: ${status.withdrawal}` }]),
         ...(presence()?.checks ?? []),
         ...(status.storageError() === "" ? [] : [{ name: "storages", ok: false, message: status.storageError() }]),

@@ -26,7 +26,7 @@ export interface NodeParts {
   readonly dataDir: string;
   readonly name: string;
   readonly targets: readonly JoinAddress[];
-  readonly keptPorts: PersistedPorts | undefined;
+  readonly persistedPorts: PersistedPorts | undefined;
   readonly avoidPorts: ReadonlySet<number>;
   readonly tls: NodeTls;
   readonly git: Git;

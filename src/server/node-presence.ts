@@ -14,7 +14,7 @@ export interface NodePresence {
   /** What is wrong with the node's membership, each with its remedy. */
   readonly membershipProblems: readonly string[];
   /** Where the repositories and the database are, for display. */
-  readonly places: { readonly objectStorage: string; readonly database: string };
+  readonly locations: { readonly objectStorage: string; readonly database: string };
   /** Whether no other live node is known. */
   readonly alone: boolean;
   /** Bytes of repositories on local disk that can be fetched again. */

@@ -25,7 +25,7 @@ export async function lfsObjectFinder(
   config: Pick<Config, "gitlab">,
   service: LateInit<LfsService>,
   clock: Clock,
-): Promise<ServicesDeps["openLargeFile"]> {
+): Promise<ServicesDeps["openLfsObject"]> {
   const gitlab = config.gitlab && new GitlabLfs(await gitlabOptions(config.gitlab), { get: startDownload, clock });
   return async ({ glRepository, ...name }, sha256, signal) => {
     const own = await openOwn(service, name, sha256, signal);

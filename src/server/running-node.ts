@@ -139,7 +139,7 @@ export class RunningNode implements GitalyServer {
     const { readyFile, processes } = this.#config;
     // With several processes, the file is written once all of them can serve.
     if (readyFile !== undefined && processes === 1) writeReadyFile(readyFile, this.info);
-    logger.info("ready", { grpc, http, grpcs, https, gossip, clusterId, ...presence.places });
+    logger.info("ready", { grpc, http, grpcs, https, gossip, clusterId, ...presence.locations });
   }
 
   async #drain(): Promise<void> {

@@ -26,7 +26,7 @@ export async function startStandalone(config: Config, node: NodeParts, signal: A
     clusterId: "",
     gossipAddress: "",
     gossipPort: undefined,
-    places: { objectStorage: "", database: "" },
+    locations: { objectStorage: "", database: "" },
     alone: true,
     cacheBytes: 0,
     checks: [],

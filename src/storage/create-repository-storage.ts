@@ -9,13 +9,14 @@ import {
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
+import type { ArtifactDeps } from "./artifacts/artifacts.ts";
 import { fetchArtifactFile } from "./artifacts/artifacts.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
-import { recentArtifacts } from "./artifacts/recent-artifacts.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
+import { inBatches } from "./collect/in-batches.ts";
 import { MarkerCheck } from "./collect/marker-check.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
@@ -35,7 +36,7 @@ import type { Artifact, Generation } from "./records/generation.ts";
 import { checksumFormat, encodeGeneration, newestRecordFormat } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
 import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./records/history.ts";
-import { poolsPrefix } from "./records/keys.ts";
+import { artifactKey, poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder } from "./records/slot.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
@@ -315,4 +316,21 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     }
     throw new CodedError("store_refuses_writes", `the object store cannot be written to safely: ${message}`, { state });
   }
+}
+
+/** The artifacts that are younger than `ageMs`, by the store's clock. */
+async function recentArtifacts(
+  poolId: string,
+  artifacts: readonly Artifact[],
+  ageMs: number,
+  deps: ArtifactDeps,
+  signal: AbortSignal,
+): Promise<readonly Artifact[]> {
+  const storeTime = await readStoreTime(deps, signal);
+  const old = new Set<Artifact>();
+  await inBatches(artifacts, async (artifact) => {
+    const { objects } = await deps.store.list({ prefix: artifactKey(poolId, artifact.name), maxKeys: 1 }, signal);
+    if (objects[0] && objects[0].lastModifiedMs + ageMs <= storeTime()) old.add(artifact);
+  });
+  return artifacts.filter((artifact) => !old.has(artifact));
 }

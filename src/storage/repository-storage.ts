@@ -76,8 +76,8 @@ interface InitialContent {
   readonly refs: PackedRefTable;
   /** They hold the whole history of the refs. */
   readonly packs: readonly LocalPack[];
-  /** Stores what belongs to the new life outside its generations. Called before the commit, and again after a lost race. */
-  readonly attach: (life: PoolIncarnation, signal: AbortSignal) => Promise<void>;
+  /** Stores what belongs to the new incarnation outside its generations. Called before the commit, and again after a lost race. */
+  readonly attach: (incarnation: PoolIncarnation, signal: AbortSignal) => Promise<void>;
 }
 
 /**

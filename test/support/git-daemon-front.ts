@@ -10,7 +10,7 @@ export interface GitDaemonFront extends AsyncDisposable {
 }
 
 /** Lets stock git have its conversations over plain TCP, as with `git daemon`. That is the same as over SSH but for the first packet. */
-export async function startGitDaemonFront(conversations: GitSessions): Promise<GitDaemonFront> {
+export async function startGitDaemonFront(sessions: GitSessions): Promise<GitDaemonFront> {
   const errors: unknown[] = [];
   const sockets = new Set<Socket>();
   const server = createServer({ allowHalfOpen: true }, (socket) => {
@@ -22,7 +22,7 @@ export async function startGitDaemonFront(conversations: GitSessions): Promise<G
         sockets.delete(socket);
         controller.abort(new CodedError("cancelled", "the client went away"));
       });
-    converse(conversations, socket, controller.signal)
+    converse(sessions, socket, controller.signal)
       .catch((error: unknown) => errors.push(error))
       .finally(() => socket.end(() => socket.destroy()));
   });
@@ -37,7 +37,7 @@ export async function startGitDaemonFront(conversations: GitSessions): Promise<G
   };
 }
 
-async function converse(conversations: GitSessions, socket: Socket, signal: AbortSignal): Promise<void> {
+async function converse(sessions: GitSessions, socket: Socket, signal: AbortSignal): Promise<void> {
   const stdin = socket.iterator({ destroyOnReturn: false }) as AsyncIterableIterator<Buffer>;
   let start = Buffer.alloc(0);
   while (start.length < 4 || start.length < lengthOf(start)) start = Buffer.concat([start, (await stdin.next()).value]);
@@ -52,7 +52,7 @@ async function converse(conversations: GitSessions, socket: Socket, signal: Abor
   const method = { "git-upload-pack": "uploadPack", "git-receive-pack": "receivePack", "git-upload-archive": "uploadArchive" }[
     service as "git-upload-pack"
   ] as keyof GitSessions;
-  for await (const { to, bytes } of await conversations[method](request, rest)) if (to === "stdout") socket.write(bytes);
+  for await (const { to, bytes } of await sessions[method](request, rest)) if (to === "stdout") socket.write(bytes);
 }
 
 function lengthOf(packet: Buffer): number {

@@ -122,7 +122,7 @@ export class ServicesFixture {
   clock: Clock = systemClock;
   cacheDir = "/";
   tokenKeys: readonly string[] = [];
-  asksForPasswords = false;
+  requiresHttpAuth = false;
   readonly probes = new LateInit<PeerProbes>();
   git: Partial<Git> = {};
   cache: Partial<RepositoryCache> = {};
@@ -157,9 +157,9 @@ export class ServicesFixture {
       logger: silentLogger,
       repositories,
       smartHttp: createSmartHttp(repositories),
-      openLargeFile: async () => undefined,
-      asksForPasswords: () => this.asksForPasswords,
-      conversations: createGitSessions(repositories, { clock: this.clock }),
+      openLfsObject: async () => undefined,
+      requiresHttpAuth: () => this.requiresHttpAuth,
+      sessions: createGitSessions(repositories, { clock: this.clock }),
       standalone: false,
       storageNames: ["default"],
       openStorage: () => {

@@ -95,8 +95,8 @@ export async function startServicesNode(
   const repositories = new LateInit<Repositories>();
   repositories.set(clustered);
   const smartHttp = createSmartHttp(repositories);
-  const conversations = createGitSessions(repositories, { clock: systemClock });
-  const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, conversations, filterHistory: git.filterHistory };
+  const sessions = createGitSessions(repositories, { clock: systemClock });
+  const deps: ServicesDeps = { ...fixture.deps, repositories, smartHttp, sessions, filterHistory: git.filterHistory };
   const front = await startSmartHttpFront(smartHttp, change.caller);
   return {
     deps,

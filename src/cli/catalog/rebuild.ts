@@ -2,9 +2,9 @@ import { abortable } from "../../base/index.ts";
 import { configInput } from "../config-options.ts";
 import type { CliContext, CliRebuildCounts } from "../context.ts";
 import { formatJson, formatPairs, plain } from "../output.ts";
+import type { Stage } from "../progress.ts";
 import { Progress } from "../progress.ts";
 import { listenForStop } from "../serve/stop-signals.ts";
-import { rebuildStage } from "./progress.ts";
 
 /** Options of `catalog rebuild`, and those that name the store and the database. */
 export interface RebuildOptions extends Readonly<Record<string, unknown>> {
@@ -81,4 +81,14 @@ function summary(counts: CliRebuildCounts, dryRun: boolean, complete: boolean): 
     ["changed concurrently", counts.overtaken],
     ["damaged, skipped", counts.damaged],
   ])}`;
+}
+
+/** Estimates the progress of a rebuild. The number of rows is unknown, but most names have one. */
+function rebuildStage({ stored, rows, lookedUp }: CliRebuildCounts): Stage {
+  return { share: stored === 0 ? 0 : (Math.min(rows, stored) + lookedUp) / (2 * stored), text: text({ stored, rows, lookedUp }) };
+}
+
+function text({ stored, rows, lookedUp }: Pick<CliRebuildCounts, "stored" | "rows" | "lookedUp">): string {
+  if (lookedUp > 0) return `${lookedUp} of ${stored} names looked up`;
+  return rows > 0 ? `${rows} rows compared, ${stored} names in the store` : `${stored} names in the store so far`;
 }

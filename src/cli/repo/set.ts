@@ -7,7 +7,6 @@ import { withClient } from "../with-client.ts";
 import { checkLifetime } from "./lifetime-option.ts";
 import { describePlacement, type PlacementOptions, placementChange } from "./placement-options.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
-import { checkSymbolicRef, type SymbolicRefOption } from "./symbolic-ref-option.ts";
 
 /** Options of `repo set`. */
 export interface SetOptions extends RepoOptions, PlacementOptions {
@@ -98,4 +97,24 @@ async function setExpiry({ client, repository, signal }: RepositoryCall, expires
   const expiresAt = expiresAtMs === 0 ? null : new Date(expiresAtMs).toISOString();
   const expiryText = expiresAt ? `will be removed at ${expiresAt}` : "does not expire";
   return { json: { expires_at: expiresAt }, line: `${plain(repository.relativePath)} ${expiryText}` };
+}
+
+/** A symbolic ref as `--symbolic-ref` names it, in full names. */
+interface SymbolicRefOption {
+  readonly name: string;
+  /** "" removes the symbolic ref. */
+  readonly target: string;
+}
+
+/** Reads `name=target`, where a short name is that of a branch. Errors: `UsageError`. */
+function checkSymbolicRef(text: string): SymbolicRefOption {
+  const [, name, target = ""] = /^([^=]+)=(.*)$/.exec(text) ?? [];
+  if (name === undefined) {
+    throw new UsageError("--symbolic-ref needs a name and a target", "for example --symbolic-ref master=main; master= removes the name");
+  }
+  return { name: fullName(name), target: target === "" ? "" : fullName(target) };
+}
+
+function fullName(name: string): string {
+  return name.startsWith("refs/") ? name : `refs/heads/${name}`;
 }

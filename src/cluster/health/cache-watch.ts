@@ -35,8 +35,8 @@ export class CacheWatch {
       () => "the cache's disk does not respond: check cache.dir and its disk",
     );
     if (signal.aborted) return;
-    if (error !== "" && status.cacheTrouble === "") logger.error("the cache can take no repositories", { reason: error });
-    status.cacheTrouble = error;
+    if (error !== "" && status.cacheError === "") logger.error("the cache can take no repositories", { reason: error });
+    status.cacheError = error;
   }
 
   /** Checks until `signal` aborts. Never rejects. */

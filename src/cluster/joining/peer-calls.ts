@@ -1,5 +1,14 @@
-import dns from "node:dns/promises";
-import { type Clock, CodedError, defaultStorageName, hostPort, type Random, randomHex } from "../../base/index.ts";
+import dns, { lookup } from "node:dns/promises";
+import {
+  type Clock,
+  CodedError,
+  defaultStorageName,
+  hostPort,
+  neverAborted,
+  type Random,
+  randomHex,
+  SingleFlight,
+} from "../../base/index.ts";
 import { type Config, isLoopback } from "../../config/index.ts";
 import { bindUdpTcp, createMember } from "../../gossip/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -10,7 +19,6 @@ import { type GrpcPeer, grpcPeerOf, isAuthError, type PeerCredentials, peerClien
 import { explainCause, loopbackRemedy } from "../reachability/explain-failure.ts";
 import type { Path } from "../reachability/paths.ts";
 import { endpointsOf } from "../reachability/probe-messages.ts";
-import { sharedLookups } from "../reachability/shared-lookups.ts";
 import { testConnection } from "../reachability/test-connection.ts";
 import { clusterFactsOf } from "../state/cluster-file.ts";
 import type { PeerResponse, QueryPeersDeps } from "./query-peers.ts";
@@ -106,4 +114,13 @@ function explained(error: unknown, { host, port }: GrpcPeer): unknown {
   if (isFromNode) return error;
   const message = `${explainCause(hostPort(host, port), { path: "grpc", cause: "no_response" })}; a join address names the gRPC port`;
   return new CodedError("node_unavailable", message, {}, { cause: error });
+}
+
+/**
+ * Returns a function that resolves a host name to all its addresses. Concurrent lookups of a name share one call: a lookup cannot be
+ * cancelled and holds a thread of the pool, so retries would pile up while the name server is down.
+ */
+function sharedLookups(): (host: string) => Promise<readonly string[]> {
+  const flights = new SingleFlight<readonly string[]>();
+  return (host) => flights.run(host, neverAborted, async () => (await lookup(host, { all: true })).map(({ address }) => address));
 }

@@ -17,8 +17,8 @@ export interface WeightState {
   readonly changedAtMs: number;
   readonly lastChange: "up" | "down";
   /** Whether the node is overloaded, calm or in between, and since when without a break. The time restarts with each weight change. */
-  readonly mood: "overloaded" | "calm" | "busy";
-  readonly moodSinceMs: number;
+  readonly level: "overloaded" | "calm" | "busy";
+  readonly levelSinceMs: number;
   /** How often it was overloaded again after it had taken repositories back. */
   readonly relapses: number;
 }
@@ -52,8 +52,8 @@ export function initialWeight(atMs: number): WeightState {
     sampledAtMs: atMs,
     changedAtMs: atMs,
     lastChange: "down",
-    mood: "busy",
-    moodSinceMs: atMs,
+    level: "busy",
+    levelSinceMs: atMs,
     relapses: 0,
   };
 }
@@ -64,21 +64,21 @@ export function nextWeight(state: WeightState, sample: LoadSample): WeightState 
   const decay = Math.exp(-Math.max(0, atMs - state.sampledAtMs) / smoothingMs);
   // The sample is clamped to 1, so that a peak counts as saturation only for as long as it lasts.
   const load = state.load * decay + Math.min(Math.max(sample.load, 0), 1) * (1 - decay);
-  const mood = moodOf(load, sample.others);
-  const moodSinceMs = mood === state.mood ? state.moodSinceMs : atMs;
-  const next = { ...state, load, sampledAtMs: atMs, mood, moodSinceMs };
+  const level = levelOf(load, sample.others);
+  const levelSinceMs = level === state.level ? state.levelSinceMs : atMs;
+  const next = { ...state, load, sampledAtMs: atMs, level, levelSinceMs };
   if (atMs - state.changedAtMs < minPauseMs) return next;
-  const lastedMs = atMs - moodSinceMs;
-  if (mood === "overloaded" && lastedMs >= overloadedForMs && state.step < weightShares.length - 1) {
-    return { ...next, step: state.step + 1, relapses: relapsesAt(state, atMs), lastChange: "down", changedAtMs: atMs, moodSinceMs: atMs };
+  const lastedMs = atMs - levelSinceMs;
+  if (level === "overloaded" && lastedMs >= overloadedForMs && state.step < weightShares.length - 1) {
+    return { ...next, step: state.step + 1, relapses: relapsesAt(state, atMs), lastChange: "down", changedAtMs: atMs, levelSinceMs: atMs };
   }
-  if (mood === "calm" && lastedMs >= calmForMs * 2 ** state.relapses && state.step > 0) {
-    return { ...next, step: state.step - 1, lastChange: "up", changedAtMs: atMs, moodSinceMs: atMs };
+  if (level === "calm" && lastedMs >= calmForMs * 2 ** state.relapses && state.step > 0) {
+    return { ...next, step: state.step - 1, lastChange: "up", changedAtMs: atMs, levelSinceMs: atMs };
   }
   return next;
 }
 
-function moodOf(load: number, others: number | undefined): WeightState["mood"] {
+function levelOf(load: number, others: number | undefined): WeightState["level"] {
   if (load >= overload && others !== undefined && load - others >= minHeadroom) return "overloaded";
   return load <= calm ? "calm" : "busy";
 }

@@ -14,7 +14,7 @@ export interface ProbeResponderDeps extends TestPathsDeps {
   readonly clusterId: string;
   readonly monitor: Pick<PeerMonitor, "probedBy" | "suspects">;
   readonly store: Pick<StoreWatch, "failure" | "reachedByPeer">;
-  readonly status: Pick<NodeStatus, "cacheTrouble">;
+  readonly status: Pick<NodeStatus, "cacheError">;
 }
 
 const maxConcurrentDialBacks = 32;
@@ -33,7 +33,7 @@ export class ProbeResponder implements PeerProbes {
     const caller = request.clusterId === clusterId ? endpointsOf(request.caller) : undefined;
     if (caller) monitor.probedBy(caller, request.suspects);
     if (caller && request.storeReached) store.reachedByPeer();
-    return { clusterId, suspects: [...monitor.suspects], storeFailing: store.failure !== "", cacheFailing: status.cacheTrouble !== "" };
+    return { clusterId, suspects: [...monitor.suspects], storeFailing: store.failure !== "", cacheFailing: status.cacheError !== "" };
   }
 
   async dialBack(request: DialBackRequest__Output, signal: AbortSignal): Promise<DialBackResponse> {

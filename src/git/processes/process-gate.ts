@@ -64,7 +64,7 @@ export interface GitInvocation {
   readonly mark?: string;
   /** The child serves many calls: it has no deadline and does not count towards `maxChildren`. The caller limits the number of such children. */
   readonly longLived?: boolean;
-  /** The child gets processor time only when others leave some. It does not count towards `maxChildren` either. */
+  /** The child gets only idle CPU time. It does not count towards `maxChildren` either. */
   readonly background?: boolean;
 }
 
@@ -167,7 +167,7 @@ export class ProcessGate {
 
   async #launch(request: () => SpawnRequest, options: LaunchOptions, signal: AbortSignal): Promise<GitChild> {
     const { clock } = this.#deps;
-    const askedMs = clock.monotonic();
+    const requestedMs = clock.monotonic();
     // A child without a deadline serves later calls as well.
     const span = options.hasDeadline ? this.#deps.tracer?.begin(`git ${options.label}`) : undefined;
     const permit = await options.permits?.acquire(signal).catch((error: unknown) => {
@@ -175,7 +175,7 @@ export class ProcessGate {
       throw error;
     });
     const startedMs = clock.monotonic();
-    this.#waitingSeconds.observe((startedMs - askedMs) / 1000);
+    this.#waitingSeconds.observe((startedMs - requestedMs) / 1000);
     try {
       signal.throwIfAborted();
       const child = await this.#deps.spawner.spawn(request(), options.onStderr);

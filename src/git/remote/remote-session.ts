@@ -1,6 +1,6 @@
-import { readdir, stat } from "node:fs/promises";
+import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, type Clock, CodedError, linkSignals } from "../../base/index.ts";
+import { type ByteString, type Clock, CodedError, linkSignals, shellQuote } from "../../base/index.ts";
 import type { RefUpdate } from "../../refs/index.ts";
 import type { GitCommand } from "../processes/command-table.ts";
 import { outOfMemory } from "../processes/gated-child.ts";
@@ -9,7 +9,6 @@ import type { ChildExit } from "../processes/spawner.ts";
 import { type ScratchBase, type ScratchDeps, ScratchRepository } from "../scratch-repository.ts";
 import { FetchErrors } from "./fetch-errors.ts";
 import { type Remote, remoteAddress } from "./remote-address.ts";
-import { sshCommand } from "./ssh-command.ts";
 
 export interface RemoteSessionDeps extends ScratchDeps {
   readonly clock: Clock;
@@ -181,4 +180,22 @@ function remoteFailure(command: GitCommand, exit: ChildExit): CodedError {
   if (problem === outOfMemory) return gitFailed(command, exit);
   if (/^fatal: repository '.*' not found/m.test(stderr)) return new CodedError("not_found", "repository at given URL not found");
   return new CodedError("failed_precondition", `the remote failed: ${problem ?? stderr.trim().slice(-800)}`);
+}
+
+const fixedOptions = [
+  ...["BatchMode=yes", "IdentitiesOnly=yes", "StrictHostKeyChecking=yes", "CheckHostIP=no"],
+  ...["ConnectTimeout=60", "ServerAliveInterval=60"],
+];
+
+/**
+ * Writes a request's key and known hosts into the private directory `dir`, and returns the shell command with which git starts ssh. Ssh uses
+ * neither the configuration nor the keys of the node's user.
+ */
+async function sshCommand({ sshKey = "", knownHosts = "" }: Remote, options: readonly string[], dir: string): Promise<string> {
+  // Ssh refuses a key without a trailing newline.
+  await writeFile(join(dir, "ssh-key"), `${sshKey.trim()}\n`, { mode: 0o600 });
+  await writeFile(join(dir, "known-hosts"), knownHosts, { mode: 0o600 });
+  // Git runs in `dir`. Ssh would expand `%` and split at spaces in an absolute path.
+  const files = [`IdentityFile=${sshKey === "" ? "none" : "ssh-key"}`, "UserKnownHostsFile=known-hosts"];
+  return ["ssh", "-F/dev/null", ...[...fixedOptions, ...files, ...options].map((option) => shellQuote(`-o${option}`))].join(" ");
 }

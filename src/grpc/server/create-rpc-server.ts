@@ -1,5 +1,5 @@
 import { logVerbosity, setLogVerbosity, status } from "@grpc/grpc-js";
-import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random } from "../../base/index.ts";
+import { abortable, type Clock, CodedError, MemoryBudget, neverAborted, type Placement, type Random, randomHex } from "../../base/index.ts";
 import { Acceptor, type ClientTls, type ListenerAddress, type NodeTls } from "../../network/index.ts";
 import type { Logger, Metrics, Tracer } from "../../observability/index.ts";
 import type { Pipeline } from "../../policy/admission/index.ts";
@@ -14,9 +14,7 @@ import type { ServiceMap } from "./handler.ts";
 import { healthService } from "./health-service.ts";
 import { type AdmissionDeps, admission, refusals } from "./interceptors/admission.ts";
 import { availability, type NodeState } from "./interceptors/availability.ts";
-import { correlationId } from "./interceptors/correlation-id.ts";
 import { maxStaleness } from "./interceptors/max-staleness.ts";
-import { nodeName } from "./interceptors/node-name.ts";
 import { observe } from "./interceptors/observe.ts";
 import { trace } from "./interceptors/trace.ts";
 import { log } from "./observers/log.ts";
@@ -31,6 +29,7 @@ import { Response } from "./response.ts";
 import { defaultRpcOptions, type RpcOptions } from "./rpc-options.ts";
 import { type CallRuntime, RunningCall, type ServedMethod } from "./running-call.ts";
 import type { Interceptor } from "./server-call.ts";
+import { metadataText } from "./server-call.ts";
 import { servedMethods } from "./service-adapter.ts";
 import { demuxConnections } from "./sidechannel/demux-connections.ts";
 import { Connections, type OnCall } from "./wire/connections.ts";
@@ -284,4 +283,24 @@ function interceptorsOf(options: RpcOptions, deps: RpcDeps, relay: Relay): Inter
     maxStaleness(),
     admission({ ...deps, router, permitsOf: callPermits(options, deps.limits) }),
   ];
+}
+
+const key = "x-gitlab-correlation-id";
+
+/** Keeps the client's correlation id or creates one, and sends it with the response. */
+function correlationId(random: Random): Interceptor {
+  return (_method, next) => (call) => {
+    const given = metadataText(call.metadata, key);
+    call.correlationId = given !== undefined && /^[\x21-\x7e]{1,128}$/.test(given) ? given : randomHex(random, 16);
+    call.header[key] = call.correlationId;
+    return next(call);
+  };
+}
+
+/** Adds this node's name to every response. */
+function nodeName(name: string): Interceptor {
+  return (_method, next) => (call) => {
+    call.header["gitaly-node"] = name;
+    return next(call);
+  };
 }

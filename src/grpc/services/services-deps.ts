@@ -107,7 +107,7 @@ export interface ServicesDeps {
   /** Set once the node has found its store. */
   readonly repositories: LateInit<Repositories>;
   /** Opens a repository's LFS object by its SHA-256. Undefined if there is none. */
-  openLargeFile(
+  openLfsObject(
     name: RepositoryName & { readonly glRepository: string },
     sha256: string,
     signal: AbortSignal,
@@ -121,9 +121,9 @@ export interface ServicesDeps {
   /** The same service that the HTTP gateway uses. */
   readonly smartHttp: SmartHttp;
   /** Git sessions over stateful connections, such as SSH. */
-  readonly conversations: GitSessions;
+  readonly sessions: GitSessions;
   /** Whether git over HTTP needs a password or token. */
-  asksForPasswords(): boolean;
+  requiresHttpAuth(): boolean;
   /** Repository-scoped tokens for git over HTTP. */
   readonly tokens: RepositoryTokens;
   /** Default: auditing is disabled. */

@@ -1,7 +1,9 @@
+import { createHash } from "node:crypto";
 import { z } from "zod";
 import { MemoryBudget, startDeadline } from "../../base/index.ts";
 import { openPolicy, unlimitedRead } from "../../policy/admission/index.ts";
 import type { WebRequest, WebResponse, WebRoute, WebSite } from "../site/index.ts";
+import { matchesEtag, notModified } from "../site/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 import { ApiError } from "./api-error.ts";
 import { describeApi } from "./describe-api.ts";
@@ -10,7 +12,6 @@ import type { Operation } from "./operation.ts";
 import { operations } from "./operations.ts";
 import { apiUrl } from "./page.ts";
 import { readBody, validate } from "./request-body.ts";
-import { withEtag } from "./with-etag.ts";
 
 const noQuery = z.strictObject({});
 const addresses = operations.map(({ method, pathTemplate }) => `${method} ${pathTemplate}`);
@@ -105,4 +106,16 @@ async function run(operation: Operation, request: WebRequest, rest: string, deps
 
 function repositoryOf({ repository }: WebRequest): NonNullable<WebRequest["repository"]> {
   return repository as NonNullable<WebRequest["repository"]>;
+}
+
+/** Adds an ETag to a response, or returns 304 if the request's `If-None-Match` matches it. */
+function withEtag(request: Pick<WebRequest, "headers">, response: WebResponse): WebResponse {
+  const { status = 200, headers = {}, body } = response;
+  if (status !== 200 || headers["ETag"] !== undefined || !(typeof body === "string" || body instanceof Uint8Array)) return response;
+  const etag = `"${createHash("sha256")
+    .update(body)
+    .update(headers["Link"] ?? "")
+    .digest("base64url")
+    .slice(0, 27)}"`;
+  return matchesEtag(request, etag) ? notModified(etag, headers) : { ...response, headers: { ...headers, ETag: etag } };
 }

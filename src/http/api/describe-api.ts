@@ -63,9 +63,9 @@ function pathsOf({ pathTemplate, pathIsOptional }: Operation): readonly string[]
 }
 
 function describe(operation: Operation, address: string, errorResponse: Json, components: Record<string, unknown>): Json {
-  const { id, summary, description, query, body, responses: answers } = operation;
+  const { id, summary, description, query, body, responses: declared } = operation;
   const isShort = address !== operation.pathTemplate;
-  const responses = Object.entries(answers).map(([status, { meaning, schema, headers = [] }]) => {
+  const responses = Object.entries(declared).map(([status, { meaning, schema, headers = [] }]) => {
     const content = schema ? jsonContent(schema, components) : { "*/*": {} };
     const named = headers.map((name) => [name, { schema: { type: "string" } }]);
     return [status, { description: meaning, ...(named.length > 0 && { headers: Object.fromEntries(named) }), content }];

@@ -48,14 +48,14 @@ export class Admission {
       // The relaying node has resolved the name, and its credential holds for no other.
       names: isRelayed ? target.names.slice(0, 1) : target.names,
       authorize: async (operation) => {
-        exchange.visitor = await this.#authorize(request, operation, signal);
+        exchange.principal = await this.#authorize(request, operation, signal);
         // A relaying node sends the body only after 100 Continue.
         if (isRelayed) response.writeContinue();
-        return exchange.visitor;
+        return exchange.principal;
       },
       forward: async (repository, principal, isResolved) => {
         exchange.isUnresolved = !isResolved;
-        exchange.visitor = principal as Principal;
+        exchange.principal = principal as Principal;
         return (await target.forward?.(repository)) ?? false;
       },
       acquirePermit: target.acquirePermit ?? (() => this.#exchanges.acquirePermit(exchange)),
@@ -63,7 +63,7 @@ export class Admission {
     };
     await this.#deps.pipeline.run(policy, incoming, serve).catch((error: unknown) => {
       // The holder of a token must not be able to tell a missing repository from another one.
-      const isUnknown = request.headers[unresolvedHeader] !== undefined && exchange.visitor?.repositoryId === undefined;
+      const isUnknown = request.headers[unresolvedHeader] !== undefined && exchange.principal?.repositoryId === undefined;
       if (!isUnknown || !CodedError.is(error, "repository_not_found")) throw error;
       throw new CodedError("store_unavailable", "the node cannot look up this name now; use the repository's full name, or retry");
     });
@@ -92,9 +92,9 @@ export class Admission {
     const { access } = this.#deps;
     const { repository } = operation;
     if (!repository) return await access.admitToNode(request, signal, operation.access);
-    const visitor = await access.admit(request, operation, signal);
+    const principal = await access.admit(request, operation, signal);
     if (!this.#options.storageNames.includes(repository.storageName))
       throw new CodedError("not_found", "this node has no storage of that name");
-    return visitor;
+    return principal;
   }
 }

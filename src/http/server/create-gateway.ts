@@ -4,9 +4,11 @@ import type { AddressInfo } from "node:net";
 import { type FastifyInstance, fastify } from "fastify";
 import { CodedError, startDeadline } from "../../base/index.ts";
 import { Acceptor, type ListenerAddress, type NodeTls } from "../../network/index.ts";
+import type { Tracer } from "../../observability/index.ts";
 import { relayHeader } from "../../policy/auth/index.ts";
 import { Admission } from "./admission.ts";
 import { Connections } from "./connections.ts";
+import type { Exchange } from "./exchanges.ts";
 import { Exchanges } from "./exchanges.ts";
 import { Forwarder } from "./forwarder.ts";
 import type { Gateway } from "./gateway.ts";
@@ -17,8 +19,7 @@ import { LfsHandler, lfsMediaType } from "./lfs-handler.ts";
 import { parseLfsUrl } from "./lfs-url.ts";
 import { ObjectHandler, objectRoute } from "./object-handler.ts";
 import { Relay } from "./relay.ts";
-import { parseRepositoryUrl, splitTarget } from "./repository-url.ts";
-import { traceRequest } from "./trace-request.ts";
+import { parseRepositoryUrl, splitTarget, traceInUrl } from "./repository-url.ts";
 import { WebHandler } from "./web-handler.ts";
 import { isFromGit, parseCloneUrl, parseWebUrl } from "./web-url.ts";
 
@@ -257,4 +258,20 @@ function trueOrThrows(check: () => boolean): boolean {
 function statusOf(error: unknown): number {
   const status = (error as { statusCode?: unknown }).statusCode;
   return typeof status === "number" && status >= 400 && status < 600 ? status : 500;
+}
+
+/** Runs `serve` for a request, in the trace of the node that redirected it here, in that of its client, or in a new one. */
+async function traceRequest(tracer: Tracer, target: string, exchange: Exchange, serve: () => Promise<void>): Promise<void> {
+  const { method = "", headers } = exchange.request;
+  const header = headers["traceparent"];
+  const traceparent = traceInUrl(target) ?? (typeof header === "string" ? header : undefined);
+  await tracer.serve({ name: method, traceparent }, async (span) => {
+    await serve();
+    const { labels, response } = exchange;
+    const status = response.writableEnded ? (exchange.errorStatus ?? response.statusCode) : 0;
+    span.rename(`${method} ${labels.route}`);
+    span.set({ "gitaly.repository": labels.relativePath, "http.response.status_code": status });
+    // Status 0 means aborted, which is the normal end of an event stream.
+    if ((status === 0 && labels.route !== "news") || status >= 500) span.end(status);
+  });
 }

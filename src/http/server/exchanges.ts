@@ -32,7 +32,7 @@ export interface Exchange {
   /** Responds to a request that failed before its response began. Its handler may replace it; by default it sends a line of text. */
   sendError: (failure: HttpError, error: unknown) => void | Promise<void>;
   /** Undefined until the request is authorized. */
-  visitor?: Principal;
+  principal?: Principal;
   /** Whether this node could not look up which repository the address means. */
   isUnresolved?: boolean;
   /** The status to count for an error that was sent inside a 200 response, so that git shows it. */
@@ -118,7 +118,7 @@ export class Exchanges {
 
   /** Ends a request that failed: with an error response if that is still possible, else by closing the connection. Never rejects. */
   async fail(exchange: Exchange, error: unknown): Promise<void> {
-    const { response, signal, labels, visitor } = exchange;
+    const { response, signal, labels, principal } = exchange;
     const { logger } = this.#deps;
     const hasLeft = signal.aborted || CodedError.is(error, "cancelled");
     if (hasLeft || response.headersSent) {
@@ -126,7 +126,7 @@ export class Exchanges {
       response.destroy();
       return;
     }
-    const failure = httpError(error, labels.relativePath ?? "", labels.storageName, visitor);
+    const failure = httpError(error, labels.relativePath ?? "", labels.storageName, principal);
     if (failure.status === 500) logger.error("HTTP request failed", { error, ...labels });
     try {
       await exchange.sendError(failure, error);

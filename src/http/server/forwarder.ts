@@ -76,9 +76,9 @@ export class Forwarder {
   }
 
   async #relayToOwners(owners: readonly Owner[], operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
-    const { request, visitor } = exchange;
-    if (owners.length === 0 || !visitor) return false;
-    const credential = this.#deps.access.relayHeaders(request, operation, visitor);
+    const { request, principal } = exchange;
+    if (owners.length === 0 || !principal) return false;
+    const credential = this.#deps.access.relayHeaders(request, operation, principal);
     if (credential === undefined) return false;
     // Pages show commands with the repository's URL, and the client may not be able to reach the owner.
     const headers = {

@@ -96,9 +96,9 @@ export class HttpAccess {
 
   /** Admits or rejects a request about the node itself. Errors: those of `admit`. */
   async admitToNode(request: HttpRequest, signal: AbortSignal, access: Operation["access"] = "read"): Promise<Principal> {
-    const visitor = await this.admit(request, { access }, signal);
-    if (visitor.repositoryId !== undefined) throw new CodedError("permission_denied", "this token is for a repository, not for the node");
-    return visitor;
+    const principal = await this.admit(request, { access }, signal);
+    if (principal.repositoryId !== undefined) throw new CodedError("permission_denied", "this token is for a repository, not for the node");
+    return principal;
   }
 
   /**

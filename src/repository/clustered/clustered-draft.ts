@@ -7,7 +7,7 @@ import type { DraftOptions } from "../repositories.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 
-export interface ClusteredDraftDeps extends Omit<ClusteredWriteDeps, "joint"> {
+export interface ClusteredDraftDeps extends Omit<ClusteredWriteDeps, "batcher"> {
   readonly customHooks: Pick<StoredCustomHooks, "attach">;
 }
 
@@ -20,7 +20,7 @@ export class ClusteredDraft extends ClusteredWrite {
 
   /** `lease` is that of `RepositoryStorage.draft`. */
   constructor(lease: RepositoryPin, options: DraftOptions, deps: ClusteredDraftDeps) {
-    super(lease, { ...deps, joint: undefined });
+    super(lease, { ...deps, batcher: undefined });
     this.#path = lease.generation.path;
     this.#options = options;
     this.#deps = deps;
@@ -37,8 +37,8 @@ export class ClusteredDraft extends ClusteredWrite {
     if (!refs) return results;
     const head = (isPush && !options.headChosen && initialHead(refs)) || options.head;
     const packs = pack ? [pack] : [];
-    const attach = async (life: PoolIncarnation, limited: AbortSignal) => {
-      if (hooks.length > 0) await customHooks.attach(this.#path, life, hooks, limited);
+    const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
+      if (hooks.length > 0) await customHooks.attach(this.#path, incarnation, hooks, limited);
     };
     const generation = await storage.create(
       this.#path,

@@ -23,7 +23,6 @@ import type {
   RepositoryChange,
 } from "../generations.ts";
 import { generationSizeBytes } from "./generation-size.ts";
-import { locateDamage } from "./locate-damage.ts";
 import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
@@ -181,4 +180,17 @@ function withRestoreRemedy(cause: unknown): never {
 
 function notFound(relativePath: string): CodedError {
   return new CodedError("repository_not_found", "repository not found", { relativePath });
+}
+
+/**
+ * A rejection handler for an operator's command. Clients see only an error's message, and the damage may be in another repository of the
+ * pool than the one that they named, so this adds to the message where it is.
+ */
+function locateDamage(error: unknown): never {
+  if (!CodedError.is(error, "corrupt")) throw error;
+  const { relativePath, path, generation, key } = error.fields;
+  const location = Object.entries({ repository: relativePath ?? path, generation, key })
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `${name}: ${value}`);
+  throw location.length === 0 ? error : new CodedError("corrupt", `${error.message} (${location.join(", ")})`, error.fields);
 }

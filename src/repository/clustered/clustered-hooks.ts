@@ -9,7 +9,7 @@ import { StoredOutbox, type StoredOutboxDeps } from "./stored-outbox.ts";
 export interface ClusteredHooksDeps extends StoredOutboxDeps {
   readonly hooks: Hooks;
   readonly cache: Pick<RepositoryCache, "acquire">;
-  readonly shown: QuarantineRegistry;
+  readonly quarantines: QuarantineRegistry;
   readonly stored: Pick<StoredCustomHooks, "directoryToRun" | "warnIfSkipped">;
   readonly clock: Clock;
   readonly random: Random;
@@ -18,10 +18,10 @@ export interface ClusteredHooksDeps extends StoredOutboxDeps {
 
 /** The hooks of repositories in an object store. They see copies of the repositories, in which they cannot move refs. */
 export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
-  const { hooks, cache, cluster, shown, stored, logger } = deps;
+  const { hooks, cache, cluster, quarantines, stored, logger } = deps;
   const showObjects: HookedRepositories["showObjects"] = (repository, objectDir) => {
     const nodes = cluster.withoutRelay?.() ?? [];
-    if (nodes.length === 0) return shown.register(repository, objectDir, cluster.self);
+    if (nodes.length === 0) return quarantines.register(repository, objectDir, cluster.self);
     // Those nodes would fail every callback that names a quarantine, including callbacks that need no new objects.
     if (hooks.asksGitlab) logger.warn("GitLab cannot read the objects of a push until all nodes are upgraded", { ...repository, nodes });
     return undefined;

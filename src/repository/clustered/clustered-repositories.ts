@@ -122,7 +122,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const attachments = new Attachments(deps);
     this.customHooks = new StoredCustomHooks({ ...deps, attachments });
     this.objectPools = storedObjectPools(attachments, deps.storage);
-    this.#pushHooks = clusteredHooks({ ...deps, shown: this.#quarantines, stored: this.customHooks });
+    this.#pushHooks = clusteredHooks({ ...deps, quarantines: this.#quarantines, stored: this.customHooks });
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
@@ -202,7 +202,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return {
       ...this.#deps,
       storageName: this.#options.storageName,
-      joint: this.#batcher,
+      batcher: this.#batcher,
       releasing: this.#releasing,
       pushHooks: this.#pushHooks,
       onCommitted: this.#onCommitted,

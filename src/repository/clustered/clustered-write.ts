@@ -14,7 +14,7 @@ import type { PushBatcher } from "./push-batcher.ts";
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
   /** Undefined if each push is served alone. */
-  readonly joint: PushBatcher | undefined;
+  readonly batcher: PushBatcher | undefined;
   readonly linkedPacks: LinkedPacks;
   /** Tracks the cleanup that continues after a write has ended. */
   readonly releasing: TaskTracker;
@@ -75,14 +75,14 @@ export class ClusteredWrite implements RepositoryWrite {
 
   /** What a push does besides the checks of its objects. A push that a hook inspects is served alone. */
   async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
-    const { joint, pushHooks, storageName, caller = unknownCaller } = this.#deps;
+    const { batcher, pushHooks, storageName, caller = unknownCaller } = this.#deps;
     const { generation } = this.#pin;
     const { path: relativePath, n: base, symbolicRefs } = generation;
     const inspection = runsHooks
       ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs })
       : undefined;
     const publish: ReceivePackOptions["publish"] = (push, limited) => this.commit(push, limited);
-    const join = joint && ((push: SmallPush, limited: AbortSignal) => joint.join(push, { generation, actor: caller.user }, limited));
+    const join = batcher && ((push: SmallPush, limited: AbortSignal) => batcher.join(push, { generation, actor: caller.user }, limited));
     return {
       quarantineDir: () => this.quarantineDir(),
       maxPackBytes: caller.maxPackBytes,

@@ -45,11 +45,11 @@ export class StoredCustomHooks implements CustomHooks {
     await this.attach(name.relativePath, incarnation, files, signal);
   }
 
-  /** Stores checked files for a life, which need not have begun. */
-  async attach(relativePath: string, life: PoolIncarnation, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
+  /** Stores checked files for an incarnation, which need not have begun. */
+  async attach(relativePath: string, incarnation: PoolIncarnation, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
     const { attachments, storedHooksDir } = this.#deps;
     const stored = files.map((file): StoredFile => ({ ...file, content: file.content.toString("base64") }));
-    await attachments.put(life, "custom-hooks", stored, signal);
+    await attachments.put(incarnation, "custom-hooks", stored, signal);
     if (storedHooksDir === undefined) this.#warn({ relativePath });
   }
 
@@ -97,10 +97,10 @@ export class StoredCustomHooks implements CustomHooks {
   async #digestOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
     const { attachments } = this.#deps;
     // The push that creates a repository finds none.
-    const life = await attachments.incarnationOf(name, signal).catch((error: unknown) => {
+    const incarnation = await attachments.incarnationOf(name, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
     });
-    return life ? await attachments.digestOf(life, "custom-hooks", signal) : undefined;
+    return incarnation ? await attachments.digestOf(incarnation, "custom-hooks", signal) : undefined;
   }
 
   #warn({ relativePath }: Pick<RepositoryName, "relativePath">): void {

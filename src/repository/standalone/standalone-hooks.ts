@@ -11,7 +11,7 @@ export interface StandaloneHooksDeps {
   readonly hooks: Hooks;
   readonly storages: readonly StorageDirectory[];
   readonly find: (repository: RepositoryName) => Promise<DiskRepository>;
-  readonly shown: QuarantineRegistry;
+  readonly quarantines: QuarantineRegistry;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -19,7 +19,7 @@ export interface StandaloneHooksDeps {
 
 /** The hooks of bare repositories on the disk. Each repository can have its own in `custom_hooks`, as with Gitaly. */
 export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
-  const { find, storages, shown } = deps;
+  const { find, storages, quarantines } = deps;
   const readRefs = async (repository: RepositoryName, signal: AbortSignal) => {
     try {
       return await (await find(repository)).read(signal);
@@ -32,7 +32,7 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
     ...deps,
     repositories: {
       node: "",
-      showObjects: (repository, objectDir) => shown.register(repository, objectDir),
+      showObjects: (repository, objectDir) => quarantines.register(repository, objectDir),
       outbox: new DiskOutbox({ storages, readRefs }),
       hooksDirs: async (repository) => [join((await find(repository)).gitDir, "custom_hooks")],
       withDirectories: (repository) => async (work) => await work({ gitDir: (await find(repository)).gitDir }),

@@ -112,7 +112,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     this.#configs = new ConfigReader(deps.git);
     this.#housekeeping = new DiskHousekeeping(deps);
     const find = async (name: RepositoryName) => (await this.#find(name)).repository;
-    this.#pushHooks = standaloneHooks({ ...this.#deps, storages: this.#storages, find, shown: this.#quarantines });
+    this.#pushHooks = standaloneHooks({ ...this.#deps, storages: this.#storages, find, quarantines: this.#quarantines });
     this.customHooks = diskCustomHooks(this.#disk, deps.random);
     this.objectPools = diskObjectPools(this.#disk);
   }

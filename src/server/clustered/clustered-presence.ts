@@ -33,14 +33,14 @@ export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" 
 /** A node in its cluster. */
 export class ClusteredPresence implements NodePresence {
   readonly clusterId: string;
-  readonly places: NodePresence["places"];
+  readonly locations: NodePresence["locations"];
   readonly background: readonly Promise<unknown>[];
   readonly #options: ClusteredPresenceOptions;
   readonly #deps: ClusteredPresenceDeps;
 
   constructor(options: ClusteredPresenceOptions, deps: ClusteredPresenceDeps) {
     this.clusterId = options.clusterId;
-    this.places = { objectStorage: redactStoreUrl(options.location.storeUrl), database: describeDatabase(options.database) };
+    this.locations = { objectStorage: redactStoreUrl(options.location.storeUrl), database: describeDatabase(options.database) };
     this.background = deps.background;
     this.#options = options;
     this.#deps = deps;

@@ -120,7 +120,7 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
 
 async function startMembership(enter: EnterGossip): Promise<{ membership: Membership; own: OwnEndpoints; gossip: OpenedGossip }> {
   const { config, parts, clusterId, calls } = enter;
-  const { name, dataDir, listeners, keptPorts, avoidPorts, closing } = parts;
+  const { name, dataDir, listeners, persistedPorts, avoidPorts, closing } = parts;
   const { advertisement } = listeners;
   const { grpcAddress, grpcsAddress, httpUrl } = advertisement.current;
   const { weight, zone, requireId, storageName } = config.cluster;
@@ -130,7 +130,7 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
   encodeNodeMeta({ ...facts, state: "warming", warmedPercent: 100, loadPercent: 100 });
   const meta = encodeNodeMeta({ ...facts, state: "warming" });
   const guard = createClusterGuard({ clusterId: () => clusterId, requireId }, clusterIdCodec);
-  const wanted = wantedAddress(config.gossip, keptPorts?.gossip, avoidPorts);
+  const wanted = wantedAddress(config.gossip, persistedPorts?.gossip, avoidPorts);
   const gossip = await openGossip(
     { name, config, wanted, avoidPorts, meta },
     { ...parts, guard, ownHost: advertisement.host, resolve: calls.resolve },

@@ -184,8 +184,8 @@ function createWithdrawal(
     {
       ...node,
       membership,
-      ownFault: () => node.status.cacheTrouble || storeWatch.ownFault || monitor.ownFault,
-      canServe: () => node.status.cacheTrouble === "" && storeWatch.failure === "",
+      ownFault: () => node.status.cacheError || storeWatch.ownFault || monitor.ownFault,
+      canServe: () => node.status.cacheError === "" && storeWatch.failure === "",
       cannotServe: (member) => monitor.cannotServe(member),
       hasResponded: (member, sinceMs) => monitor.hasResponded(member, sinceMs),
       warmUp: (signal) => takeover.warmUpAgain(signal),

@@ -5,8 +5,10 @@ import type { Clock, LateInit, Random } from "../../base/index.ts";
 import type { NodeStatus, PersistedPorts } from "../../cluster/index.ts";
 import type { Config, ListenAddress } from "../../config/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
-import { createRpcServer, type RpcServer } from "../../grpc/server/index.ts";
+import { type RoleEndpointOptions, roleEndpoints, rolePaths } from "../../db/index.ts";
+import { createRpcServer, type RpcServer, rpcNamesOf, type ServiceMap } from "../../grpc/server/index.ts";
 import { createServices, type ServicesDeps, tokenAfterChange } from "../../grpc/services/index.ts";
+import type { GatewayDeps } from "../../http/server/index.ts";
 import { createGateway, type Gateway } from "../../http/server/index.ts";
 import type { LfsService } from "../../lfs/index.ts";
 import type { NodeTls } from "../../network/index.ts";
@@ -14,7 +16,7 @@ import type { Logger, MetricsRegistry, Tracer } from "../../observability/index.
 import type { Pipeline } from "../../policy/admission/index.ts";
 import type { AuditLog } from "../../policy/audit/index.ts";
 import { createGrpcAccess, type HttpAccess } from "../../policy/auth/index.ts";
-import type { CallLimits } from "../../policy/limits/index.ts";
+import type { CallLimits, CallLimitsOptions } from "../../policy/limits/index.ts";
 import type { ReadSpread } from "../../routing/index.ts";
 import type { PublicObjects } from "../../storage/index.ts";
 import { type CloseStack, disposeAsync } from "../close-stack.ts";
@@ -24,9 +26,7 @@ import { listenOnFree, type WantedAddress } from "./free-port.ts";
 import { openHttpAccess } from "./http-access.ts";
 import { openMetricsListener } from "./metrics-listener.ts";
 import type { OwnHost } from "./own-host.ts";
-import { addRoleRoutes } from "./role-routes.ts";
 import { prepareSocketPath } from "./unix-socket.ts";
-import { warnOfUnusedLimits } from "./unused-limits.ts";
 import { createWebSites } from "./web-sites.ts";
 
 interface ListenersDeps {
@@ -185,4 +185,28 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
 function listenForGrpc(rpc: RpcServer, { host, port, explicit }: ListenAddress, foundPort: number, avoid: ReadonlySet<number>) {
   const wanted = { host, port: foundPort, explicit: explicit && port !== 0 };
   return listenOnFree("grpc", wanted, avoid, (host, port) => rpc.listen({ host, port }));
+}
+
+/** Adds the database's role endpoints to the HTTP listener. They respond with 503 until the node has a database. */
+function addRoleRoutes(
+  app: Parameters<NonNullable<GatewayDeps["extraRoutes"]>>[0],
+  nodeName: string,
+  database: LateInit<LoadBalancer>,
+  options: RoleEndpointOptions,
+): void {
+  const handle = roleEndpoints(() => database.ifSet, options);
+  for (const path of rolePaths) {
+    app.all(path, (request, reply) => {
+      reply.hijack();
+      reply.raw.setHeader("Gitaly-Node", nodeName);
+      handle(request.raw, reply.raw);
+    });
+  }
+}
+
+/** Warns of limits for RPCs that this node does not serve, such as some of Gitaly's. */
+function warnOfUnusedLimits({ concurrency, rates }: CallLimitsOptions, services: ServiceMap, logger: Logger): void {
+  const served = new Set(rpcNamesOf(services));
+  const unused = new Set([...concurrency, ...rates].map(({ method }) => method).filter((method) => !served.has(method)));
+  if (unused.size > 0) logger.warn("some limits have no effect, because this node does not serve their RPCs", { rpcs: [...unused] });
 }

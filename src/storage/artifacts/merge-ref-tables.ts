@@ -10,7 +10,7 @@ import { newestToMerge } from "./store-refs.ts";
 
 interface Merge {
   /** The incarnation and the epoch under which the merged table was uploaded. */
-  readonly life: Incarnation;
+  readonly incarnation: Incarnation;
   readonly replaced: readonly Artifact[];
   /** Undefined if no ref is left. */
   readonly merged: Artifact | undefined;
@@ -43,12 +43,12 @@ async function mergeNewest(
   if (!table) return undefined;
   const scope = { ...base, txid: randomHex(random, idByteCount) };
   const merged = table.size === 0 ? undefined : await uploadBytes(store, scope, "refs", table.toPackedRefs(), signal);
-  return { life: base, replaced: base.refTables.slice(-count), merged };
+  return { incarnation: base, replaced: base.refTables.slice(-count), merged };
 }
 
 /** Undefined if the tables are no longer adjacent, or if the merged one may be collected. */
-function replaceIn(base: Generation, { life, replaced, merged }: Merge): Partial<Content> | undefined {
-  if (commitBlocker(life, base)) return undefined;
+function replaceIn(base: Generation, { incarnation, replaced, merged }: Merge): Partial<Content> | undefined {
+  if (commitBlocker(incarnation, base)) return undefined;
   const at = base.refTables.findIndex(({ name }) => name === replaced[0]?.name);
   const isPresent = at !== -1 && replaced.every(({ name }, i) => base.refTables[at + i]?.name === name);
   if (!isPresent) return undefined;

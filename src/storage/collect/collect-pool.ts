@@ -98,7 +98,7 @@ export class PoolCollector {
     if (bumpedAtMs + epochMs > this.#deps.storeTime()) return;
     await checkNotLost(path, this.#deps, signal);
     const change = (base: Generation) => (base.gcEpoch === gcEpoch ? { gcEpoch: gcEpoch + 1, bumpGen: base.n + 1 } : undefined);
-    await changeRepository({ path, kind: "collect", life: member, change }, this.#options, this.#deps, signal).catch(ignoreRaces);
+    await changeRepository({ path, kind: "collect", incarnation: member, change }, this.#options, this.#deps, signal).catch(ignoreRaces);
   }
 }
 

@@ -34,7 +34,7 @@ export interface ChangeRequest {
    * The incarnation that the change is for, and the epoch of its uploads. Default: the incarnation of the newest generation, and no
    * uploads.
    */
-  readonly life?: Incarnation;
+  readonly incarnation?: Incarnation;
   /** Whether the change replaces all content, so that a stand-in for a damaged newest record can be its base. Default false. */
   readonly pastDamage?: boolean;
   /** Computes the new content; called again after each lost race. Undefined if there is nothing (left) to change. */
@@ -59,7 +59,7 @@ async function writeChange(
   signal: AbortSignal,
 ): Promise<{ readonly generation: Generation; readonly written: boolean }> {
   const { path, kind, actor = "" } = request;
-  let repoId = request.life?.repoId;
+  let repoId = request.incarnation?.repoId;
   for (;;) {
     const base = request.pastDamage ? (await basePastDamage(path, deps, signal)).generation : await deps.reader.newest(path, signal);
     if (!base || (repoId === undefined && base.state === "deleted")) {
@@ -67,7 +67,7 @@ async function writeChange(
     }
     repoId ??= base.repoId;
     // Only a change with uploads can have an outdated epoch.
-    const blocker = commitBlocker(request.life ?? { repoId, gcEpoch: base.gcEpoch }, base);
+    const blocker = commitBlocker(request.incarnation ?? { repoId, gcEpoch: base.gcEpoch }, base);
     if (blocker) throw blocker;
     const changed = await request.change(base, signal);
     if (!changed) return { generation: base, written: false };

@@ -64,7 +64,7 @@ export async function replacePacks(
     }
     return replaceIn(newest, replaced, { packs: [...retained, ...packs], commitGraph, prunes: false });
   };
-  const request = { path: base.path, kind: prunes ? "prune" : "compact", life: base, change };
+  const request = { path: base.path, kind: prunes ? "prune" : "compact", incarnation: base, change };
   const { generation, written } = await changeRepository(request, options, deps, signal);
   return written ? generation : undefined;
 }

@@ -44,7 +44,7 @@ export async function beginIncarnation(
 ): Promise<Generation> {
   const { path, kind, actor = "" } = request;
   for (;;) {
-    const before = await lastOfEndedLife(path, deps, signal);
+    const before = await lastOfEndedIncarnation(path, deps, signal);
     const n = (before?.n ?? 0) + 1;
     const scope = newScope(request.poolId, deps.random);
     await using marker = await holdMarker({ ...scope, n, encodedPath: encodeRepositoryPath(path) }, request, deps, signal);
@@ -63,7 +63,7 @@ export async function beginIncarnation(
 }
 
 /** The newest record of a path where a repository may begin; undefined if there is none. Errors: `repository_exists`. */
-export async function lastOfEndedLife(path: string, { reader }: ChangeDeps, signal: AbortSignal): Promise<Generation | undefined> {
+export async function lastOfEndedIncarnation(path: string, { reader }: ChangeDeps, signal: AbortSignal): Promise<Generation | undefined> {
   const before = await reader.newest(path, signal);
   if (before?.state === "live") throw new CodedError("repository_exists", "repository exists already", { relativePath: path });
   // Only a newer version knows which of its fields outlive a repository.
@@ -71,7 +71,7 @@ export async function lastOfEndedLife(path: string, { reader }: ChangeDeps, sign
   return before;
 }
 
-/** New ids for a life, in a new pool unless one is given. */
+/** New ids for a incarnation, in a new pool unless one is given. */
 export function newScope(poolId: string | undefined, random: Random): UploadScope {
   const id = () => randomHex(random, idByteCount);
   return { repoId: id(), poolId: poolId ?? id(), gcEpoch: 0, txid: id() };

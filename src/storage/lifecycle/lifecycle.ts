@@ -8,7 +8,7 @@ import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
 import type { Content } from "../records/successor.ts";
 import type { CreateOptions } from "../repository-storage.ts";
-import { beginIncarnation, lastOfEndedLife, newScope } from "./begin-incarnation.ts";
+import { beginIncarnation, lastOfEndedIncarnation, newScope } from "./begin-incarnation.ts";
 
 /** Creates a repository with a new id and a new pool. */
 export async function createRepository(
@@ -40,9 +40,13 @@ export async function draftRepository(
   signal: AbortSignal,
 ): Promise<Generation> {
   checkHead(path, head);
-  const before = await lastOfEndedLife(path, deps, signal);
-  const life = { path, n: before?.n ?? 0, parentDigest: "", ...newScope(undefined, deps.random), objectFormat };
-  return { ...firstGeneration(life, newTransaction({ kind: "create", actor: "" }, options, deps)), head, digest: life.repoId };
+  const before = await lastOfEndedIncarnation(path, deps, signal);
+  const incarnation = { path, n: before?.n ?? 0, parentDigest: "", ...newScope(undefined, deps.random), objectFormat };
+  return {
+    ...firstGeneration(incarnation, newTransaction({ kind: "create", actor: "" }, options, deps)),
+    head,
+    digest: incarnation.repoId,
+  };
 }
 
 /**

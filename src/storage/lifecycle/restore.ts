@@ -99,7 +99,7 @@ export async function restoreRepository(
     return { ...stored, head, headChosen, symbolicRefs, ...objects };
   };
   const { generation, written } = await changeRepository(
-    { path, kind, actor, life: newest, pastDamage: true, change },
+    { path, kind, actor, incarnation: newest, pastDamage: true, change },
     options,
     deps,
     signal,

@@ -27,5 +27,5 @@ export async function dropOptional(
     artifactsOf(base).every(isRetained)
       ? undefined
       : { packs: base.packs.map(without), commitGraph: isRetained(base.commitGraph) ? base.commitGraph : undefined };
-  return (await changeRepository({ path: incarnation.path, kind: "repair", life: incarnation, change }, options, deps, signal)).generation;
+  return (await changeRepository({ path: incarnation.path, kind: "repair", incarnation, change }, options, deps, signal)).generation;
 }

@@ -1,8 +1,7 @@
-import { CodedError, linkSignals, sharedAbortController } from "../../../base/index.ts";
+import { type Clock, type Code, CodedError, linkSignals, sharedAbortController } from "../../../base/index.ts";
 import { explainError } from "../../errors.ts";
 import { type ImportDeps, type ImportJob, type ImportOptions, importRepository } from "./import-repository.ts";
 import type { ImportReport } from "./report.ts";
-import { withRetries } from "./retry.ts";
 
 export interface ImportAllOptions extends ImportOptions {
   /** The number of repositories imported concurrently. */
@@ -50,4 +49,23 @@ export async function importAll(
 
 function reasonOf(error: unknown): string {
   return (explainError(error, undefined).lines[0] ?? "").replace(/^gitaly: /, "");
+}
+
+/** Transient errors: a node restart, a busy object store, a lost write race. */
+const transientCodes: readonly Code[] = ["node_unavailable", "redirect_exhausted", "outcome_unknown", "store_unavailable", "conflict"];
+const backoffsMs = [500, 2000, 8000];
+
+/** Runs `work` up to four times while it fails with a transient error. Each attempt must read the current state again. */
+async function withRetries<T>(work: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (const backoffMs of backoffsMs) {
+    try {
+      return await work();
+    } catch (error) {
+      signal.throwIfAborted();
+      const isTransient = CodedError.is(error) && (transientCodes.includes(error.code) || error.retryAfterMs !== undefined);
+      if (!isTransient) throw error;
+      await clock.sleep(Math.max(backoffMs, Math.min(error.retryAfterMs ?? 0, 30_000)), signal);
+    }
+  }
+  return await work();
 }

@@ -17,7 +17,7 @@ export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const wanted = request.revisionPaths.map(({ revision, path }) => {
       const whole = path.toString("latin1");
       const bytes = trimTrailing(whole, "/") || whole.slice(0, 1);
-      return { revision: toByteString(revision), path: bytes, asked: { revision, path: Buffer.from(bytes, "latin1") } };
+      return { revision: toByteString(revision), path: bytes, requested: { revision, path: Buffer.from(bytes, "latin1") } };
     });
     for (const { revision } of wanted) checkRevision(revision);
     const limit = Number(request.limit);
@@ -25,16 +25,17 @@ export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     await using version = await openForRead(deps, name, call);
     const finder = new TreeEntryFinder(version);
     const found = (async function* () {
-      for (const { revision, path, asked } of wanted) yield { asked, entry: await finder.find(revision, path, call.signal) };
+      for (const { revision, path, requested } of wanted) yield { requested, entry: await finder.find(revision, path, call.signal) };
     })();
-    const opened = mapAhead(found, async ({ asked, entry }) => {
-      if (!entry) return { head: asked, chunks: [] };
+    const opened = mapAhead(found, async ({ requested, entry }) => {
+      if (!entry) return { head: requested, chunks: [] };
       const { oid, mode } = entry;
-      if (typeOfMode(mode) === "commit") return { head: { ...asked, oid, mode, type: "COMMIT" as const, isSubmodule: true }, chunks: [] };
+      if (typeOfMode(mode) === "commit")
+        return { head: { ...requested, oid, mode, type: "COMMIT" as const, isSubmodule: true }, chunks: [] };
       const object = await openObject(version, oid, limit, call.signal);
       if (!object) throw new CodedError("corrupt", "git does not find the object that a tree names", { oid });
       const type = object.type === "tree" ? ("TREE" as const) : ("BLOB" as const);
-      return { head: { ...asked, oid, mode, type, size: String(object.sizeBytes) }, chunks: object.chunks };
+      return { head: { ...requested, oid, mode, type, size: String(object.sizeBytes) }, chunks: object.chunks };
     });
     for await (const { head, chunks } of opened) yield* blobMessages(head, chunks);
   };

@@ -7,7 +7,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 
 const lifetimeMs = 3_600_000;
 
-type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clock" | "asksForPasswords" | "audit">;
+type Deps = Pick<ServicesDeps, "repositories" | "storageNames" | "tokens" | "clock" | "requiresHttpAuth" | "audit">;
 
 /**
  * AuthenticateLargeFiles: git-lfs transfers objects over HTTP, even for SSH users. Authorizes the user as for git, and issues a token for
@@ -21,7 +21,7 @@ export function authenticateLargeFiles(deps: Deps) {
     const { caller } = call;
     await using version = await openForRead(deps, name, call);
     const { repoId } = await version.info(call.signal);
-    const password = deps.asksForPasswords() ? tokenFor(deps, repoId, write) : "";
+    const password = deps.requiresHttpAuth() ? tokenFor(deps, repoId, write) : "";
     deps.audit?.write({ access, caller, repository: { ...name, id: repoId }, ...(password && { details: { token_for: access } }) });
     const { user = "" } = caller;
     // Without a password, the user name still identifies the owner of LFS locks.

@@ -20,7 +20,7 @@ const formats: Readonly<Partial<Record<string | number, ArchiveOptions["format"]
 };
 
 /** GetArchive: the files of a commit, or some of them, as an archive. */
-export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "openLargeFile">) {
+export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "openLfsObject">) {
   return async function* (request: GetArchiveRequest__Output, call: CallContext): AsyncGenerator<GetArchiveResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const format = formats[request.format];
@@ -38,7 +38,7 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
       path: chosen.path,
       exclude: chosen.exclude,
       ...(request.includeLfsBlobs
-        ? { openLargeFile: (sha256: string, signal: AbortSignal) => deps.openLargeFile(project, sha256, signal) }
+        ? { openLfsObject: (sha256: string, signal: AbortSignal) => deps.openLfsObject(project, sha256, signal) }
         : {}),
     };
     yield* dataMessages(archive(version, chosen.oid, options, call.signal));

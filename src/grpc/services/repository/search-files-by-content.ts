@@ -16,13 +16,13 @@ const maxBufferedBytes = 64 * 1024 ** 2;
 export function searchFilesByContent(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: SearchFilesByContentRequest__Output, call: CallContext): AsyncGenerator<SearchFilesByContentResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const shownAs = checkSearch(request);
+    const displayName = checkSearch(request);
     const pattern = toByteString(request.query);
     const paths = checkPathspecs(request.pathspecs);
     await using version = await openForRead(deps, name, call);
-    const tree = await version.describeObject(shownAs, { as: "tree" }, call.signal);
+    const tree = await version.describeObject(displayName, { as: "tree" }, call.signal);
     if (!tree) return;
-    const parts = searchContent(version, { oid: tree.oid, displayName: shownAs, pattern, paths }, call.signal);
+    const parts = searchContent(version, { oid: tree.oid, displayName, pattern, paths }, call.signal);
     for await (const part of limitMatches(parts, {
       maxMatches: request.limit,
       maxMatchBytes: Math.min(request.maxMatchBytes, maxBufferedBytes),

@@ -37,7 +37,7 @@ export function sshReceivePack(deps: SshDeps & Pick<ServicesDeps, "repositories"
     };
     const hideRefs = refsToHide("git-receive-pack", repository, config, glRepository);
     const request = { ...call, name, gitProtocol, caller, hideRefs };
-    yield* programMessages("receive-pack", () => deps.conversations.receivePack(request, bodyAfterFirst(messages, stdinOf)));
+    yield* programMessages("receive-pack", () => deps.sessions.receivePack(request, bodyAfterFirst(messages, stdinOf)));
     // git already has its complete response here, so waiting for the index does not delay it.
     await consistency.changed(name);
   };

@@ -17,7 +17,7 @@ export function sshUploadArchive(deps: SshDeps) {
     const { repository } = await firstMessage(messages, stdinOf, "non-empty stdin in first request");
     const name = targetRepository(repository, deps.storageNames);
     const request = { ...call, name, gitProtocol: "" };
-    yield* programMessages("upload-archive", () => deps.conversations.uploadArchive(request, bodyAfterFirst(messages, stdinOf)));
+    yield* programMessages("upload-archive", () => deps.sessions.uploadArchive(request, bodyAfterFirst(messages, stdinOf)));
     yield { exitStatus: { value: 0 } };
   };
 }

@@ -23,7 +23,7 @@ export function sshUploadPackWithSidechannel(deps: SshDeps) {
     const negotiation = new Negotiation();
     const request = { ...call, name, gitProtocol, signal: linked.signal, negotiation, ...visibility };
     try {
-      for await (const { to, bytes } of await deps.conversations.uploadPack(request, channel.requests)) {
+      for await (const { to, bytes } of await deps.sessions.uploadPack(request, channel.requests)) {
         for (const packet of sideBand(bands[to], bytes)) await channel.write(packet);
       }
     } catch (error) {

@@ -6,7 +6,7 @@ import { bodyAfterFirst, firstMessage } from "../request-body.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { programMessages } from "./program-messages.ts";
 
-export type SshDeps = Pick<ServicesDeps, "storageNames" | "conversations">;
+export type SshDeps = Pick<ServicesDeps, "storageNames" | "sessions">;
 
 const stdinOf = ({ stdin }: SSHUploadPackRequest__Output) => stdin;
 
@@ -18,6 +18,6 @@ export function sshUploadPack(deps: SshDeps) {
     const name = targetRepository(repository, deps.storageNames);
     const visibility = fetchVisibility(repository, gitConfigOptions);
     const request = { ...call, name, gitProtocol, ...visibility };
-    yield* programMessages("upload-pack", () => deps.conversations.uploadPack(request, bodyAfterFirst(messages, stdinOf)));
+    yield* programMessages("upload-pack", () => deps.sessions.uploadPack(request, bodyAfterFirst(messages, stdinOf)));
   };
 }

@@ -12,7 +12,7 @@ function notFoundError({ revision, path }: RevisionAndPath): ApiError {
 }
 
 /** Runs `find` on a revision and path. Errors: `ApiError` if it finds nothing. */
-export async function findOrThrow<T>(location: RevisionAndPath, find: (place: RevisionAndPath) => Promise<T | undefined>): Promise<T> {
+export async function findOrThrow<T>(location: RevisionAndPath, find: (location: RevisionAndPath) => Promise<T | undefined>): Promise<T> {
   const found = await find(location).catch((error: unknown) => {
     // A name with spaces, for example, cannot be a revision.
     if (!CodedError.is(error, "invalid_argument")) throw error;

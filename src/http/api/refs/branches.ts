@@ -20,7 +20,7 @@ const branchSchema = z
   .meta({ id: "Branch", description: "A branch." });
 
 const branches: DescribedKind = {
-  ...({ address: "branches", prefix: "refs/heads/", title: "Branch", shape: branchSchema } as const),
+  ...({ address: "branches", prefix: "refs/heads/", title: "Branch", schema: branchSchema } as const),
   format: ({ head }, { name, oid }) => ({
     ...formatText("name", name.slice("refs/heads/".length)),
     target: oid,

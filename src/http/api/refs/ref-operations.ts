@@ -15,7 +15,7 @@ import { type RefKind, refAt, targetOf } from "./ref-kind.ts";
 /** Branches or tags, with their response format. */
 export interface DescribedKind extends RefKind {
   readonly title: "Branch" | "Tag";
-  readonly shape: z.ZodType;
+  readonly schema: z.ZodType;
   format(version: Pick<RepositoryVersion, "head">, ref: RefEntry): object;
 }
 
@@ -30,7 +30,7 @@ export function listRefs(kind: DescribedKind): Operation {
     pathTemplate: `/${kind.address}`,
     summary: `List ${kind.address}`,
     query: z.strictObject({ ...pageQuery(/^[\w-]*$/), name: z.string().max(1000).optional().describe(nameDoc) }),
-    responses: { 200: { meaning: "Sorted by name.", schema: z.array(kind.shape), headers: pageHeaders } },
+    responses: { 200: { meaning: "Sorted by name.", schema: z.array(kind.schema), headers: pageHeaders } },
     serve: async (request, deps) => {
       await using version = await openForRead(deps, request.repository, request);
       const { found, next } = await readRefs(version, kind.prefix, request.query);
@@ -51,7 +51,7 @@ export function moveRef(kind: DescribedKind): Operation {
     summary: `Move a ${kind.title.toLowerCase()}`,
     description: "Commits that become unreachable are eventually garbage-collected.",
     body: z.strictObject({ target, expected_target: oidSchema(expectedDoc).optional() }),
-    responses: { 200: { meaning: "The updated ref.", schema: kind.shape } },
+    responses: { 200: { meaning: "The updated ref.", schema: kind.schema } },
     serve: async (request, deps) => {
       const { body, signal } = request;
       await using write = await openForWrite(deps, request.repository, request);
@@ -73,7 +73,7 @@ export function deleteRef(kind: DescribedKind): Operation {
     pathTemplate: `/${kind.address}/{name}`,
     summary: `Delete a ${kind.title.toLowerCase()}`,
     query: z.strictObject({ expected_target: oidSchema(expectedDoc).optional() }),
-    responses: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.shape } },
+    responses: { 200: { meaning: "The deleted ref, with the id needed to recreate it.", schema: kind.schema } },
     serve: async (request, deps) => {
       await using write = await openForWrite(deps, request.repository, request);
       const { base } = write;

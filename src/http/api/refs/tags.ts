@@ -30,7 +30,7 @@ const fullTagSchema = z
   .meta({ id: "TagWithMessage", description: "A tag with its message." });
 
 const tags: DescribedKind = {
-  ...({ address: "tags", prefix: "refs/tags/", title: "Tag", shape: tagSchema } as const),
+  ...({ address: "tags", prefix: "refs/tags/", title: "Tag", schema: tagSchema } as const),
   format: (_version, { name, oid, peeled }) => ({
     ...formatText("name", name.slice("refs/tags/".length)),
     target: oid,

@@ -16,7 +16,7 @@ export interface ArchiveOptions {
   /** Files and directories to exclude. */
   readonly exclude?: readonly ByteString[];
   /** Default: LFS pointers are archived as they are. */
-  readonly openLargeFile?: OpenLfsObject | undefined;
+  readonly openLfsObject?: OpenLfsObject | undefined;
 }
 
 /**
@@ -29,13 +29,13 @@ export async function* archive(
   options: ArchiveOptions,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  const { format, openLargeFile } = options;
-  if (format === "zip" && !openLargeFile) {
+  const { format, openLfsObject } = options;
+  if (format === "zip" && !openLfsObject) {
     yield* fromGit(version, oid, "zip", options, signal);
     return;
   }
   const plain = fromGit(version, oid, "tar", options, signal);
-  if (!openLargeFile) {
+  if (!openLfsObject) {
     yield* compressed(version, plain, format, signal);
     return;
   }
@@ -45,7 +45,7 @@ export async function* archive(
   using reading = linkSignals(signal, ended.signal);
   try {
     const tar = new TarReader(stream);
-    const files = archivedFiles(tar, openLargeFile, reading.signal);
+    const files = archivedFiles(tar, openLfsObject, reading.signal);
     yield* format === "zip" ? writeZip(files, () => tar.comment) : compressed(version, writeTar(toTarEntries(files)), format, signal);
     // Drain the output, so that git's exit status is checked.
     while (await stream.next());

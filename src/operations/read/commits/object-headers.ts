@@ -7,7 +7,7 @@ export interface ObjectHeaders {
 }
 
 /** A signature takes about 20 lines, and the largest real merges have about 100 parents. */
-const maxHeaderLines = 20_000;
+export const maxHeaderLines = 20_000;
 
 /** Reads the headers of a commit or tag object. Accepts any content and skips lines that are not headers, and those beyond the limit. */
 export function objectHeaders(content: Uint8Array): ObjectHeaders {

@@ -60,8 +60,8 @@ export async function readMarkedFile(
   const blob = entry?.oid === undefined ? undefined : await draft.readObject(entry.oid, {}, signal);
   if (!entry || blob?.type !== "blob") throw new CodedError("not_found", "there is no merged file", { path: file.path });
   const text = Buffer.from(blob.content).toString("latin1");
-  const shown = text
+  const formatted = text
     .replaceAll(new RegExp(`^<{7} ${ours}`, "gm"), () => `<<<<<<< ${file.ourPath}`)
     .replaceAll(new RegExp(`^>{7} ${theirs}`, "gm"), () => `>>>>>>> ${file.theirPath}`);
-  return { text, formatted: shown, mode: entry.mode };
+  return { text, formatted, mode: entry.mode };
 }

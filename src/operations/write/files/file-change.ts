@@ -1,6 +1,5 @@
 import type { ByteString } from "../../../base/index.ts";
 import { objectIdOf, typeOfMode } from "../../../git/index.ts";
-import { cleanPath } from "./clean-path.ts";
 import { FileRefused } from "./file-refused.ts";
 import type { NewContent } from "./new-contents.ts";
 import type { TreeDraft } from "./tree-draft.ts";
@@ -90,4 +89,24 @@ async function fileAt(draft: TreeDraft, path: ByteString, signal: AbortSignal): 
   const found = path === "" ? undefined : await draft.find(path, signal);
   if (!found || found.oid === undefined || typeOfMode(found.mode) !== "blob") throw new FileRefused("file missing", path);
   return { mode: found.mode, oid: found.oid };
+}
+
+/** Linux's PATH_MAX. */
+const maxPathBytes = 4096;
+
+/**
+ * Normalizes a path: resolves `.` and `..` and drops empty components. "" is the root. Errors: `FileRefused`, also for components that git
+ * does not check out because they could be taken for `.git`.
+ */
+function cleanPath(path: ByteString): ByteString {
+  if (path === "") throw new FileRefused("empty path", path);
+  if (path.includes("//") || path.includes("\0") || path.length > maxPathBytes) throw new FileRefused("invalid path", path);
+  const parts: ByteString[] = [];
+  for (const part of path.split("/")) {
+    if (part === "" || part === ".") continue;
+    if (part !== "..") parts.push(part);
+    else if (parts.pop() === undefined) throw new FileRefused("outside the repository", path);
+  }
+  if (parts.some((part) => part.toLowerCase() === ".git")) throw new FileRefused("reserved path", parts.join("/"));
+  return parts.join("/");
 }

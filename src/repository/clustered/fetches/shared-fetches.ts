@@ -18,14 +18,14 @@ export interface SharedFetchesOptions {
   /** How long a response is cached after it was computed. Default: 10 min. */
   readonly keepMs: number;
   /** The maximum number of cached responses. Default: 1,000. */
-  readonly maxAnswers: number;
+  readonly maxResponses: number;
 }
 
 const defaultSharedFetchesOptions: SharedFetchesOptions = {
   maxDiskBytes: 2 * 1024 ** 3,
   maxMemoryBytes: 16 * 1024 ** 2,
   keepMs: 600_000,
-  maxAnswers: 1000,
+  maxResponses: 1000,
 };
 
 export interface SharedFetchesDeps {
@@ -135,7 +135,7 @@ export class SharedFetches implements Disposable {
     };
     this.#entries.set(key, entry);
     for (const oldest of this.#entries.values()) {
-      if (this.#entries.size <= this.#options.maxAnswers && this.#usage.memoryBytes <= this.#options.maxMemoryBytes) break;
+      if (this.#entries.size <= this.#options.maxResponses && this.#usage.memoryBytes <= this.#options.maxMemoryBytes) break;
       if (!oldest.response.hasReaders && oldest !== entry) this.#evict(oldest);
     }
     return response;

@@ -14,14 +14,14 @@ test("a full cache and a frozen disk both show in the status, and a frozen disk 
   const trouble = async () => (++checks === 1 ? "no room" : checks === 2 ? "" : await thawed.promise.then(() => ""));
   const running = new CacheWatch({ clock, status, logger: silentLogger, probe: trouble }).run(stop.signal);
   await clock.advance(4000);
-  expect(status.cacheTrouble).toBe("no room");
+  expect(status.cacheError).toBe("no room");
   await clock.advance(16_000);
-  expect(status.cacheTrouble).toBe("");
+  expect(status.cacheError).toBe("");
   await clock.advance(60_000);
-  expect([status.cacheTrouble, checks]).toEqual([expect.stringContaining("does not respond"), 3]);
+  expect([status.cacheError, checks]).toEqual([expect.stringContaining("does not respond"), 3]);
   thawed.resolve();
   await clock.advance(4000);
-  expect(status.cacheTrouble).toBe("");
+  expect(status.cacheError).toBe("");
   stop.abort();
   await running;
 });

@@ -91,7 +91,7 @@ function cluster(size: number, { older = [] as string[] } = {}) {
       inbound: new InboundTest(parts),
       pushPull: async ({ host }) => void world.pushPulls.push(`${own.name}>${host}`),
     });
-    responders.set(own.name, new ProbeResponder({ ...parts, monitor, status: { cacheTrouble: "" } }));
+    responders.set(own.name, new ProbeResponder({ ...parts, monitor, status: { cacheError: "" } }));
     if (!older.includes(own.name)) void monitor.run(stop.signal);
     return { name: own.name, monitor, views };
   });

@@ -33,7 +33,7 @@ test.each([
   // The check uses neither the store nor the cache.
   const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "cache">;
   const stored = { directoryToRun: async () => undefined, warnIfSkipped: async () => {} };
-  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, shown: new QuarantineRegistry() });
+  await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, quarantines: new QuarantineRegistry() });
   const push = await pushHooks.begin({
     repository: { storageName: "default", relativePath: "a.git" },
     caller: pusher,

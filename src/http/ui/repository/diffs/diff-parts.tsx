@@ -45,7 +45,7 @@ export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortS
     (deadlineSignal) => countedFiles(version, trees, { most: maxListed }, deadlineSignal),
     signal,
   );
-  yield <FileList counted={counted} shown={view} />;
+  yield <FileList counted={counted} view={view} />;
 
   using deadline = startDeadline(deps.clock, diffTimeoutMs, signal);
   const options = { limits: path === "" ? pageLimits : fileLimits, paths: path === "" ? [] : pathsOf(path, counted) };
@@ -82,8 +82,8 @@ function OmittedNotice({ why, url }: { readonly why: string; readonly url: strin
   );
 }
 
-function FileList({ counted, shown }: { readonly counted: CountedFiles | undefined; readonly shown: DiffView }): Child {
-  const { path, isSplit, urlOf, plainUrl } = shown;
+function FileList({ counted, view }: { readonly counted: CountedFiles | undefined; readonly view: DiffView }): Child {
+  const { path, isSplit, urlOf, plainUrl } = view;
   return (
     <>
       <div class="bar">

@@ -13,7 +13,7 @@ import { BranchTable } from "./branch-table.tsx";
 import { divergenceOf } from "./divergence.ts";
 import { findRefs } from "./find-refs.ts";
 import { listedRefs } from "./listed-refs.ts";
-import { TagTable } from "./tag-table.tsx";
+import { type ListedRefs, RefTable } from "./ref-table.tsx";
 
 const pageSize = 50;
 
@@ -61,4 +61,21 @@ async function* refsParts(kind: Kind, view: RepositoryView, { query, signal }: W
   if (!isByDate) yield <p class="quiet">There are {total}, sorted by name.</p>;
   const links = { url: pageUrl(repository, kind), query: search === "" ? {} : { search } };
   yield <PageLinks {...links} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />;
+}
+
+/** Tags with their messages, and downloads of their files. */
+function TagTable(listed: ListedRefs): Child {
+  return (
+    <RefTable
+      {...listed}
+      columns={["Tag", "Message", "When", "Download"]}
+      last={(_ref, name) =>
+        ["tar.gz", "zip"].map((format) => (
+          <>
+            <a href={pageUrl(listed.repository, "archive", `${name}.${format}`)}>{format}</a>{" "}
+          </>
+        ))
+      }
+    />
+  );
 }

@@ -18,7 +18,7 @@ function scene(user = "ada") {
 
 test("a user of SSH gets a token for this repository alone, for an hour", async () => {
   const { fixture, ask } = scene();
-  fixture.asksForPasswords = true;
+  fixture.requiresHttpAuth = true;
   for (const write of [false, true]) {
     const [user, token = ""] = credentialsOf((await ask(write)).authorization);
     expect(user).toBe("ada");

@@ -21,7 +21,7 @@ function dialing() {
     clusterId: "c",
     monitor: { probedBy: () => {}, suspects: [] },
     store: { failure: "", reachedByPeer: () => {} },
-    status: { cacheTrouble: "" },
+    status: { cacheError: "" },
   });
   const ask = (given: typeof endpoints | null) => dialBack(fixture.deps)({ endpoints: given }, { signal: neverAborted });
   return { ask, start: () => fixture.probes.set(responder) };

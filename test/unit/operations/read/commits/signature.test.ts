@@ -15,3 +15,8 @@ test("the signature of the repository's own format is taken, and no signature is
 test.each(["", "\n", tree, `${tree}\nm`, `${tree}gpgsig-other x\n\nm`, `${tree}\n\ngpgsig x\n`])("%j has no signature", (text) => {
   expect(split(text)).toBeUndefined();
 });
+
+test("a commit with more header lines than are parsed counts as unsigned", () => {
+  const commit = (lines: number) => Buffer.from(`gpgsig signature\n${"a b\n".repeat(lines - 1)}\nmessage\n`);
+  expect([20_000, 20_001].map((lines) => splitSignature(commit(lines), "sha1")?.signature)).toEqual(["signature", undefined]);
+});
