@@ -1,6 +1,6 @@
 import { type CheckedPush, type PushReport, reportOf, type ServerPush } from "../git/index.ts";
 import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
-import type { RefResult, RefUpdate } from "../refs/index.ts";
+import { isZeroOid, type RefResult, type RefUpdate } from "../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "./repositories.ts";
 
 /** A write whose result is in the audit log. */
@@ -73,7 +73,11 @@ export class AuditedWrite implements RepositoryWrite {
   }
 
   #auditReport({ changes, reasons, error }: PushReport): void {
-    const refs = changes.map(({ ref, oldOid, newOid }, index) => ({ ref, old: oldOid, new: newOid, reason: reasons[index] }));
+    const { symbolicRefs } = this.base;
+    const refs = changes.map(({ ref, oldOid, newOid }, index) => {
+      const target = isZeroOid(newOid) ? undefined : symbolicRefs?.get(ref);
+      return { ref, target, old: oldOid, new: newOid, reason: reasons[index] };
+    });
     this.#audit.write({ ...this.#event, refs, ...(error === undefined ? {} : { error }) });
   }
 }

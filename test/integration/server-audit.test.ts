@@ -96,6 +96,20 @@ describe.each(["a cluster", "a plain disk"])("on %s", (mode) => {
     });
   });
 
+  test("a push to a symbolic ref names the ref that moves, and an API request its operation", async () => {
+    await client.cluster.setSymbolicRef({
+      repository,
+      symbolicRef: { name: Buffer.from("refs/heads/master"), target: Buffer.from("refs/heads/main") },
+    });
+    await git("-C", work, "commit", "-q", "--allow-empty", "-m", "second");
+    await git("-C", work, "push", "-q", url(), "main:master");
+    await fetch(`http://${node.server.info.http}/a.git/-/api/tags/t`, { headers: { authorization: `Basic ${btoa(`ada:${password}`)}` } });
+    expect(newLines().slice(-2)).toMatchObject([
+      { result: "ok", refs: [{ ref: "refs/heads/master", target: "refs/heads/main" }] },
+      { action: "GET /-/api/tags" },
+    ]);
+  });
+
   test("each request of a clone has a line", async () => {
     await git("clone", "-q", url(), join(nodes.root, "clone"));
     const lines = newLines();

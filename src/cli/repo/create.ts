@@ -1,3 +1,5 @@
+import type { RepositoryName } from "../../base/index.ts";
+import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
@@ -25,6 +27,7 @@ export async function runRepoCreate(path: string, options: CreateOptions, contex
     const objectFormat = options.objectFormat === "sha256" ? "OBJECT_FORMAT_SHA256" : "OBJECT_FORMAT_SHA1";
     const defaultBranch = Buffer.from((options.defaultBranch ?? "").replace(/^refs\/heads\//, ""), "utf8");
     await client.repository.createRepository({ repository, objectFormat, defaultBranch }, { signal, ...metadata });
+    await warnOfTwin(repository, client, context, signal);
     return storage;
   });
   const url = repositoryUrl(storage, path);
@@ -36,4 +39,24 @@ export async function runRepoCreate(path: string, options: CreateOptions, contex
     );
   } else stdout(`created ${plain(path)}; the node did not report its URL\n`);
   return 0;
+}
+
+/** Git LFS appends `.git` to a URL, so it cannot tell `a` from `a.git`. */
+async function warnOfTwin(
+  { storageName, relativePath }: RepositoryName,
+  client: CliClient,
+  { io }: CliContext,
+  signal: AbortSignal,
+): Promise<void> {
+  const short = relativePath.replace(/\.git$/, "");
+  const twin = short === relativePath ? `${short}.git` : short;
+  try {
+    await client.cluster.getRepository({ repository: { storageName, relativePath: twin } }, { signal });
+  } catch {
+    // Usually there is none. Another failure must not hide that the repository was created.
+    return;
+  }
+  io.stderr(
+    `warning: ${plain(twin)} exists too. Clones of ${plain(short)} use the LFS objects and locks of ${plain(short)}.git, unless they set lfs.url.\n`,
+  );
 }

@@ -63,12 +63,12 @@ export class GitHandler {
     await this.#admission.run(policy, { ...named, forward }, exchange, async ({ repository, ...context }) => {
       const { smartHttp } = this.#deps;
       const name = repository as KnownRepository;
-      const asked = { ...context, name, gitProtocol: protocolVersion(request.headers["git-protocol"]) };
+      const gitRequest = { ...context, name, gitProtocol: protocolVersion(request.headers["git-protocol"]) };
       if (isAdvertisement)
-        return await this.#send(exchange, `application/x-${service}-advertisement`, await smartHttp.infoRefs(service, asked));
+        return await this.#send(exchange, `application/x-${service}-advertisement`, await smartHttp.infoRefs(service, gitRequest));
       const body = this.#exchanges.body(exchange);
       const push = service === "git-receive-pack";
-      const chunks = await (push ? smartHttp.receivePack(asked, body) : smartHttp.uploadPack(asked, body));
+      const chunks = await (push ? smartHttp.receivePack(gitRequest, body) : smartHttp.uploadPack(gitRequest, body));
       await this.#send(exchange, `application/x-${service}-result`, chunks, push ? this.#trailers(name, exchange) : undefined);
     });
   }

@@ -65,7 +65,7 @@ export class WebHandler {
     };
     const named: HttpTarget = {
       names: about.repository ? gitNames(about.repository) : [],
-      action: locator ? `${method} /-/${path.split("/")[0]}` : `${method} ${path === "" ? "/" : `/-/${path}`}`,
+      action: locator ? `${method} /-/${routeName(path)}` : `${method} ${path === "" ? "/" : `/-/${path}`}`,
       forward: (repository) => {
         const operation = {
           access: route.policy.access === "write" ? "write" : "read",
@@ -161,4 +161,9 @@ async function* discardChunks(body: AsyncIterable<Uint8Array>): AsyncGenerator<U
     yield chunk.subarray(0, 0);
     return;
   }
+}
+
+/** A repository's page or API operation, without the revision and file path that may follow. */
+function routeName(path: string): string {
+  return path.split("/", path.startsWith("api/") ? 2 : 1).join("/");
 }

@@ -5,6 +5,8 @@ import { AuditFile } from "./audit-file.ts";
 /** One requested ref update. */
 export interface AuditedRef {
   readonly ref: string;
+  /** The ref that moves, if `ref` is symbolic. */
+  readonly target?: string | undefined;
   readonly old: string;
   readonly new: string;
   /** Why it did not change; undefined if it did. */
@@ -125,8 +127,13 @@ function resultOf(access: AuditEvent["access"], error: unknown, refs: AuditEvent
   return refs && refs.length > 0 && refs.every(({ reason }) => reason !== undefined) ? "refused" : "ok";
 }
 
-function formatRef({ ref, reason, ...ids }: AuditedRef): AuditedRef {
-  return { ref: truncate(displayText(ref)), ...ids, ...(reason === undefined ? {} : { reason: truncate(reason) }) };
+function formatRef({ ref, target, reason, ...ids }: AuditedRef): AuditedRef {
+  return {
+    ref: truncate(displayText(ref)),
+    ...(target && { target: truncate(displayText(target)) }),
+    ...ids,
+    ...(reason === undefined ? {} : { reason: truncate(reason) }),
+  };
 }
 
 function truncate(text: string): string {

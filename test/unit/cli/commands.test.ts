@@ -101,7 +101,11 @@ test("the repo commands work on the storage that --storage names, else on the no
   const connect = fakeConnect({
     cluster: {
       status: async () => fakeStatus("a", { standalone: true, storages }),
-      getRepository: async (request) => note(request).then(() => ({ repository: fakeRepository("r"), symbolicRefs: [] })),
+      getRepository: async (request) => {
+        if (request.repository?.relativePath !== "r") throw new CodedError("not_found", "repository not found");
+        await note(request);
+        return { repository: fakeRepository("r"), symbolicRefs: [] };
+      },
       setDefaultBranch: async (request) => note(request).then(() => ({ exists: true })),
       async *listRepositories(request) {
         await note(request);
