@@ -31,7 +31,7 @@ export interface RepositoryCacheOptions {
   readonly maxIdleDirs: number;
 }
 
-export const defaultRepositoryCacheOptions: Omit<RepositoryCacheOptions, "dir"> = {
+const defaultRepositoryCacheOptions: Omit<RepositoryCacheOptions, "dir"> = {
   maxBytes: 10 * 1024 ** 3,
   minFreeBytes: 256 * 1024 ** 2,
   maxFills: 16,

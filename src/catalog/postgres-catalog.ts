@@ -52,7 +52,7 @@ export interface CatalogOptions {
   readonly placementIntervalMs: number;
 }
 
-export const defaultCatalogOptions: CatalogOptions = {
+const defaultCatalogOptions: CatalogOptions = {
   maxPendingPaths: 100_000,
   batchSize: 500,
   writeIntervalMs: 100,

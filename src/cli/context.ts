@@ -55,7 +55,7 @@ export interface CliClientConfig {
 }
 
 /** One key of the merged configuration. */
-export interface CliSetting {
+interface CliSetting {
   readonly key: string;
   readonly value: unknown;
   readonly from: string;

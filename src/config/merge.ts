@@ -10,7 +10,7 @@ import { tomlIndex } from "./toml-lines.ts";
 import { hasPassword } from "./urls.ts";
 
 /** The value of a flag; a list if the flag can be repeated. */
-export type FlagValue = string | boolean | readonly string[] | undefined;
+type FlagValue = string | boolean | readonly string[] | undefined;
 
 /** The sources of the configuration. */
 export interface ConfigInput {

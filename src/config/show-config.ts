@@ -7,7 +7,7 @@ import { isInapplicable } from "./storages.ts";
 import { maskUrl } from "./urls.ts";
 
 /** One key of the merged configuration, for display. */
-export interface FormattedSetting {
+interface FormattedSetting {
   readonly key: string;
   /** The value as it would be written in the file, with masked passwords; undefined if it is not set. */
   readonly value: unknown;

@@ -1,5 +1,5 @@
 export { readArchiveRequest } from "./archive/upload-archive.ts";
-export { createGit, defaultGitOptions, type GitDeps, type GitOptions } from "./create-git.ts";
+export { createGit, defaultGitOptions, type GitOptions } from "./create-git.ts";
 export { type CloneRequest, openRequest } from "./fetch/clone-request.ts";
 export { emptyPack, packfileUrisResponse, type RemotePack } from "./fetch/clone-response.ts";
 export { type FetchCommand, readFetchRequest } from "./fetch/fetch-request.ts";
@@ -52,7 +52,7 @@ export { outcomeUnknownError, reportOf } from "./push/push-report.ts";
 export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
-export type { RemoteFetch, RemoteRefs, RemoteSession } from "./remote/remote-session.ts";
+export type { RemoteFetch, RemoteRefs } from "./remote/remote-session.ts";
 export type { ObjectSnapshot, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 export type { Verify } from "./signing/openpgp-keyring.ts";
 export { readSignatureClaims } from "./signing/openpgp-signature.ts";

@@ -1,6 +1,6 @@
 export type { GitlabOptions } from "./gitlab-client.ts";
 export { GitlabLfs } from "./gitlab-lfs.ts";
-export type { ExposedObjects, RefusalWithOutput } from "./hooked-push.ts";
+export type { ExposedObjects } from "./hooked-push.ts";
 export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { HooksRefused } from "./hooks-refused.ts";
 export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./outbox.ts";

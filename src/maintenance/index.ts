@@ -1,6 +1,6 @@
 export { ExpirySweep } from "./collection/expiry-sweep.ts";
 export { GarbageSweep } from "./collection/garbage-sweep.ts";
-export { Compactor, type CompactorDeps, type CompactorOptions } from "./compaction/compactor.ts";
+export { Compactor } from "./compaction/compactor.ts";
 export { planCompaction } from "./compaction/plan.ts";
 export { HeatWatch, type HeatWatchDeps } from "./heat/heat-watch.ts";
 export { ReadMeter } from "./heat/read-meter.ts";

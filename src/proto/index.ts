@@ -1,2 +1,2 @@
-export { type MessageCodec, messageCodec, protoDir, readDescriptorSet, requestFieldCounter, serviceDefinitions } from "./loader.ts";
+export { messageCodec, protoDir, readDescriptorSet, requestFieldCounter, serviceDefinitions } from "./loader.ts";
 export { type MethodRoute, methodRoute, valueAt } from "./method-route.ts";

@@ -1,4 +1,4 @@
-export { hiddenRefMatcher, type IsHidden, visibleRefs, withoutHidden } from "./hidden-refs.ts";
+export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack } from "./local-pack.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";

@@ -6,7 +6,7 @@ import type { Repositories, RepositoryVersion } from "./repositories.ts";
 import { knownProtocol, type SmartHttpRequest } from "./smart-http.ts";
 import { withRelease } from "./with-release.ts";
 
-export interface FetchRequest extends SmartHttpRequest {
+interface FetchRequest extends SmartHttpRequest {
   /** Collects statistics on the client's negotiation. Default: they are discarded. */
   readonly negotiation?: Negotiation;
 }

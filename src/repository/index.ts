@@ -1,11 +1,10 @@
 export { HooksRefused } from "../hooks/index.ts";
 export { AuditedRepositories } from "./audited-repositories.ts";
 export { createFromBundle, fetchBundle } from "./bundles.ts";
-export { ClusteredHousekeeping, type ClusteredHousekeepingDeps } from "./clustered/clustered-housekeeping.ts";
+export { ClusteredHousekeeping } from "./clustered/clustered-housekeeping.ts";
 export {
   ClusteredRepositories,
   type ClusteredRepositoriesDeps,
-  type ClusteredRepositoriesOptions,
 } from "./clustered/clustered-repositories.ts";
 export { SharedFetches, type SharedFetchesOptions } from "./clustered/fetches/shared-fetches.ts";
 export { LinkedPacks } from "./clustered/linked-packs.ts";
@@ -16,7 +15,7 @@ export type { OutboxCluster } from "./clustered/stored-outbox.ts";
 export { type HookFile, maxHookBytes, maxHookFiles } from "./custom-hooks/custom-hooks.ts";
 export { filesBelow, totalBytes } from "./files-below.ts";
 export type { Generations, RepositoryChange } from "./generations.ts";
-export { createGitSessions, type FetchRequest, type GitSessions } from "./git-sessions.ts";
+export { createGitSessions, type GitSessions } from "./git-sessions.ts";
 export type { PackInfo, RepackOptions, RepositoryHousekeeping, StoredVersion } from "./housekeeping.ts";
 export { importRefs } from "./import-refs.ts";
 export { isObjectPool } from "./object-pools.ts";
@@ -28,21 +27,14 @@ export { contentOf, createReplica, type Replica, type ReplicaTarget, replicate }
 export type {
   CreateOptions,
   ForkOptions,
-  OpenOptions,
   Repositories,
   RepositoryCheck,
   RepositoryInfo,
-  RepositoryQuery,
   RepositoryVersion,
   RepositoryWrite,
-  StorageStatus,
 } from "./repositories.ts";
 export { rewriteHistory } from "./rewrite-history.ts";
 export { createSmartHttp, type SmartHttp, type SmartHttpRequest } from "./smart-http.ts";
-export {
-  StandaloneRepositories,
-  type StandaloneRepositoriesDeps,
-  type StandaloneRepositoriesOptions,
-} from "./standalone/standalone-repositories.ts";
+export { StandaloneRepositories } from "./standalone/standalone-repositories.ts";
 export { writeRef } from "./write-ref.ts";
 export { type WantedRef, writeRefs } from "./write-refs.ts";

@@ -1,8 +1,8 @@
-export { type CallPlacementOptions, callPlacement } from "./call-placement.ts";
+export { callPlacement } from "./call-placement.ts";
 export type { Decision, Intent, RoutingOptions } from "./decide.ts";
 export { decide } from "./decide.ts";
-export { type ExplainedOwners, explainOwners } from "./explain-owners.ts";
+export { explainOwners } from "./explain-owners.ts";
 export { gainedOwners, ringWith, ringWithout } from "./future-ring.ts";
 export { fullNote, isGone, type MemberInfo, type MemberStatus, type MemberView, maxWeight, type SettingConflict } from "./member-view.ts";
 export { ownersOf, ringKey } from "./owners-of.ts";
-export { ReadSpread, type ReadSpreadDeps } from "./read-spread.ts";
+export { ReadSpread } from "./read-spread.ts";

@@ -65,7 +65,7 @@ export interface RepositoryStorageOptions
 }
 
 /** The default of every option but the node's name. */
-export const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "writer"> = {
+const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "writer"> = {
   commitTimeoutMs: 60_000,
   poisonTimeoutMs: 10_000,
   inlineRefTableBytes: 16 * 1024,

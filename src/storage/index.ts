@@ -1,11 +1,10 @@
 export { digestOfBytes } from "./artifacts/digest-of-bytes.ts";
-export { openPublicObjects, type PublicObject, type PublicObjects } from "./artifacts/public-objects.ts";
+export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
-export type { CollectResult } from "./collect/collect-result.ts";
+
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export {
   createRepositoryStorage,
-  defaultRepositoryStorageOptions,
   type ProbedRepositoryStorage,
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
@@ -15,8 +14,7 @@ export { digestOfObject } from "./lfs/digest-of-object.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
 export { LfsObjects } from "./lfs/lfs-objects.ts";
-export type { ForkRequest } from "./lifecycle/fork.ts";
-export type { RestoreRequest } from "./lifecycle/restore.ts";
+
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
 export type {
   ByteRange,
@@ -29,24 +27,22 @@ export type {
   ObjectStream,
   PutBody,
   SignedRequest,
-  UploadContent,
 } from "./object-store.ts";
 export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactStoreUrl } from "./open-object-store.ts";
-export { type ProbeDeps, type ProbeOptions, probeStore } from "./probe.ts";
+export { probeStore } from "./probe.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { attachmentKey } from "./records/attachment-key.ts";
-export type { Artifact, Change, Generation, Pack } from "./records/generation.ts";
+export type { Artifact, Generation, Pack } from "./records/generation.ts";
 export { artifactsOf } from "./records/generation-artifacts.ts";
 export { newestRecordFormat } from "./records/generation-codec.ts";
-export type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./records/history.ts";
-export { type ArtifactExt, type ArtifactNameParts, outboxPrefix, parseArtifactName } from "./records/keys.ts";
+export type { HistoryEntry, UnreadableEntry } from "./records/history.ts";
+export { type ArtifactExt, outboxPrefix, parseArtifactName } from "./records/keys.ts";
 export { type ChainRecord, RecordChain } from "./records/record-chain.ts";
 export { readClusterId, readOrCreateClusterId } from "./records/recorded-id.ts";
 export { isOptional } from "./repair/drop-optional.ts";
 export { type Findings, mergeFindings } from "./repair/findings.ts";
 export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
 export type {
-  CollectRequest,
   CreateOptions,
   PublishRequest,
   PublishResult,

@@ -29,10 +29,10 @@ export interface CallContext extends RequestContext {
 /**
  * If a handler rejects with a `CodedError`, `errors.ts` maps its code to the status. Any other error becomes INTERNAL.
  */
-export type UnaryHandler = (request: never, call: CallContext) => Promise<object>;
-export type ServerStreamHandler = (request: never, call: CallContext) => AsyncIterable<object>;
-export type ClientStreamHandler = (requests: AsyncIterable<never>, call: CallContext) => Promise<object>;
-export type BidiHandler = (requests: AsyncIterable<never>, call: CallContext) => AsyncIterable<object>;
+type UnaryHandler = (request: never, call: CallContext) => Promise<object>;
+type ServerStreamHandler = (request: never, call: CallContext) => AsyncIterable<object>;
+type ClientStreamHandler = (requests: AsyncIterable<never>, call: CallContext) => Promise<object>;
+type BidiHandler = (requests: AsyncIterable<never>, call: CallContext) => AsyncIterable<object>;
 export type Handler = UnaryHandler | ServerStreamHandler | ClientStreamHandler | BidiHandler;
 
 /**

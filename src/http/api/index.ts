@@ -1,3 +1,3 @@
-export type { ApiDeps } from "./api-deps.ts";
+
 export { createApi } from "./create-api.ts";
 export { describeApi } from "./describe-api.ts";

@@ -3,7 +3,7 @@ import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 import { AuditFile } from "./audit-file.ts";
 
 /** One requested ref update. */
-export interface AuditedRef {
+interface AuditedRef {
   readonly ref: string;
   /** The ref that moves, if `ref` is symbolic. */
   readonly target?: string | undefined;

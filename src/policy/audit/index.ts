@@ -1,1 +1,1 @@
-export { type AuditEvent, type AuditedRef, type AuditLog, FileAuditLog } from "./audit-log.ts";
+export { type AuditEvent, type AuditLog, FileAuditLog } from "./audit-log.ts";

@@ -1,1 +1,1 @@
-export { type AcquirePermit, CallLimits, type CallLimitsOptions, noCallLimits } from "./call-limits.ts";
+export { CallLimits, type CallLimitsOptions, noCallLimits } from "./call-limits.ts";

@@ -6,7 +6,7 @@ import { artifactKey } from "../records/keys.ts";
 import { readOrCreateUrlSecret } from "../records/recorded-id.ts";
 
 /** An object that a client may read. */
-export interface PublicObject {
+interface PublicObject {
   readonly sizeBytes: number;
   /** Errors: `not_found`, `store_unavailable`. */
   read(range: ByteRange): Promise<ObjectStream>;
