@@ -20,7 +20,7 @@ const soakOnly = ["soak", "bench"];
 const houseRules = "test/unit/tidy.test.ts";
 
 const networkFiles: Readonly<Record<string, readonly string[]>> = {
-  unit: ["{client,gateway,network,rpc}/**/*", "db/hosts/driver-socket", "server/listeners/*", "storage/s3-requests"],
+  unit: ["{client,grpc/server,http/server,network}/**/*", "db/hosts/driver-socket", "server/listeners/*", "storage/s3-requests"],
   compliance: ["gossip-transport", "object-store"],
   integration: ["{rpc,client}-*", "gateway-{http,relay,stock-git.smoke,tls}", "{http-client,node-tls,db-connections,gossip-member.smoke}"],
   e2e: ["cluster.smoke"],

@@ -263,7 +263,7 @@ test("the names of new directories are durable, also of those that another proce
 test("any user can store a read-only file, as git's packs are", async () => {
   await using dir = await tempDir();
   const text =
-    "import { openFilesystemStore } from './src/storage/filesystem.ts'; import { neverAborted, systemClock as clock, systemRandom as random } from './src/base/index.ts';";
+    "import { openFilesystemStore } from './src/storage/drivers/filesystem.ts'; import { neverAborted, systemClock as clock, systemRandom as random } from './src/base/index.ts';";
   const [source, directory] = [join(dir.path, "source"), join(dir.path, "objects")];
   await writeFile(source, "pack", { mode: 0o444 });
   const call = `const store = await openFilesystemStore({ directory: ${JSON.stringify(directory)} }, { clock, random });
