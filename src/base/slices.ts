@@ -60,13 +60,15 @@ export function runSteps<T>(steps: Steps<T>): T {
   }
 }
 
-/** Runs a computation, and lets the event loop run between slices. */
-export async function runInSlices<T>(steps: Steps<T>): Promise<T> {
+/** Runs a computation, and lets the event loop run between slices. It ends at the next pause once `signal` aborts. */
+export async function runInSlices<T>(steps: Steps<T>, signal?: AbortSignal): Promise<T> {
   const slices = new Slices();
   for (;;) {
     const step = steps.next();
     if (step.done) return step.value;
-    if (slices.isOver(step.value)) await nextSlice();
+    if (!slices.isOver(step.value)) continue;
+    await nextSlice();
+    signal?.throwIfAborted();
   }
 }
 

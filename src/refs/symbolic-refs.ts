@@ -54,6 +54,6 @@ export function followSymbolicRefs(updates: readonly RefUpdate[], symbolicRefs: 
 
 /** Throws `conflict` if an update would now move another ref than it did with the symbolic refs that were `seen`. */
 export function checkSameTargets(updates: readonly RefUpdate[], seen: SymbolicRefs, now: SymbolicRefs): void {
-  const redirected = now.size === 0 ? undefined : updates.find(({ ref }) => now.has(ref) && now.get(ref) !== seen.get(ref));
+  const redirected = now.size + seen.size === 0 ? undefined : updates.find(({ ref }) => now.get(ref) !== seen.get(ref));
   if (redirected) throw new CodedError("conflict", "a symbolic ref changed during the push; try again", { ref: redirected.ref });
 }

@@ -103,8 +103,8 @@ test("the table covers every kind of key", () => {
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
     "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
-      "generationsPrefix inheritanceKey largeFileKey largeFileLocksPrefix largeFileUploadsPrefix largeFilesPrefix lifePrefix " +
-      "markersCheckedKey markersPrefix noticesPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix slotKey urlSecretKey",
+      "generationsPrefix incarnationPrefix inheritanceKey lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
+      "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix slotKey urlSecretKey",
   );
 });
 

@@ -28,6 +28,8 @@ export class UnaryRequest implements Disposable {
   #message: EncodedMessage | undefined;
   #request: object | undefined;
   #failure: unknown;
+  /** Stops the decoding of a large message, whose bytes the budget no longer counts after the call. */
+  #decoding: AbortController | undefined;
 
   /** Calls `onReady` once `first` has a result. That never happens if the client disconnects earlier. */
   constructor(stream: ServerHttp2Stream, format: RequestFormat, budget: MemoryBudget, onReady: () => void) {
@@ -49,6 +51,7 @@ export class UnaryRequest implements Disposable {
   [Symbol.dispose](): void {
     this.#reader = undefined;
     this.#message = undefined;
+    this.#decoding?.abort(new CodedError("cancelled", "the call has ended"));
     this.#memory[Symbol.dispose]();
   }
 
@@ -77,9 +80,11 @@ export class UnaryRequest implements Disposable {
   }
 
   #accept(bytes: Buffer): void {
+    if (!this.#reader) return;
     const steps = decodeRequest(bytes, this.#format, this.#memory);
     if (bytes.length > maxBytesAtOnce) {
-      runInSlices(steps).then(
+      this.#decoding = new AbortController();
+      runInSlices(steps, this.#decoding.signal).then(
         (request) => {
           this.#request = request;
           this.#onReady();
@@ -173,7 +178,7 @@ export class RequestStream implements Disposable {
       reader.push(chunk);
       for (let message = reader.next(); message; message = reader.next()) {
         const bytes = message.isCompressed ? await decompressRequest(message.bytes, format, this.#memory) : message.bytes;
-        yield await runInSlices(decodeRequest(bytes, format, this.#memory));
+        yield await runInSlices(decodeRequest(bytes, format, this.#memory), signal);
         if (this.#memory === this.#firstMemory) this.#memory.shrink(reader.restBytes);
         else this.#memory[Symbol.dispose]();
         // A chunk can hold a million messages.

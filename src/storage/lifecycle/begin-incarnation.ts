@@ -71,7 +71,7 @@ export async function lastOfEndedIncarnation(path: string, { reader }: ChangeDep
   return before;
 }
 
-/** New ids for a incarnation, in a new pool unless one is given. */
+/** New ids for an incarnation, in a new pool unless one is given. */
 export function newScope(poolId: string | undefined, random: Random): UploadScope {
   const id = () => randomHex(random, idByteCount);
   return { repoId: id(), poolId: poolId ?? id(), gcEpoch: 0, txid: id() };

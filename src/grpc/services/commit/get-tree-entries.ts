@@ -64,7 +64,8 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
     const history = commit && { version, repository: version.repoId ?? `${name.storageName}/${name.relativePath}`, commitOid: commit.oid };
     const withFlatPaths = !recursive && !request.skipFlatPaths;
     let paginationCursor: { nextCursor: string } | undefined = { nextCursor };
-    for await (const part of parts) {
+    // Each part takes a walk through the history.
+    for await (const part of history && !recursive ? [await allEntries(parts)] : parts) {
       const directories = withFlatPaths ? part.filter(({ type }) => type === "tree") : [];
       const lastCommits =
         history &&

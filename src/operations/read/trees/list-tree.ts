@@ -32,7 +32,7 @@ export async function* listTree(
 ): AsyncGenerator<readonly PathEntry[]> {
   const batches = recursive ? walkTree(version, treeOid, { withTrees: true }, signal) : readTree(version, treeOid, signal);
   if (order === "git") yield* batches;
-  else yield* inParts(await runInSlices(sortSteps(await allEntries(batches), comparators[order])));
+  else yield* inParts(await runInSlices(sortSteps(await allEntries(batches), comparators[order]), signal));
 }
 
 /** Collects the batches of a listing. Errors: `limit_exceeded`. */
