@@ -63,6 +63,6 @@ test("a branch whose name has 4,097 bytes is refused, and the other branch of th
   const url = `http://${node.server.info.http}/longer.git`;
   const { code, stderr } = await runGit(["-C", work, "push", url, "main", `main:${branchOf(4097)}`]);
   expect(code).toBe(1);
-  expect(stderr).toContain("(funny refname)");
+  expect(stderr).toMatch(/\(.*at most 4096 bytes.*\)/);
   expect(stderr).toContain("main -> main\n");
 });
