@@ -10,25 +10,23 @@ export interface Requester {
 }
 
 /** A client is an IPv4 address or an IPv6 /64. */
-export function newRequester({ address = "" }: Caller, repository: RepositoryName | undefined): Requester {
-  return { client: networkOf(address) ?? "", repository: repository?.relativePath ?? "" };
+export function newRequester(caller: Caller, repository: RepositoryName | undefined): Requester {
+  return new LazyRequester(caller.address ?? "", repository?.relativePath ?? "");
 }
 
-const requester = Symbol("requester");
+/** Most requests start no git process, so their address need not be parsed. */
+class LazyRequester implements Requester {
+  readonly repository: string;
+  readonly #address: string;
+  #client: string | undefined;
 
-interface AttributedSignal extends AbortSignal {
-  [requester]?: Requester;
-}
+  constructor(address: string, repository: string) {
+    this.#address = address;
+    this.repository = repository;
+  }
 
-/**
- * Attributes all work under a request's own signal, and under the signals derived from it, to `to`. The signal is the one value that
- * reaches every layer; AsyncLocalStorage would slow down every promise on Node 20.
- */
-export function attribute(signal: AttributedSignal, to: Requester | undefined): void {
-  if (to !== undefined) signal[requester] = to;
-}
-
-/** Undefined for the node's own work, and for batches of several requests. */
-export function requesterOf(signal: AttributedSignal | undefined): Requester | undefined {
-  return signal?.[requester];
+  get client(): string {
+    this.#client ??= networkOf(this.#address) ?? "";
+    return this.#client;
+  }
 }

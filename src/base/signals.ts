@@ -1,56 +1,72 @@
 import { setMaxListeners } from "node:events";
-import { attribute, requesterOf } from "./requester.ts";
+import type { Requester } from "./requester.ts";
 
 /**
  * A controller whose signal any number of waits may share. Each wait removes its listener when it ends, so Node's
  * warning of a leak above ten listeners would be wrong. The signal has the requester of `parent`, but does not abort with it.
  */
 export function sharedAbortController(parent?: AbortSignal): AbortController {
-  const controller = new SharedAbortController();
-  attribute(controller.signal, requesterOf(parent));
-  return controller;
+  return new SharedAbortController(requesterOf(parent));
 }
 
-/**
- * Holds the callbacks of a shared signal. Its controller calls them itself, because the platform is slow to add and
- * remove listeners.
- */
-const callbacks = Symbol("calls");
+/** One property holds all state, because adding a property to a signal is slow. */
+const shared = Symbol("shared");
 
 interface SharedSignal extends AbortSignal {
-  [callbacks]?: Set<() => void> | undefined;
+  [shared]?: {
+    /** The controller calls these itself, because the platform is slow to add and remove listeners. */
+    callbacks: Set<() => void> | undefined;
+    requester: Requester | undefined;
+  };
 }
 
 class SharedAbortController extends AbortController {
-  constructor() {
+  constructor(requester: Requester | undefined) {
     super();
     const signal: SharedSignal = this.signal;
     setMaxListeners(0, signal);
-    signal[callbacks] = undefined;
+    signal[shared] = { callbacks: undefined, requester };
   }
 
   override abort(reason?: unknown): void {
     const signal: SharedSignal = this.signal;
-    if (signal.aborted) return;
+    const state = signal[shared];
+    if (signal.aborted || !state) return;
     super.abort(reason);
-    for (const fn of signal[callbacks] ?? []) fn();
-    signal[callbacks] = undefined;
+    for (const fn of state.callbacks ?? []) fn();
+    state.callbacks = undefined;
   }
 }
 
 /** Calls `fn` once when the signal aborts. Does nothing if the signal is already aborted. {@link offAbort} removes `fn`. */
 export function onAbort(signal: SharedSignal, fn: () => void): void {
-  if (!(callbacks in signal)) signal.addEventListener("abort", fn, { once: true });
+  const state = signal[shared];
+  if (!state) signal.addEventListener("abort", fn, { once: true });
   else if (!signal.aborted) {
-    signal[callbacks] ??= new Set();
-    signal[callbacks].add(fn);
+    state.callbacks ??= new Set();
+    state.callbacks.add(fn);
   }
 }
 
 /** Removes a callback that {@link onAbort} added. */
 export function offAbort(signal: SharedSignal, fn: () => void): void {
-  if (callbacks in signal) signal[callbacks]?.delete(fn);
+  const state = signal[shared];
+  if (state) state.callbacks?.delete(fn);
   else signal.removeEventListener("abort", fn);
+}
+
+/**
+ * Attributes all work under a request's own signal, and under the signals derived from it, to `requester`. The signal must come from
+ * {@link sharedAbortController}; any other stays without one.
+ */
+export function attribute(signal: SharedSignal, requester: Requester | undefined): void {
+  const state = signal[shared];
+  if (state) state.requester = requester;
+}
+
+/** Undefined for the node's own work, and for batches of several requests. */
+export function requesterOf(signal: SharedSignal | undefined): Requester | undefined {
+  return signal?.[shared]?.requester;
 }
 
 export const neverAborted: AbortSignal = sharedAbortController().signal;

@@ -72,7 +72,11 @@ export class Pipeline {
         ({ name: repository, lookupError } = resolved);
         if ("refusal" in resolved) throw resolved.refusal;
         principal = resolved.principal;
-      } else if (policy.access !== "anything") principal = await request.authorize(repository ? { access, repository } : { access });
+      } else if (policy.access !== "anything") {
+        const authorized = request.authorize(repository ? { access, repository } : { access });
+        // Small gRPC calls need no wait, and each `await` costs them measurable CPU time.
+        principal = authorized instanceof Promise ? await authorized : authorized;
+      }
     } catch (error) {
       log(error);
       throw error;
@@ -88,7 +92,8 @@ export class Pipeline {
       const acquireConfigured = policy.limitKey === undefined ? undefined : limits.of(policy.limitKey);
       // A request that waits for a busy repository must not hold a permit that requests for others need.
       using _configured = acquireConfigured && repository && (await acquireConfigured(repository.relativePath, signal));
-      using _permit = await request.acquirePermit();
+      const permit = request.acquirePermit();
+      using _permit = permit instanceof Promise ? await permit : permit;
       isRunning = true;
       attribute(signal, newRequester(caller, repository));
       const onOpen: RequestContext["onOpen"] = ({ repoId, staleMs }) => {

@@ -48,7 +48,7 @@ test.each([
   await using pushHooks = new PushHooks({ ...shared, hooks, repositories });
   await pushHooks.deliverPending(neverAborted);
   expect(reads).toBe(expected);
-  expect(requester).toEqual({ client: "", repository: "a.git" });
+  expect(requester).toMatchObject({ client: "", repository: "a.git" });
 });
 
 test("a repeated delivery goes only to the listener that failed, with the caller's context", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CodedError, requesterOf, systemClock } from "../../../../src/base/index.ts";
+import { CodedError, requesterOf, sharedAbortController, systemClock } from "../../../../src/base/index.ts";
 import { noMetrics } from "../../../../src/observability/index.ts";
 import { gitNames, type IncomingRequest, Pipeline, type PipelineDeps, unlimitedRead } from "../../../../src/policy/admission/index.ts";
 import { CallLimits, noCallLimits } from "../../../../src/policy/limits/index.ts";
@@ -10,7 +10,7 @@ const pipeline = (exists: PipelineDeps["exists"]) =>
 const request = (): IncomingRequest => ({
   names: gitNames({ storageName: "default", relativePath: "a" }),
   caller: { user: "", address: "10.0.0.1" },
-  signal: new AbortController().signal,
+  signal: sharedAbortController().signal,
   maxStalenessMs: undefined,
   hasCredentials: false,
   // A relayed request comes from another address than its client's.
