@@ -196,3 +196,7 @@ test("a page token that is too long is rejected before it is parsed", () => {
   const token = Buffer.from(`[${"{},".repeat(200_000)}{}]`).toString("base64");
   for (const read of [pageTokenName, readTreePageToken]) expect(() => read(token)).toThrow(/may have at most \d+ characters/);
 });
+
+test("the flush packet that ends a connection is no request, even if it arrives in pieces", async () => {
+  expect(await new RequestSplitter(Readable.from(cut(Buffer.from("0000"), [1, 2]))).next()).toBeUndefined();
+});

@@ -16,6 +16,10 @@ export class RequestSplitter {
   /** The next request, which must be read to its end before another. Undefined at the end of the stream or after an empty request. */
   async next(): Promise<AsyncIterableIterator<Uint8Array> | undefined> {
     if (this.#chunk.length === 0 && !(await this.#fill())) return undefined;
+    // The flush packet that ends the connection may arrive in pieces.
+    for (let start = this.#chunk; start.length < 4 && (await this.#fill()); start = this.#chunk) {
+      this.#chunk = Buffer.concat([start, this.#chunk]);
+    }
     const request = this.#request();
     const { value: first } = await request.next();
     if (!first || Buffer.from(first).toString("latin1") === "0000") return undefined;

@@ -1,3 +1,2 @@
-
 export { createApi } from "./create-api.ts";
 export { describeApi } from "./describe-api.ts";

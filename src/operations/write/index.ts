@@ -1,4 +1,3 @@
-
 export { type ConflictedFile, listConflicts, readMarkedFile } from "./conflicts/list-conflicts.ts";
 export { resolveConflicts } from "./conflicts/resolve-conflicts.ts";
 export { type Resolution, UnresolvedConflict } from "./conflicts/resolve-text.ts";
