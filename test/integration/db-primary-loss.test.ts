@@ -232,9 +232,15 @@ test("reads survive the crash of a promoted primary, although its replica then r
   await own.primary.stop();
   await promoted.promote();
   await follower.follow(promoted);
+  const streaming = "SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND received_tli = 2";
+  // A commit on the new timeline, so that the load balancer's first check of the follower sees it.
+  await own.sql(promoted, "INSERT INTO t VALUES (-1)");
+  await until("the follower receives the new timeline", async () => (await own.sql(follower, streaming)).length === 1);
   await using lb = await open({ primary: promoted.url, replicas: [follower.url] });
   const pool = asPool(lb);
   const read = await insertAndWait((text) => pool.query(text));
+  // The write's position may include WAL that is not flushed yet. Another commit flushes it.
+  await own.sql(promoted, "INSERT INTO t VALUES (-2)");
   const [end] = await own.sql(promoted, "SELECT pg_current_wal_flush_lsn()::text AS lsn");
   const isReplayed = async () => (await own.sql(follower, `SELECT WHERE pg_last_wal_replay_lsn() >= '${end?.["lsn"]}'`)).length === 1;
   await until("the follower has the write", isReplayed);
