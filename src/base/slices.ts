@@ -3,7 +3,7 @@ import { afterPollPhase } from "./clock.ts";
 /** At a few microseconds for each item, a slice takes about a millisecond. A small request needs several turns of the event loop. */
 const itemsPerSlice = 512;
 
-/** Resolves when the last caller of `nextSlice` may go on. There is one event loop, so all long computations of the process share this. */
+/** Resolves when the last caller of `nextSlice` may resume. There is one event loop, so all long computations of the process share this. */
 let lastSlice: Promise<void> = Promise.resolve();
 let pausedCount = 0;
 
@@ -12,7 +12,7 @@ export function hasPausedSlices(): boolean {
   return pausedCount > 0;
 }
 
-/** Pauses a long computation. One of them goes on in each turn of the event loop, so a turn stays short however many there are. */
+/** Pauses a long computation. One of them resumes in each turn of the event loop, so a turn stays short however many there are. */
 export function nextSlice(): Promise<void> {
   pausedCount++;
   lastSlice = lastSlice.then(afterPollPhase).then(() => void pausedCount--);

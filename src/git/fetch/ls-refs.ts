@@ -22,7 +22,7 @@ interface LsRefsRequest {
 
 const cache = new WeakMap<RefView, Map<string, Buffer>>();
 
-/** Answers `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`, `limit_exceeded`. */
+/** Serves `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`, `limit_exceeded`. */
 export async function lsRefs(view: RefSnapshot, reader: PktReader, memory?: MemoryReservation): Promise<Uint8Array> {
   const request = await readRequest(view, reader, memory);
   const responses = cache.get(view.refs) ?? new Map<string, Buffer>();

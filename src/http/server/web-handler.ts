@@ -49,8 +49,8 @@ export class WebHandler {
     let site = this.#deps.sites?.at(-1);
     let about: Pick<WebRequest, "repository" | "path"> = { repository: undefined, path: "" };
     exchange.sendError = async (failure) => {
-      const answer = (await site?.errorResponse(failure, { ...about, headers })) ?? { body: `${failure.message}\n` };
-      await this.#send({ ...answer, status: failure.status, headers: { ...answer.headers, ...failure.headers } }, exchange);
+      const page = (await site?.errorResponse(failure, { ...about, headers })) ?? { body: `${failure.message}\n` };
+      await this.#send({ ...page, status: failure.status, headers: { ...page.headers, ...failure.headers } }, exchange);
     };
     const url = parseWebUrl(target) ?? parseCloneUrl(target);
     const found = url && this.#find(method, url.path, url.locator !== undefined);

@@ -11,13 +11,13 @@ export interface RequestFormat {
   readonly maxBytes: number;
 }
 
-/** A message of 4 MiB has room for 100,000 object ids or 40,000 ref updates, but for two million empty items. */
+/** A message of 4 MiB holds 100,000 object ids or 40,000 ref updates, but two million empty items. */
 const maxFields = 200_000;
 /** What a decoded field takes in memory beside its bytes. */
 const fieldOverheadBytes = 200;
 /** The fields of a shorter message cannot take much memory. */
 const maxUncountedBytes = 512;
-/** Most compressed messages are this small, and need no room for the largest one. */
+/** Most compressed messages are this small, and need not reserve memory for the largest one. */
 const usualBytes = 32 * 1024;
 
 /** Decodes a message, and adds what its fields take to `memory`. Errors: `limit_exceeded`, `protocol_error`. */
