@@ -77,7 +77,7 @@ export class Packer {
     if (reachable === undefined || reachable.objectCount < minObjectsForGraph) {
       return { reachable, unreachable, commitGraphFile: undefined };
     }
-    await this.#run("commit-graph", ["write", "--reachable", "--no-progress"], { directories }, signal);
+    await this.#run("commit-graph", ["write", "--reachable", "--changed-paths", "--no-progress"], { directories }, signal);
     return { reachable, unreachable, commitGraphFile: join(directories.objectDir, "info", "commit-graph") };
   }
 

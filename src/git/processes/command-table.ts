@@ -171,7 +171,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     config: { "core.fsync": "none", "pack.writeReverseIndex": "true" },
   },
   "ls-tree": { flags: ["-r", "-t", "-z", "--full-tree"], operands: "revisions and paths" },
-  "commit-graph": { flags: ["write", "--reachable", "--no-progress"], config: { "core.fsync": "none" } },
+  "commit-graph": { flags: ["write", "--reachable", "--changed-paths", "--no-progress"], config: { "core.fsync": "none" } },
   "pack-objects": {
     flags: [
       ...["--all", "--stdin-packs", "--write-bitmap-index", "--delta-base-offset", "--non-empty", "--quiet", "--revs"],
