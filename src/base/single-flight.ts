@@ -9,9 +9,17 @@ interface Flight<T> {
 /**
  * Deduplicates concurrent calls for one key: they share one run of the work. The work's signal aborts only when every caller has aborted. A
  * failure reaches every caller that is still waiting.
+ *
+ * Up to `maxDetached` runs go on without a caller instead, and later callers join them. Such work needs its own deadline.
  */
 export class SingleFlight<T> {
   readonly #flights = new Map<string, Flight<T>>();
+  readonly #detached = new Set<Flight<T>>();
+  readonly #maxDetached: number;
+
+  constructor({ maxDetached } = { maxDetached: 0 }) {
+    this.#maxDetached = maxDetached;
+  }
 
   async run(key: string, signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
     signal.throwIfAborted();
@@ -22,6 +30,7 @@ export class SingleFlight<T> {
       flight = started;
       this.#flights.set(key, started);
       const forget = () => {
+        this.#detached.delete(started);
         if (this.#flights.get(key) === started) this.#flights.delete(key);
       };
       started.promise.then(forget, forget);
@@ -31,10 +40,16 @@ export class SingleFlight<T> {
       return await abortable(flight.promise, signal);
     } finally {
       flight.waiters--;
-      if (flight.waiters === 0 && signal.aborted) {
-        if (this.#flights.get(key) === flight) this.#flights.delete(key);
-        flight.controller.abort(signal.reason);
-      }
+      if (flight.waiters === 0 && signal.aborted) this.#abandon(key, flight, signal.reason);
     }
+  }
+
+  #abandon(key: string, flight: Flight<T>, reason: unknown): void {
+    if (this.#flights.get(key) === flight) {
+      if (this.#detached.size < this.#maxDetached) this.#detached.add(flight);
+      if (this.#detached.has(flight)) return;
+      this.#flights.delete(key);
+    }
+    flight.controller.abort(reason);
   }
 }

@@ -1,10 +1,11 @@
-/** A cached artifact, and how far its content is trusted. */
+/** A cached artifact or the prefix of one, and how far its content is trusted. */
 export interface Entry {
   readonly name: string;
   readonly path: string;
   readonly sizeBytes: number;
-  /** The file's modification time when its digest was last verified; undefined if this process has not verified it. */
+  /** The file's modification time when its digest was last verified; undefined if it is not trusted. */
   trustedMtimeMs: number | undefined;
+  /** When this process last verified it. */
   checkedAtMs: number;
 }
 

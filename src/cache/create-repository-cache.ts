@@ -21,12 +21,14 @@ import { Trash } from "./trash.ts";
 export interface RepositoryCacheOptions {
   /** The cache's own directory. It may be deleted at any time, also while the node runs. */
   readonly dir: string;
-  /** Total size of cached artifacts. Artifacts that running calls need stay even beyond it. Default 10 GiB. */
+  /** Total size of cached artifacts. Artifacts that running calls need, and repositories larger than this, stay beyond it. Default 10 GiB. */
   readonly maxBytes: number;
   /** Bytes of the disk that the cache leaves free. Default 256 MiB. */
   readonly minFreeBytes: number;
   /** Downloads that run in parallel. Default 16. */
   readonly maxFills: number;
+  /** Maximum repositories that are still being filled although all their callers have left. Default 64. */
+  readonly maxDetachedFills: number;
   /** Maximum cached git directories, and likewise object directories, of repositories that no call reads. Default 10,000. */
   readonly maxIdleDirs: number;
 }
@@ -35,6 +37,7 @@ const defaultRepositoryCacheOptions: Omit<RepositoryCacheOptions, "dir"> = {
   maxBytes: 10 * 1024 ** 3,
   minFreeBytes: 256 * 1024 ** 2,
   maxFills: 16,
+  maxDetachedFills: 64,
   maxIdleDirs: 10_000,
 };
 
@@ -53,8 +56,8 @@ export interface RepositoryCacheDeps {
 const maxProbes = 5;
 
 /**
- * Opens the cache in `options.dir`, which no other process may use. Keeps the artifacts of an earlier process and verifies their digests at
- * first use. Removes everything that was derived from them. Errors: `bad_config` if the directory cannot be used.
+ * Opens the cache in `options.dir`, which no other process may use. Keeps the artifacts of an earlier process, and removes
+ * everything that was derived from them. Errors: `bad_config` if the directory cannot be used.
  */
 export async function createRepositoryCache(
   options: Partial<RepositoryCacheOptions> & Pick<RepositoryCacheOptions, "dir">,
@@ -89,14 +92,14 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     this.#disk = new CacheDisk(options, { logger: this.#logger, trash: this.#trash, diskSpace: deps.diskSpace });
     const dirs = (name: string, onRemoved?: (dir: Parameters<ArtifactCache["release"]>[0]) => void) =>
       new PinnedDirs(
-        { dir: join(options.dir, name), maxIdle: options.maxIdleDirs },
-        { trash: this.#trash, random: deps.random, ...(onRemoved ? { onRemoved } : {}) },
+        { dir: join(options.dir, name), maxIdle: options.maxIdleDirs, maxDetachedFills: options.maxDetachedFills },
+        { trash: this.#trash, random: deps.random, stopped: this.#stop.signal, ...(onRemoved ? { onRemoved } : {}) },
       );
     this.#objectDirs = dirs("objects", (dir) => this.#artifacts.release(dir));
     this.#gitDirs = dirs("snapshots");
     this.onlyCopies = new PersistedOnlyCopies(join(options.dir, "only-copies"), { artifacts: () => this.#artifacts, trash: this.#trash });
     this.#artifacts = new ArtifactCache(
-      { ...options, dir: join(options.dir, "artifacts") },
+      { ...options, dir: join(options.dir, "artifacts"), stampsDir: join(options.dir, "verified") },
       {
         storage: deps.storage,
         clock: deps.clock,
@@ -105,6 +108,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         tracer: deps.tracer,
         trash: this.#trash,
         disk: this.#disk,
+        stopped: this.#stop.signal,
         isOnlyCopy: (name) => this.onlyCopies.has(name),
         retire: (dir) => this.#objectDirs.retire(dir),
       },
@@ -158,6 +162,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
 
   async acquireGeneration(generation: Generation, signal: AbortSignal): Promise<Pin> {
     this.#stop.signal.throwIfAborted();
+    this.#artifacts.noteGeneration(generation);
     const packsKey = this.#lines.keyOf(generation);
     using linked = linkSignals(signal, this.#stop.signal);
     const refs = await this.#deps.storage.refTable(generation, linked.signal);
@@ -197,6 +202,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
 
   async adopt(generation: Generation, packs: readonly LocalPack[], commitGraphFile?: string): Promise<number> {
     let adopted = 0;
+    this.#artifacts.noteGeneration(generation);
     await adoptFile(this.#artifacts, generation.commitGraph, commitGraphFile).catch(() => {});
     for (const pack of packs) {
       try {
@@ -227,12 +233,13 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     return broken + (await this.#artifacts.verify(artifacts, sizeBytes <= options.maxComparedBytes, signal));
   }
 
-  /** Stops running downloads and waits until discarded files are removed. Artifacts stay for the next start. */
+  /** Stops running downloads and waits until discarded files are removed. Artifacts and partial downloads stay for the next start. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort(new CodedError("node_unavailable", "the cache is closed"));
     for (const dir of this.#quarantines) this.#trash.discard(dir);
     this.#quarantines.clear();
-    await Promise.all([this.#objectDirs.settled(), this.#gitDirs.settled(), this.#artifacts.settled()]);
+    await Promise.all([this.#objectDirs.settled(), this.#gitDirs.settled()]);
+    await this.#artifacts.closed();
     await this.#trash.settled();
   }
 

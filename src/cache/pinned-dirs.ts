@@ -1,6 +1,6 @@
 import { mkdir, rename } from "node:fs/promises";
 import { join } from "node:path";
-import { makeDir, type Random, randomHex, SingleFlight, TaskTracker } from "../base/index.ts";
+import { linkSignals, makeDir, type Random, randomHex, SingleFlight, TaskTracker } from "../base/index.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import type { Trash } from "./trash.ts";
 
@@ -28,11 +28,15 @@ export interface PinnedDirsOptions {
   readonly dir: string;
   /** How many unpinned directories are kept. */
   readonly maxIdle: number;
+  /** How many fills may go on without a caller. */
+  readonly maxDetachedFills: number;
 }
 
 export interface PinnedDirsDeps {
   readonly trash: Trash;
   readonly random: Random;
+  /** Aborts when the cache closes. This ends all fills. */
+  readonly stopped: AbortSignal;
   /** Called when a directory is removed. */
   readonly onRemoved?: (dir: PinnedDir) => void;
 }
@@ -51,13 +55,14 @@ export class PinnedDirs {
   /** Directories without a pin, least recently used first. */
   readonly #idle = new Set<PinnedDir>();
   readonly #repositories = new Map<string, RepositoryDirs>();
-  readonly #fills = new SingleFlight<void>();
+  readonly #fills: SingleFlight<void>;
   readonly #running = new TaskTracker();
   #nextSerial = 0;
 
   constructor(options: PinnedDirsOptions, deps: PinnedDirsDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#fills = new SingleFlight({ maxDetached: options.maxDetachedFills });
   }
 
   /** Pins the directory for `key`, which generation `n` of the repository uses. */
@@ -88,7 +93,8 @@ export class PinnedDirs {
 
   /**
    * Returns the path of a pinned directory with at least the first `size` items. If some are missing, `fill` adds them, once for all callers that
-   * wait. A new directory is filled elsewhere and then renamed into place. Errors: `limit_exceeded` if the disk is full; those of `fill`.
+   * wait, and goes on if they leave. A new directory is filled elsewhere and then renamed into place.
+   * Errors: `limit_exceeded` if the disk is full; those of `fill`.
    */
   async ready(dir: PinnedDir, size: number, signal: AbortSignal, fill: Fill): Promise<string> {
     while (dir.path === undefined || dir.size < size) {
@@ -115,7 +121,9 @@ export class PinnedDirs {
     for (const dir of [...this.#dirs.values()]) if (repoIds.has(dir.repoId) && dir.path !== undefined) this.retire(dir);
   }
 
-  async #fill(dir: PinnedDir, size: number, signal: AbortSignal, fill: Fill): Promise<void> {
+  async #fill(dir: PinnedDir, size: number, abandoned: AbortSignal, fill: Fill): Promise<void> {
+    using linked = linkSignals(abandoned, this.#deps.stopped);
+    const { signal } = linked;
     // A pin for the work itself: the artifacts must not be evicted even if the caller that started it has left.
     dir.pins++;
     let into: string | undefined;
@@ -131,7 +139,7 @@ export class PinnedDirs {
       const path = join(this.#options.dir, `${dir.repoId}.${dir.key.slice(0, 32)}.${randomHex(this.#deps.random, 4)}`);
       await makeDir(this.#options.dir);
       await rename(into, path);
-      // If all callers of a build leave, the next caller starts another one, and the first may still complete.
+      // If a build is aborted, the next caller starts another one, and the first may still complete.
       if (dir.path === undefined) Object.assign(dir, { path, size });
       else this.#deps.trash.discard(path);
     } catch (error) {

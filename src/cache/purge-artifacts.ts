@@ -1,7 +1,7 @@
 import { abortable, type Clock, startDeadline } from "../base/index.ts";
 import { parseArtifactName } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
-import { type ArtifactFile, findArtifacts } from "./find-artifacts.ts";
+import { type ArtifactFile, artifactNameOf, findArtifacts } from "./find-artifacts.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
 import type { CachePurge } from "./repository-cache.ts";
 import { statIfExists } from "./stat-if-exists.ts";
@@ -27,9 +27,11 @@ export async function purgeArtifacts(dir: string, purge: CachePurge, deps: Purge
     await abortable(artifacts.settled(), deadline.signal);
   }
   // The cache is listed before the store: a file is uploaded before it is cached, so a new one never looks deleted.
-  const cached = (await findArtifacts(dir, () => {})).filter(({ name }) => purge.repoIds.has(parseArtifactName(name)?.repoId ?? ""));
+  const cached = (await findArtifacts(dir, () => {})).filter(({ name }) =>
+    purge.repoIds.has(parseArtifactName(artifactNameOf(name))?.repoId ?? ""),
+  );
   const stored = await purge.storedNames(signal);
-  let remaining: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(name));
+  let remaining: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(artifactNameOf(name)));
   for (const untilMs = clock.monotonic() + maxWaitMs; remaining.length > 0 && clock.monotonic() < untilMs; ) {
     artifacts.drop(remaining);
     objectDirs.retireAllOf(purge.repoIds);

@@ -289,7 +289,7 @@ export const keys = {
   ),
 
   "cache.dir": key("string", text(), "Directory of the repository cache.", undefined, { unset: "`<data dir>/cache`" }),
-  "cache.max_bytes": key("size", size, "Maximum cache size. The least recently used files are evicted first.", "10GiB"),
+  "cache.max_bytes": key("size", size, "Maximum cache size, not counting repositories that alone exceed it.", "10GiB"),
   "cache.min_free_bytes": key(
     "size",
     size,

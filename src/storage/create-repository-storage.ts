@@ -5,12 +5,13 @@ import {
   checkRelativePath,
   linkSignals,
   type Random,
+  Semaphore,
   sharedAbortController,
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { RefTable } from "../refs/index.ts";
 import type { ArtifactDeps } from "./artifacts/artifacts.ts";
-import { fetchArtifactFile } from "./artifacts/artifacts.ts";
+import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
@@ -110,6 +111,9 @@ export function createRepositoryStorage(
   return new StoreRepositoryStorage({ ...defaultRepositoryStorageOptions, ...options }, deps);
 }
 
+/** With the cache's 16 downloads, this leaves half of the store's 64 concurrent requests to small ones. */
+const maxExtraConnections = 16;
+
 class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly repair: StoreRepair;
   readonly purge: StorePurge;
@@ -121,6 +125,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly #writesChecksums: () => boolean;
   readonly #closing = sharedAbortController();
   readonly #markerCheck: MarkerCheck;
+  readonly #extraConnections = new Semaphore(maxExtraConnections);
   #health: StoreHealth = { state: "unproven", message: "the object store has not been tried yet", code: "store_unavailable" };
 
   constructor(options: RepositoryStorageOptions, deps: RepositoryStorageDeps) {
@@ -282,8 +287,9 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     return this.#refTables.resolved(generation, signal);
   }
 
-  fetchArtifact(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void> {
-    return fetchArtifactFile(this.#deps, generation.poolId, artifact, file, signal);
+  fetchArtifact(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal, options?: FetchOptions): Promise<void> {
+    const deps = { ...this.#deps, extraConnections: this.#extraConnections };
+    return fetchArtifactFile(deps, generation.poolId, artifact, file, signal, options);
   }
 
   paths(signal: AbortSignal): AsyncIterable<string> {

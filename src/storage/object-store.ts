@@ -26,6 +26,8 @@ export interface ByteRange {
 export interface ObjectStream extends AsyncDisposable {
   /** The size of the whole object, as the store reported it. The body may still end early. */
   readonly sizeBytes: number;
+  /** True if the store sends the whole object, from which `body` cuts the range. */
+  readonly ignoredRange?: boolean | undefined;
   /** Can be read once. Throws `store_unavailable` if the transfer breaks. */
   readonly body: AsyncIterable<Uint8Array>;
 }

@@ -1,5 +1,6 @@
 import type { ByteString, Code } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
+import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
 import type { PackReplacement } from "./commit/replace-packs.ts";
 import type { PoolIncarnation } from "./lfs/lfs-keys.ts";
@@ -160,10 +161,11 @@ export interface RepositoryStorage extends AsyncDisposable {
   refTable(generation: Generation, signal: AbortSignal): Promise<RefTable>;
 
   /**
-   * Streams an artifact into a new file at `file` and checks its length and SHA-256. On any failure the file is removed.
+   * Streams an artifact into a new file at `file` and checks its length and SHA-256. On any failure the file is removed,
+   * unless it is `resumable`.
    * Errors: `artifact_missing`, `corrupt` (after retries), `store_unavailable`.
    */
-  fetchArtifact(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void>;
+  fetchArtifact(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal, options?: FetchOptions): Promise<void>;
 
   /** The paths of all repositories that exist, in no order. */
   paths(signal: AbortSignal): AsyncIterable<string>;

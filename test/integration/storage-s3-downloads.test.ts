@@ -1,36 +1,32 @@
-import { randomBytes } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { type Artifact, openObjectStore } from "../../src/storage/index.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
+import { repositoryOfSize } from "../support/ranged-store.ts";
 import { type S3Fault, startS3Front } from "../support/s3-front.ts";
-import { localPack, provenStorage, push } from "../support/scratch-storage.ts";
+import { provenStorage } from "../support/scratch-storage.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
 const mebibyte = 1024 ** 2;
 
-/** Pushes a pack of 8 MiB and downloads it while the first answers go wrong as listed. Returns where each request began. */
-async function download(faults: S3Fault[]): Promise<number[]> {
+/** Pushes a pack and downloads it while the first answers go wrong as listed. Returns where each request began. */
+async function download(faults: S3Fault[], mebibytes = 8): Promise<number[]> {
   await using dir = await tempDir();
   let failing = false;
   await using front = await startS3Front({ store: new MemoryObjectStore(), fault: () => (failing ? faults.shift() : undefined) });
   const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
   await using store = await openObjectStore(front.url, deps, { retryDelayMs: 1, idleTimeoutMs: 200 });
   await using storage = provenStorage(store);
-  const base = await storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
-  const pack = await localPack(dir.path, "one");
-  const content = randomBytes(8 * mebibyte);
-  await writeFile(pack.packFile, content);
-  const { generation } = await push(storage, base, ["main 0 1"], { packs: [pack] });
+  const { generation, content } = await repositoryOfSize(storage, dir.path, mebibytes * mebibyte);
   failing = true;
   const before = front.ranges.length;
   await storage.fetchArtifact(generation, generation.packs[0]?.pack as Artifact, join(dir.path, "got"), neverAborted);
   expect((await readFile(join(dir.path, "got"))).equals(content)).toBe(true);
   expect(faults).toEqual([]);
-  return front.ranges.slice(before).map((range) => Number(/^bytes=(\d+)-$/.exec(range)?.[1] ?? 0));
+  return front.ranges.slice(before).map((range) => Number(/^bytes=(\d+)-/.exec(range)?.[1] ?? 0));
 }
 
 test("a download that breaks off goes on where it broke, as often as that takes", async () => {
@@ -48,4 +44,10 @@ test("a download that stands still goes on over another connection", async () =>
   expect(first).toBe(0);
   expect(second).toBeGreaterThan(mebibyte);
   expect(more).toEqual([]);
+});
+
+test("a store that ignores ranges gets one more request, not one for each range", async () => {
+  const begins = await download(["ignoreRange", "ignoreRange"], 9);
+  expect(begins.filter((begin) => begin === 0)).toHaveLength(2);
+  expect(begins.length).toBeLessThanOrEqual(3);
 });

@@ -22,7 +22,14 @@ export class CacheFixture implements AsyncDisposable {
   }
 
   open(
-    options: { dir?: string; maxBytes?: number; minFreeBytes?: number; maxRefTableBytes?: number; maxIdleDirs?: number } = {},
+    options: {
+      dir?: string;
+      maxBytes?: number;
+      minFreeBytes?: number;
+      maxRefTableBytes?: number;
+      maxIdleDirs?: number;
+      maxDetachedFills?: number;
+    } = {},
     deps: Partial<RepositoryCacheDeps> = {},
   ): Promise<RepositoryCache> {
     return createRepositoryCache(

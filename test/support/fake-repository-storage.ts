@@ -98,7 +98,7 @@ export class FakeRepositoryStorage implements Pick<RepositoryStorage, "newest" |
     signal.throwIfAborted();
     const bytes = this.artifacts.get(artifact.name);
     if (!bytes) throw new CodedError("artifact_missing", "artifact is gone", { artifact: artifact.name });
-    await writeFile(file, bytes, { flag: "wx" });
+    await writeFile(file, bytes);
   }
 }
 

@@ -131,10 +131,11 @@ export class S3Store implements StoreDriver {
       }
       const chunks = withTranslatedErrors(body, key, signal);
       const totalSize = /^bytes \d+-\d+\/(\d+)$/.exec(responseHeaders["content-range"] ?? "")?.[1];
+      const ignoredRange = !whole && totalSize === undefined;
       return {
         sizeBytes: Number(totalSize ?? length),
-        // A store that ignores ranges sends the whole object.
-        body: whole || totalSize !== undefined ? chunks : sliceRange(chunks, range),
+        ignoredRange,
+        body: ignoredRange ? sliceRange(chunks, range) : chunks,
         [Symbol.asyncDispose]: close,
       };
     } catch (error) {

@@ -98,6 +98,7 @@ export class ManagedStore implements ObjectStore {
     }
     return {
       sizeBytes: opened.stream.sizeBytes,
+      ignoredRange: opened.stream.ignoredRange,
       body: this.#withIdleTimeout(opened.stream.body, key, signal),
       [Symbol.asyncDispose]: async () => {
         opened.end();

@@ -1,5 +1,5 @@
 import { CodedError } from "../../base/index.ts";
-import { fetchArtifactFile } from "../artifacts/artifacts.ts";
+import { fetchArtifactFile } from "../artifacts/fetch-artifact.ts";
 import { inBatches } from "../collect/in-batches.ts";
 import { listPoolFiles } from "../collect/pool-files.ts";
 import { PoolMembers, type PoolMembersOptions } from "../collect/pool-members.ts";

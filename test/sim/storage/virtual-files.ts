@@ -65,12 +65,17 @@ function install(): void {
 function openVirtual(path: string) {
   const all = mounted;
   all.set(path, new Uint8Array());
+  const content = () => all.get(path) ?? new Uint8Array();
   return {
-    truncate: async () => void all.set(path, new Uint8Array()),
-    write: async (chunk: Uint8Array, at: number, length: number, position: number) => {
-      const before = all.get(path) ?? new Uint8Array();
-      all.set(path, Buffer.concat([before.subarray(0, position), chunk.subarray(at, at + length)]));
-      return { bytesWritten: length };
+    writev: async (chunks: readonly Uint8Array[], position: number) => {
+      const after = Buffer.concat([content().subarray(0, position), ...chunks]);
+      all.set(path, after);
+      return { bytesWritten: after.length - position };
+    },
+    read: async (into: Uint8Array, at: number, length: number, position: number) => {
+      const bytes = content().subarray(position, position + length);
+      into.set(bytes, at);
+      return { bytesRead: bytes.length };
     },
     close: async () => {},
   };

@@ -10,16 +10,16 @@ import { deferred } from "../../support/deferred.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
-// If all callers leave, the work may complete all the same, while a new caller has started it again.
+// Aborted work may complete all the same, while a new caller has started it again.
 
-test("of two downloads of one artifact, the first of which lost its caller, only one is counted", async () => {
+test("an aborted download that completes all the same serves the next caller", async () => {
   await using fixture = await CacheFixture.create();
   const { storage } = fixture;
   const files = packFiles("one");
   storage.commit("a.git", { packs: [files] });
   const gates: (() => void)[] = [];
   await using cache = await fixture.open(
-    {},
+    { maxDetachedFills: 0 },
     {
       storage: {
         newest: (path) => storage.newest(path),
@@ -39,10 +39,10 @@ test("of two downloads of one artifact, the first of which lost its caller, only
   leaving.abort(new Error("left"));
   await expect(left).rejects.toThrow("left");
   const stayed = lease.snapshot(neverAborted);
-  while (gates.length < 2 * artifacts) await new Promise((resolve) => setImmediate(resolve));
   for (const open of gates) open();
   const { objectDir } = await stayed;
   expect(await readdir(join(objectDir, "pack"))).toHaveLength(artifacts);
+  expect(storage.fetches).toHaveLength(artifacts);
   await lease[Symbol.asyncDispose]();
   await cache[Symbol.asyncDispose]();
   expect(cache.sizeBytes).toBe(Object.values(files).reduce((sum, bytes) => sum + bytes.length, 0));
@@ -57,7 +57,10 @@ test.each([
   const place = (name: string) => join(dir.path, name);
   await mkdir(place("tmp"));
   const trash = new Trash({ dir: place("tmp") }, { logger: silentLogger });
-  const dirs = new PinnedDirs({ dir: place("dirs"), maxIdle: 10 }, { trash, random: simRandom(1) });
+  const dirs = new PinnedDirs(
+    { dir: place("dirs"), maxIdle: 10, maxDetachedFills: 0 },
+    { trash, stopped: neverAborted, random: simRandom(1) },
+  );
   const pinned = dirs.pin("r", 1, "k");
   const gates = [deferred<void>(), deferred<void>()];
   const build = (i: number) => async (into: string) => {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
+import { packArtifacts } from "../../../src/cache/hydrate.ts";
 import type { RepositoryPin } from "../../../src/cache/index.ts";
 import { CacheFixture, packFiles } from "../../support/cache-fixture.ts";
 
@@ -32,6 +33,8 @@ test("leased snapshots stay whole and the cache stays within its limits under ra
       for (let repository = 0; repository < 4; repository++)
         storage.commit(path(repository), { packs: [packFiles(`${repository}`, 3000)] });
       let pushes = 0;
+      /** The sizes of the artifacts of generations that are larger than the cache, by name. */
+      const oversize = new Map<string, number>();
       const run = async ({ do: action, repository, sizeBytes }: Step) => {
         const files = packFiles(`push ${pushes++}`, sizeBytes);
         if (action === "commit") storage.commit(path(repository), { packs: [files] });
@@ -39,6 +42,9 @@ test("leased snapshots stay whole and the cache stays within its limits under ra
         else if (action === "release") await held.splice(repository % Math.max(1, held.length), 1)[0]?.lease[Symbol.asyncDispose]();
         else {
           const lease = await cache.acquire(path(repository), neverAborted);
+          const artifacts = packArtifacts(lease.generation);
+          if (artifacts.reduce((sum, artifact) => sum + artifact.sizeBytes, 0) > maxBytes)
+            for (const artifact of artifacts) oversize.set(artifact.name, artifact.sizeBytes);
           held.push({ lease, objectDir: (await lease.snapshot(neverAborted)).objectDir });
         }
       };
@@ -53,7 +59,7 @@ test("leased snapshots stay whole and the cache stays within its limits under ra
         expect(cache.sizeBytes).toBe(await bytesBelow(join(fixture.base, "cache/artifacts")));
       }
       for (const { lease } of held) await lease[Symbol.asyncDispose]();
-      expect(cache.sizeBytes).toBeLessThanOrEqual(maxBytes);
+      expect(cache.sizeBytes).toBeLessThanOrEqual(maxBytes + [...oversize.values()].reduce((sum, size) => sum + size, 0));
       expect((await readdir(join(fixture.base, "cache/objects")).catch(() => [])).length).toBeLessThanOrEqual(4);
     }),
     { numRuns: 40, interruptAfterTimeLimit: 5000 },

@@ -43,22 +43,6 @@ test("filling downloads what the newest generation lacks, so that the next read 
 });
 
 describe("limits", () => {
-  test("a repository larger than the cache is downloaded once for each read and removed when its lease ends", async () => {
-    storage.commit("a.git", { packs: [packFiles("1", 12_000)] });
-    storage.commit("small.git", { packs: [packFiles("2", 500)] });
-    await using cache = await open({ maxBytes: 10_000 });
-    await read(cache, "small.git");
-    for (let round = 0; round < 3; round++) {
-      storage.fetches.length = 0;
-      await read(cache);
-      expect(storage.fetches.filter((name) => name.endsWith(".pack"))).toHaveLength(1);
-      expect(cache.sizeBytes).toBeLessThanOrEqual(10_000);
-    }
-    storage.fetches.length = 0;
-    await read(cache, "small.git");
-    expect(storage.fetches).toEqual([]);
-  });
-
   test("the least recently used artifacts are evicted first, and never those that a lease pins", async () => {
     const a = storage.commit("a.git", { packs: [packFiles("a", 4000)] });
     const b = storage.commit("b.git", { packs: [packFiles("b", 4000)] });

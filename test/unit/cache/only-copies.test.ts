@@ -8,8 +8,10 @@ test("an only copy survives eviction, a discard and a restart, until every repos
   await using fixture = await CacheFixture.create();
   const generation = fixture.storage.commit("a.git", { packs: [packFiles("a")] });
   const pack = packOf(generation);
+  fixture.storage.commit("other.git", { packs: [packFiles("other", 500)] });
   const isCachedAfterRestart = async () => {
-    const tiny = await fixture.open({ maxBytes: 1 });
+    const tiny = await fixture.open({ maxBytes: pack.sizeBytes });
+    await readPacks(tiny, "other.git");
     await tiny[Symbol.asyncDispose]();
     return existsSync(fixture.artifactFile(pack));
   };

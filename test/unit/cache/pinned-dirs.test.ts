@@ -11,7 +11,10 @@ test("if the disk is full while a directory is built, the error says when to try
   await using temp = await tempDir();
   const dir = temp.path;
   const trash = new Trash({ dir: join(dir, "trash") }, { logger: silentLogger });
-  const dirs = new PinnedDirs({ dir: join(dir, "snapshots"), maxIdle: 1 }, { trash, random: systemRandom });
+  const dirs = new PinnedDirs(
+    { dir: join(dir, "snapshots"), maxIdle: 1, maxDetachedFills: 0 },
+    { trash, stopped: neverAborted, random: systemRandom },
+  );
   const pinned = dirs.pin("repository", 1, "k".repeat(64));
   const full = Object.assign(new Error("ENOSPC: no space left on device, write"), { code: "ENOSPC" });
   await expect(dirs.ready(pinned, 1, neverAborted, () => Promise.reject(full))).rejects.toMatchObject({
