@@ -10,6 +10,7 @@ import { benchCreates } from "./creates.ts";
 import { benchDb } from "./db.ts";
 import { type Figure, printFigures } from "./figures.ts";
 import { benchFloods } from "./floods.ts";
+import { benchForge } from "./forge/forge.ts";
 import { benchGit } from "./git.ts";
 import { benchGossip } from "./gossip.ts";
 import { soakGossip } from "./gossip-soak.ts";
@@ -27,13 +28,12 @@ import { benchReads } from "./reads.ts";
 import { benchRedirect } from "./redirect.ts";
 import { benchRelay } from "./relay.ts";
 import { benchRing } from "./ring.ts";
-import { benchRpc } from "./rpc.ts";
 import { benchGrowth } from "./storage.ts";
 import { benchForks, benchManyRepositories, benchRefs } from "./storage-sizes.ts";
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, rpc --method CommitDiff.
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
 // clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -64,7 +64,10 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
     return onStore((env) => benchCalls({ ...options, packs: Number(values.packs), before: values.before }, env));
   },
   creates: () => onStore((env) => benchCreates({ repositories: 1000, callers: [1, 16], before: values.before }, env)),
-  rpc: () => benchRpc({ commits: 1000, calls: 200, warmUpMs: 5000, only: values.method }),
+  forge: () => {
+    const peer = values.peer === undefined ? undefined : { address: values.peer, token: process.env["GITALY_PEER_TOKEN"] ?? "" };
+    return benchForge({ repo: values.repo, peer, only: values.method });
+  },
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),
   api: () => benchApi({ directories: 500, rounds: 5, reads: 5000, changes: 1000 }),
@@ -143,6 +146,8 @@ const { values, positionals: wanted } = parseArgs({
     minutes: { type: "string", default: "60" },
     pushes: { type: "string", default: "2000" },
     method: { type: "string" },
+    repo: { type: "string" },
+    peer: { type: "string" },
     packs: { type: "string", default: "1" },
     scenario: { type: "string" },
     clients: { type: "string", default: "16" },

@@ -7,6 +7,7 @@ import { benchClones } from "./clones.ts";
 import { benchCommits } from "./commits.ts";
 import { benchCreates } from "./creates.ts";
 import { benchDb } from "./db.ts";
+import { benchForge } from "./forge/forge.ts";
 import { benchGit } from "./git.ts";
 import { benchGossip } from "./gossip.ts";
 import { startOurAgent } from "./gossip-fleet.ts";
@@ -20,7 +21,6 @@ import { loadOurs } from "./load-servers.ts";
 import { benchPacks } from "./packs.ts";
 import { benchReads } from "./reads.ts";
 import { benchRing } from "./ring.ts";
-import { benchRpc } from "./rpc.ts";
 import { benchGrowth } from "./storage.ts";
 import { benchForks, benchRefs } from "./storage-sizes.ts";
 
@@ -58,10 +58,10 @@ test("the benchmark storage runs and prints figures", async () => {
   for (const { unit, ours } of figures) if (unit === "B") expect(ours).toBeGreaterThan(0);
 });
 
-test("the benchmark rpc runs and prints figures", async () => {
-  const figures = await readAll(benchRpc({ commits: 20, calls: 2, warmUpMs: 1 }));
-  expect(figures.length).toBeGreaterThan(30);
-  for (const { name, ours } of figures) if (!name.startsWith("  CPU")) expect([name, ours > 0]).toEqual([name, true]);
+test("the benchmark forge runs, agrees with git, and prints figures", async () => {
+  const figures = await readAll(benchForge({ maxTrials: 2 }));
+  expect(figures).toHaveLength(27);
+  for (const { name, ours } of figures) expect(ours, name).toBeGreaterThan(0);
 });
 
 test("the benchmark clones runs and prints figures", async () => {

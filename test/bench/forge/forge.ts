@@ -1,0 +1,79 @@
+import { randomUUID } from "node:crypto";
+import { createReadStream, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { removeDataDirs, startGitaly } from "../../support/gitaly-process.ts";
+import { makeHistory } from "../../support/history.ts";
+import { simRandom } from "../../support/sim-random.ts";
+import { git } from "../../support/stock-git.ts";
+import { startGitlab } from "../../support/stub-gitlab.ts";
+import type { Figure } from "../figures.ts";
+import { ApiServer } from "./api-server.ts";
+import { compareRows, gitBaseline, serverBaseline } from "./compare.ts";
+import { readRows } from "./read-rows.ts";
+import { Samples } from "./samples.ts";
+import { transferRows } from "./transfer-rows.ts";
+
+export interface ForgeOptions {
+  /** A Git repository, which is only read. Default: a synthetic one of 1,000 commits. */
+  readonly repo?: string | undefined;
+  /** A running server with Gitaly's API and a storage `default`. Default: stock git on a fully optimized copy. */
+  readonly peer?: { readonly address: string; readonly token: string } | undefined;
+  /** Only rows with this in their name. Default: all. */
+  readonly only?: string | undefined;
+  /** At most so many trials per row, and as many to warm up. Default: no limit. */
+  readonly maxTrials?: number;
+}
+
+/** The requests of a forge, with varying arguments, to one node on a directory store and to a peer. Errors: if their responses differ. */
+export async function* benchForge({ repo, peer, only = "", maxTrials = Number.POSITIVE_INFINITY }: ForgeOptions): AsyncGenerator<Figure> {
+  const root = mkdtempSync(join(tmpdir(), "bench-"));
+  const [source, bundle, relativePath] = [join(root, "source.git"), join(root, "bundle"), `bench/${randomUUID()}.git`];
+  try {
+    if (repo === undefined) makeHistory(join(root, "synthetic"), 1000);
+    await git("clone", "--quiet", "--bare", "--shared", repo ?? join(root, "synthetic"), source);
+    await git("-C", source, "bundle", "create", "--quiet", bundle, "HEAD", "--branches", "--tags");
+    const samples = await Samples.of(source, simRandom(1));
+    const rows = [...readRows(samples), ...transferRows(samples)]
+      .filter(({ name }) => name.includes(only))
+      .map((row) => ({ ...row, count: Math.min(row.count, maxTrials), warmUp: Math.min(row.warmUp ?? row.count, maxTrials) }));
+
+    // Gitaly asks GitLab about every write, so the node does too.
+    const secret = randomUUID();
+    await using gitlab = await startGitlab(secret);
+    gitlab.answers["/allowed"] = { body: { status: true } };
+    gitlab.answers["/pre_receive"] = { body: { reference_counter_increased: true } };
+    gitlab.answers["/post_receive"] = { body: { reference_counter_decreased: true } };
+    const hooks = peer && { GITALY_GITLAB_URL: gitlab.url, GITALY_GITLAB_SECRET: secret };
+    await using node = startGitaly(join(root, "node"), [], { GITALY_AUTH_TOKEN: secret, ...hooks });
+    using ours = new ApiServer((await node.ready()).grpc, secret, relativePath);
+    await load(ours, bundle);
+    if (peer === undefined) return yield* compareRows(rows, ours, gitBaseline(await optimizedCopy(bundle, join(root, "baseline.git"))));
+    using other = new ApiServer(peer.address, peer.token, relativePath);
+    await load(other, bundle);
+    try {
+      yield* compareRows(rows, ours, serverBaseline(other));
+    } finally {
+      await other.call("RepositoryService/RemoveRepository", {});
+    }
+  } finally {
+    await removeDataDirs(root);
+  }
+}
+
+/** Creates the repository on a server, and optimizes it. */
+export async function load(server: ApiServer, bundle: string): Promise<void> {
+  async function* requests(): AsyncGenerator<object> {
+    yield { repository: server.repository };
+    for await (const data of createReadStream(bundle, { highWaterMark: 1024 * 1024 })) yield { data };
+  }
+  await server.stream("RepositoryService/CreateRepositoryFromBundle", requests());
+  await server.call("RepositoryService/OptimizeRepository", { strategy: "STRATEGY_EAGER" });
+}
+
+async function optimizedCopy(bundle: string, dir: string): Promise<string> {
+  await git("clone", "--quiet", "--bare", bundle, dir);
+  await git("-C", dir, "-c", "pack.writeReverseIndex=true", "repack", "-adq", "--write-bitmap-index");
+  await git("-C", dir, "commit-graph", "write", "--reachable", "--changed-paths", "--no-progress");
+  return dir;
+}
