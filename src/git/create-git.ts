@@ -11,6 +11,7 @@ import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
 import { UploadPack, type UploadPackLimits } from "./fetch/upload-pack.ts";
 import { filterHistory } from "./filter-history.ts";
 import type { Git } from "./git.ts";
+import { GraphReader } from "./graph/graph-reader.ts";
 import { CatfilePool } from "./objects/catfile-pool.ts";
 import { indexPackFile } from "./objects/index-pack-file.ts";
 import { ObjectDraft } from "./objects/object-draft.ts";
@@ -120,6 +121,8 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     };
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
+    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, dir }, view, command, signal);
+    const graphs = new GraphReader(output);
     const packer = new Packer(gate);
     const remoteDeps = {
       gate,
@@ -153,7 +156,8 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       readMany: (view, revisions, as, signal) => objects.readMany(view, revisions, as, signal),
       describeObject: (view, revision, options, signal) => objects.describe(view, revision, options, signal),
       createDraft: (format) => ObjectDraft.create(dir, format),
-      output: (view, command, signal) => commandOutput({ gate, dir }, view, command, signal),
+      output,
+      commitGraph: (view, request, signal) => graphs.read(view, request, signal),
       holdsExactly: (view, tips, signal) => holdsExactly(gate, view, tips, signal),
       historyBytes: (view, tips, signal) => historyBytes(gate, view, tips, signal),
       packHistory: (view, tips, into, signal) => packHistory(gate, view, tips, into, signal),

@@ -1,6 +1,7 @@
 import type { ByteString, CodedError, MemoryBudget } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, RefResult, RefUpdate, Rejection } from "../refs/index.ts";
 import type { HistoryFilter } from "./filter-history.ts";
+import type { CommitGraph } from "./graph/commit-graph.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { GcOptions } from "./packing/gc.ts";
 import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
@@ -215,6 +216,14 @@ export interface ReadCommand {
   readonly goodExits?: readonly number[];
 }
 
+/** Which history a commit graph must have. */
+export interface GraphRequest {
+  /** Full ids of commits that the repository has. */
+  readonly tips: readonly string[];
+  /** How many commits that are in no commit-graph file are worth reading, at a few microseconds each. */
+  readonly maxNewer: number;
+}
+
 export type GitService = "git-upload-pack" | "git-receive-pack";
 
 /** Everything that a node does with git. The caller holds the pin behind a view until it has consumed the result. */
@@ -310,6 +319,9 @@ export interface Git extends AsyncDisposable {
     options: ReadObjectOptions,
     signal: AbortSignal,
   ): Promise<ObjectInfo | undefined>;
+
+  /** The history of some commits in memory. Undefined if only git can walk it. Errors: `git_failed`. */
+  commitGraph(view: RepositoryView, request: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined>;
 
   /** Creates a temporary directory for new objects in the given format. */
   createDraft(format: ObjectFormat): Promise<ObjectDraft>;

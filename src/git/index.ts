@@ -14,6 +14,7 @@ export type {
   Git,
   GitObject,
   GitService,
+  GraphRequest,
   KnownObjects,
   ObjectInfo,
   PublishPush,
@@ -28,6 +29,8 @@ export type {
   UploadPackOptions,
   WriteToClient,
 } from "./git.ts";
+export type { CommitGraph } from "./graph/commit-graph.ts";
+export { PathKey } from "./graph/path-key.ts";
 export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
 export { allIds, idsInIndex } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
@@ -40,6 +43,7 @@ export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";
 export type { HookDirectories } from "./processes/hook-environment.ts";
+export { readLines, readRequestLines } from "./processes/read-lines.ts";
 export type { ProgramOutput } from "./processes/run-interactive.ts";
 export { refusal } from "./protocol/refusal.ts";
 export { RequestSplitter } from "./protocol/request-splitter.ts";

@@ -3,8 +3,10 @@ import type { CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "..
 import type {
   AdvertiseOptions,
   CheckedPush,
+  CommitGraph,
   GitObject,
   GitService,
+  GraphRequest,
   KnownObjects,
   ObjectDraft,
   ObjectInfo,
@@ -71,6 +73,9 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
    * `limit_exceeded`.
    */
   output(command: ReadCommand, signal: AbortSignal): AsyncIterable<Uint8Array>;
+
+  /** The history of some commits in memory. Undefined if only git can walk it. Errors: `git_failed`. */
+  commitGraph(request: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined>;
 
   /** Creates a temporary directory for new objects that belong to no repository yet. */
   createDraft(): Promise<ObjectDraft>;

@@ -349,6 +349,7 @@ export class ServicesFixture {
       readMany: async (_view, revisions) => revisions.map((revision) => this.objects.get(revision)),
       describeObject: async (_view, revision) => this.objects.get(revision),
       output: none,
+      commitGraph: none,
       isAncestor: none,
       peel: none,
       mergePacks: none,

@@ -247,10 +247,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     operands: "revisions and paths",
   },
   log: {
-    flags: [
-      ...["--format=%x01%H", "--format=%x01%H %P", "--shortstat", "--follow"],
-      ...["--full-history", "--sparse", "--parents", "-c", "--name-status", "-z", "--no-renames", ...walkFlags],
-    ],
+    flags: [...["--format=%x01%H", "--format=%H %T %P", "--shortstat", "--follow"], ...walkFlags],
     operands: "revisions and paths",
     config: { "log.showSignature": "false", "log.follow": "false", "log.showRoot": "true" },
     readsAttributes: true,

@@ -1,6 +1,6 @@
 import type { ObjectInfo } from "../../git/index.ts";
+import { readLines } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { readLines } from "./read-lines.ts";
 
 /** The types of many objects, by their full ids. Those that the repository lacks are left out. Errors: `git_failed`. */
 export async function objectTypes(

@@ -1,5 +1,5 @@
+import { readLines } from "../../git/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
-import { readLines } from "../read/index.ts";
 import { knownTips } from "./known-tips.ts";
 
 /** Packs the objects reachable from `tips` in `source` that `target` may lack, except those in `excluded`. Errors: `git_failed`. */

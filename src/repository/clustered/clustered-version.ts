@@ -2,9 +2,11 @@ import type { ByteString, Clock } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type {
   AdvertiseOptions,
+  CommitGraph,
   Git,
   GitObject,
   GitService,
+  GraphRequest,
   ObjectDraft,
   ObjectInfo,
   ProgramOutput,
@@ -114,6 +116,10 @@ export class ClusteredVersion implements RepositoryVersion {
       if (!(await this.#damage.afterError(error, signal)) || begun) throw error;
     }
     yield* git.output(this.#pin, command, signal);
+  }
+
+  commitGraph(request: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined> {
+    return this.read((view) => this.#deps.git.commitGraph(view, request, signal), signal);
   }
 
   createDraft(): Promise<ObjectDraft> {

@@ -3,9 +3,11 @@ import { join } from "node:path";
 import { type ByteString, type Clock, CodedError, type RepositoryName } from "../../base/index.ts";
 import {
   type AdvertiseOptions,
+  type CommitGraph,
   type Git,
   type GitObject,
   type GitService,
+  type GraphRequest,
   isReportedToClient,
   type ObjectDraft,
   type ObjectInfo,
@@ -90,6 +92,10 @@ export class StandaloneVersion implements RepositoryVersion {
 
   async read<T>(work: (view: RepositoryView) => Promise<T>): Promise<T> {
     return await work(this.#view);
+  }
+
+  commitGraph(request: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined> {
+    return this.#git.commitGraph(this.#view, request, signal);
   }
 
   createDraft(): Promise<ObjectDraft> {

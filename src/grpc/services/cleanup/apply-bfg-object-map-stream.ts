@@ -1,5 +1,6 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import { objectTypes, readLines, readRequestLines } from "../../../operations/read/index.ts";
+import { readLines, readRequestLines } from "../../../git/index.ts";
+import { objectTypes } from "../../../operations/read/index.ts";
 import type { ApplyBfgObjectMapStreamRequest__Output } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamRequest.ts";
 import type { ApplyBfgObjectMapStreamResponse } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamResponse.ts";
 import { type ObjectFormat, zeroOid } from "../../../refs/index.ts";

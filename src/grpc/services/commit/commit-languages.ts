@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { CodedError } from "../../../base/index.ts";
-import { TreeLanguages } from "../../../operations/read/index.ts";
+import { cacheKeyOf, TreeLanguages } from "../../../operations/read/index.ts";
 import type { CommitLanguagesRequest__Output } from "../../../proto/gen/gitaly/CommitLanguagesRequest.ts";
 import type { CommitLanguagesResponse } from "../../../proto/gen/gitaly/CommitLanguagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
@@ -22,7 +22,7 @@ export function commitLanguages(deps: Pick<ServicesDeps, "repositories" | "stora
     const tree = await version.describeObject(start, { as: "tree" }, call.signal);
     // Gitaly's clients recognize a missing commit by this code. They would take NOT_FOUND for a missing repository.
     if (!tree) throw new CodedError("internal", "revision names no commit");
-    const sizes = await trees.of(version, tree.oid, call.signal);
+    const sizes = await trees.of(version, cacheKeyOf(version, name), tree.oid, call.signal);
     const totalBytes = sizes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const languages = sizes.map(({ language, sizeBytes }) => ({
       name: language.name,

@@ -1,6 +1,7 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import {
   allEntries,
+  cacheKeyOf,
   flatPath,
   LastCommitsCache,
   listTree,
@@ -61,7 +62,7 @@ export function getTreeEntries(deps: Pick<ServicesDeps, "repositories" | "storag
     const commit = request.withLastCommit ? await version.describeObject(revision, { as: "commit" }, call.signal) : undefined;
     if (request.withLastCommit && !commit)
       throw new CodedError("invalid_argument", "with_last_commit needs a revision that names a commit");
-    const history = commit && { version, repository: version.repoId ?? `${name.storageName}/${name.relativePath}`, commitOid: commit.oid };
+    const history = commit && { version, repository: cacheKeyOf(version, name), commitOid: commit.oid };
     const withFlatPaths = !recursive && !request.skipFlatPaths;
     let paginationCursor: { nextCursor: string } | undefined = { nextCursor };
     // Each part takes a walk through the history.

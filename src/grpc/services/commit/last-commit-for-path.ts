@@ -1,5 +1,5 @@
 import { CodedError } from "../../../base/index.ts";
-import { walkCommits } from "../../../operations/read/index.ts";
+import { lastCommitOfPath } from "../../../operations/read/index.ts";
 import type { LastCommitForPathRequest__Output } from "../../../proto/gen/gitaly/LastCommitForPathRequest.ts";
 import type { LastCommitForPathResponse } from "../../../proto/gen/gitaly/LastCommitForPathResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
@@ -20,13 +20,12 @@ export function lastCommitForPath(deps: Pick<ServicesDeps, "repositories" | "sto
     if (path === undefined) {
       throw new CodedError("invalid_argument", given.startsWith("/") ? "path is an absolute path" : "path escapes repository");
     }
-    const literalPaths = request.literalPathspec || (request.globalOptions?.literalPathspecs ?? false);
+    const isLiteral = request.literalPathspec || (request.globalOptions?.literalPathspecs ?? false);
     await using version = await openForRead(deps, name, call);
     const start = await version.describeObject(revision, { as: "commit" }, call.signal);
     if (!start) return {};
-    const filter = { maxCount: 1, paths: [path || "."], literalPaths };
-    const oids = walkCommits(version, new Set([start.oid]), filter, call.signal);
-    for await (const [commit] of readGitCommits(version, oids, call.signal)) if (commit) return { commit };
+    const oid = await lastCommitOfPath(version, { commitOid: start.oid, path, isLiteral }, call.signal);
+    for await (const [commit] of readGitCommits(version, [oid ? [oid] : []], call.signal)) if (commit) return { commit };
     return {};
   };
 }

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
-import { LastCommitsCache, listTree, readMailmap, readObjects } from "../../../operations/read/index.ts";
+import { cacheKeyOf, LastCommitsCache, listTree, readMailmap, readObjects } from "../../../operations/read/index.ts";
 import type { ListLastCommitsForTreeRequest__Output } from "../../../proto/gen/gitaly/ListLastCommitsForTreeRequest.ts";
 import type {
   _gitaly_ListLastCommitsForTreeResponse_CommitForTree as CommitForTree,
@@ -45,7 +45,7 @@ export function listLastCommitsForTree(deps: Pick<ServicesDeps, "repositories" |
       ? entries.slice(offset, offset + limit)
       : entries.filter((entry) => entry === path.slice(path.lastIndexOf("/") + 1));
     const page = { commitOid: commit.oid, directory, names };
-    const found = await cache.find(version, version.repoId ?? `${name.storageName}/${name.relativePath}`, page, call.signal);
+    const found = await cache.find(version, cacheKeyOf(version, name), page, call.signal);
     const sizeOf = ({ pathBytes, commit: last }: CommitForTree) => (pathBytes?.length ?? 0) + 8 + commitBytes(last ?? {});
     for await (const commits of chunkedAsync(withCommits(version, page, found, call.signal), sizeOf)) yield { commits };
   };

@@ -1,6 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
+import { readRequestLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readRequestLines } from "../read-lines.ts";
 
 /**
  * Creates a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns that match no ref

@@ -8,9 +8,12 @@ const binary: readonly AttributeState[] = ["diff", "merge", "text"].map((name) =
 export class Attributes {
   readonly #version: Pick<RepositoryVersion, "readObject">;
   readonly #treeOid: string;
+  readonly #existing: ReadonlySet<ByteString> | undefined;
   readonly #files = new Map<ByteString, Promise<AttributeFile>>();
 
-  constructor(version: Pick<RepositoryVersion, "readObject">, treeOid: string) {
+  /** `existing` has the paths of all `.gitattributes` files, if the caller knows them. That saves a lookup in each directory. */
+  constructor(version: Pick<RepositoryVersion, "readObject">, treeOid: string, existing?: ReadonlySet<ByteString>) {
+    this.#existing = existing;
     this.#version = version;
     this.#treeOid = treeOid;
   }
@@ -42,7 +45,9 @@ export class Attributes {
     const cached = this.#files.get(directory);
     if (cached) return await cached;
     const path = directory === "" ? ".gitattributes" : `${directory}/.gitattributes`;
-    const reading = this.#version.readObject(this.#treeOid, { as: "tree", path }, signal).then((blob) => {
+    const mayExist = this.#existing?.has(path) ?? true;
+    const lookup = mayExist ? this.#version.readObject(this.#treeOid, { as: "tree", path }, signal) : Promise.resolve(undefined);
+    const reading = lookup.then((blob) => {
       const text = blob?.type === "blob" ? Buffer.from(blob.content).toString("latin1") : "";
       return parseAttributeFile(text, directory === "");
     });

@@ -1,7 +1,6 @@
 import { LRUCache } from "lru-cache";
 import type { ByteString } from "../../../base/index.ts";
-import type { RepositoryVersion } from "../../../repository/index.ts";
-import { type EntriesAt, lastCommits } from "./last-commits.ts";
+import { type EntriesAt, type HistoryReader, lastCommits } from "./last-commits.ts";
 
 /** Caches the results of `lastCommits`. The pages of one directory share a cache entry. */
 export class LastCommitsCache {
@@ -12,7 +11,7 @@ export class LastCommitsCache {
 
   /** `repository` is part of the cache key, because shallow boundaries differ between repositories. */
   async find(
-    version: Pick<RepositoryVersion, "output" | "readObject">,
+    version: HistoryReader,
     repository: string,
     entries: EntriesAt,
     signal: AbortSignal,

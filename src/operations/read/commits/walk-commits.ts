@@ -1,7 +1,11 @@
-import type { ByteString } from "../../../base/index.ts";
+import { type ByteString, runInSlices } from "../../../base/index.ts";
+import { readLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
+import { countReachable, maxNewerForWalk } from "./graph-walks.ts";
 import { type CommitFilter, pathspecs, walkFlags } from "./walk-flags.ts";
+
+/** Git peels more revisions than these faster by itself. */
+const maxPeeled = 32;
 
 /** How much a commit changes. */
 export interface ShortStats {
@@ -69,12 +73,16 @@ export async function* logCommits(
 
 /** Counts the commits that `walkCommits` would yield. */
 export async function countCommits(
-  version: Pick<RepositoryVersion, "output">,
+  version: Pick<RepositoryVersion, "output" | "describeObject" | "commitGraph">,
   revisions: ReadonlySet<ByteString>,
   filter: CommitFilter,
   signal: AbortSignal,
 ): Promise<number> {
   if (revisions.size === 0) return 0;
+  const isWhole = !filter.paths?.length && walkFlags({ ...filter, maxCount: undefined }).length === 0;
+  const counted = isWhole ? await countInGraph(version, revisions, signal) : undefined;
+  // Git takes a negative maximum for none.
+  if (counted !== undefined) return filter.maxCount === undefined || filter.maxCount < 0 ? counted : Math.min(counted, filter.maxCount);
   const flags = ["--stdin", "--count", ...walkFlags(filter)];
   // Pack bitmaps can count only unfiltered histories.
   if (flags.length === 2) flags.push("--use-bitmap-index");
@@ -93,6 +101,23 @@ export async function countDiverging(
   const flags = ["--count", "--left-right", ...walkFlags({ maxCount })];
   const counts = await countsOf(version.output({ command: "rev-list", flags, revisions: [`${left}...${right}`] }, signal));
   return { left: counts[0] ?? 0, right: counts[1] ?? 0 };
+}
+
+/** Undefined if the revisions are not just a few commits and tags, or the graph lacks their history. */
+async function countInGraph(
+  version: Pick<RepositoryVersion, "describeObject" | "commitGraph">,
+  revisions: ReadonlySet<ByteString>,
+  signal: AbortSignal,
+): Promise<number | undefined> {
+  const lines = revisions.size <= maxPeeled ? [...revisions] : [];
+  if (lines.length === 0 || !lines.every((line) => /^\^?[0-9a-f]+$/.test(line))) return undefined;
+  const commits = await Promise.all(lines.map((line) => version.describeObject(line.replace("^", ""), { as: "commit" }, signal)));
+  const tips = commits.flatMap((commit) => commit?.oid ?? []);
+  const graph = tips.length === lines.length ? await version.commitGraph({ tips, maxNewer: maxNewerForWalk }, signal) : undefined;
+  if (!graph) return undefined;
+  const positions = (excluded: boolean) =>
+    tips.filter((_, at) => lines[at]?.startsWith("^") === excluded).map((oid) => graph.positionOf(oid) as number);
+  return await runInSlices(countReachable(graph, positions(false), positions(true)), signal);
 }
 
 async function countsOf(output: AsyncIterable<Uint8Array>): Promise<readonly number[]> {

@@ -1,5 +1,5 @@
+import { readLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
 import { walkFlags } from "./walk-flags.ts";
 
 export interface CommitWithParents {

@@ -1,8 +1,7 @@
 import { createHash } from "node:crypto";
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import { treeContent, treeOid } from "../../../git/index.ts";
+import { readLines, treeContent, treeOid } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
 import { diffTree } from "./diff-tree.ts";
 
 /** A tree; or a blob, with the path that it has in patches. */

@@ -1,6 +1,6 @@
+import { readLines } from "../../../git/index.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
 
 /** The refs among `refs` that contain the commit `oid`, found in a single walk. Errors: those of `RepositoryVersion.output`. */
 export async function refsContaining(

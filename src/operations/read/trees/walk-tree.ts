@@ -1,6 +1,6 @@
 import type { ByteString } from "../../../base/index.ts";
+import { readLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readLines } from "../read-lines.ts";
 import type { PathEntry } from "./path-entry.ts";
 
 export interface WalkOptions {

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import { readLines } from "../../read/index.ts";
+import { readLines } from "../../../git/index.ts";
 import { commitObject } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import type { Signature } from "../signature.ts";

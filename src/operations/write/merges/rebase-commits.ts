@@ -1,5 +1,6 @@
 import { CodedError } from "../../../base/index.ts";
-import { mergeBase, readLines } from "../../read/index.ts";
+import { readLines } from "../../../git/index.ts";
+import { mergeBase } from "../../read/index.ts";
 import { commitObject } from "../commit-object.ts";
 import type { Draft, DraftedCommit } from "../draft.ts";
 import type { Signature } from "../signature.ts";

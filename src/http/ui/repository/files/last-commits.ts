@@ -1,6 +1,6 @@
 import { type ByteString, type Clock, type LateInit, sharedAbortController, startDeadline } from "../../../../base/index.ts";
 import type { Logger } from "../../../../observability/index.ts";
-import { LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../../operations/read/index.ts";
+import { cacheKeyOf, LastCommitsCache, readCommits, readMailmap, toCommit } from "../../../../operations/read/index.ts";
 import type { Repositories, RepositoryVersion } from "../../../../repository/index.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import { type FormattedCommit, formatCommit } from "../history/formatted-commit.ts";
@@ -57,8 +57,7 @@ export class LastCommits implements AsyncDisposable {
     names: readonly ByteString[],
     signal: AbortSignal,
   ): Promise<ReadonlyMap<ByteString, FormattedCommit>> {
-    const key = version.repoId ?? `${repository.storageName}/${repository.relativePath}`;
-    const found = await this.#cache.find(version, key, { commitOid, directory, names }, signal);
+    const found = await this.#cache.find(version, cacheKeyOf(version, repository), { commitOid, directory, names }, signal);
     const commits = new Map<string, FormattedCommit>();
     const oids = new Set(names.flatMap((name) => found.get(name) ?? []));
     const mailmap = await readMailmap(version, signal);
