@@ -6,7 +6,8 @@ export type ByteString = string;
 
 /** Encodes text as UTF-8 and returns the bytes. */
 export function toByteString(text: string): ByteString {
-  return Buffer.from(text, "utf8").toString("latin1");
+  // ASCII needs no conversion, and the test takes a tenth of its time.
+  return /[\x80-\uffff]/.test(text) ? Buffer.from(text, "utf8").toString("latin1") : text;
 }
 
 /** Decodes the bytes as UTF-8 for display and logs. Invalid sequences become U+FFFD. */

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, toByteString } from "../base/index.ts";
+import { CodedError, mapInSlices, toByteString } from "../base/index.ts";
 import { gitFailed } from "./processes/process-gate.ts";
 import { readOutput } from "./processes/read-output.ts";
 import type { ChildExit } from "./processes/spawner.ts";
@@ -33,10 +33,13 @@ export async function filterHistory(
   try {
     const { gitDir } = source.directories;
     const flags = [...commonFlags, `--source=${gitDir}`, `--target=${target.directories.gitDir}`];
-    const lists = { "strip-blobs-with-ids": blobs.map((oid) => Buffer.from(oid)), "replace-text": redactions };
+    const lists = {
+      "strip-blobs-with-ids": blobs,
+      "replace-text": await mapInSlices(redactions, (line) => Buffer.from(line).toString("latin1")),
+    };
     for (const [name, lines] of Object.entries(lists).filter(([, list]) => list.length > 0)) {
       // The patterns are secrets, so they stay out of the arguments.
-      await writeFile(join(gitDir, name), Buffer.concat(lines.flatMap((line) => [line, Buffer.from("\n")])));
+      await writeFile(join(gitDir, name), `${lines.join("\n")}\n`, "latin1");
       flags.push(`--${name}=${join(gitDir, name)}`);
     }
     const { exit } = await readOutput(deps.gate, { command: "filter-repo", flags: flags.map(toByteString) }, "", signal);

@@ -1,2 +1,2 @@
-export { messageCodec, protoDir, readDescriptorSet, requestFieldCounter, serviceDefinitions } from "./loader.ts";
+export { messageCodec, protoDir, type RequestReader, readDescriptorSet, requestReader, serviceDefinitions } from "./loader.ts";
 export { type MethodRoute, methodRoute, valueAt } from "./method-route.ts";

@@ -5,6 +5,7 @@ import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
 import protobuf from "protobufjs";
 import { packageRoot, type Steps } from "../base/index.ts";
 import { countFields } from "./count-fields.ts";
+import { decodeInSteps } from "./decode-in-steps.ts";
 
 /** Must equal the options of the type generator (`.ci/gen.mjs`); otherwise the generated types are wrong. */
 const conversion: protobuf.IConversionOptions = { longs: String, enums: String, defaults: true, oneofs: true };
@@ -33,14 +34,22 @@ export interface MessageCodec<In extends object, Out extends object> {
 /** The codec of a message by its full name, for example `gitaly_gossip.v1.Generation`. */
 export function messageCodec<In extends object, Out extends object>(name: string): MessageCodec<In, Out> {
   const type = protoRoot.lookupType(name);
-  return { encode: encoder(type), decode: (bytes) => decoder(type)(bytes) as Out };
+  return { encode: encoder(type), decode: (bytes) => decode(type, bytes) as Out };
 }
 
-/** `countFields` for the requests of a method. */
-export function requestFieldCounter(service: string, method: string): (bytes: Uint8Array, max: number) => Steps<number> {
+/** Reads the requests of a method, with pauses. */
+export interface RequestReader {
+  /** Counts the fields of a message, but stops above `max`. */
+  readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
+  /** A long message must have been counted first. */
+  readonly decode: (bytes: Uint8Array) => Steps<object>;
+}
+
+/** The reader for a method of a service with this full name. */
+export function requestReader(service: string, method: string): RequestReader {
   const type = protoRoot.lookupService(service).methods[method]?.resolvedRequestType;
   if (!type) throw new TypeError(`no method ${service}/${method} in the .proto files`);
-  return (bytes, max) => countFields(type, bytes, max);
+  return { countFields: (bytes, max) => countFields(type, bytes, max), decode: (bytes) => decodeInSteps(type, bytes, decode) };
 }
 
 /** The serialized FileDescriptorSet of proto/, for reflection. */
@@ -81,9 +90,9 @@ function definitionOf(service: string, method: protobuf.Method): MethodDefinitio
     requestStream: method.requestStream === true,
     responseStream: method.responseStream === true,
     requestSerialize: encoder(request),
-    requestDeserialize: decoder(request),
+    requestDeserialize: (bytes) => decode(request, bytes),
     responseSerialize: encoder(response),
-    responseDeserialize: decoder(response),
+    responseDeserialize: (bytes) => decode(response, bytes),
     originalName: `${name.charAt(0).toLowerCase()}${name.slice(1)}`,
   };
 }
@@ -92,7 +101,7 @@ function encoder(type: protobuf.Type): (message: object) => Buffer {
   return (message) => type.encode(type.fromObject(message)).finish() as Buffer;
 }
 
-function decoder(type: protobuf.Type): (bytes: Uint8Array) => object {
+function decode(type: protobuf.Type, bytes: Uint8Array): object {
   // `bytes` fields are decoded as Buffers only if the input is a Buffer.
-  return (bytes) => type.toObject(type.decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)), conversion);
+  return type.toObject(type.decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)), conversion);
 }

@@ -3,7 +3,7 @@ import { oidLength } from "./object-format.ts";
 import type { RefSnapshot, RefView } from "./ref-table.ts";
 
 const maxBytes = 4096;
-const suffixPattern = /(?:\^[0-9]{0,6}|~[0-9]{0,6}|\^\{(?:commit|tree|blob|tag|object)?\})+$/;
+const suffixPattern = /^(?:\^[0-9]{0,6}|~[0-9]{0,6}|\^\{(?:commit|tree|blob|tag|object)?\})+$/;
 
 /** The prefixes with which git tries a short ref name, in this order. */
 const refPrefixes = ["", "refs/", "refs/tags/", "refs/heads/", "refs/remotes/"] as const;
@@ -17,6 +17,8 @@ export function checkRevision(revision: ByteString): void {
 }
 
 function problemWith(revision: ByteString): string | undefined {
+  // One test passes nearly all revisions, of which a request can have 200,000.
+  if (revision.length <= maxBytes && /^\w[\w./^~{}-]*$/.test(revision)) return undefined;
   if (revision === "") return "empty revision";
   if (revision.startsWith("-")) return "revision can't start with '-'";
   if (/[ \t\n\v\f\r]/.test(revision)) return "revision can't contain whitespace";
@@ -42,8 +44,10 @@ export interface ResolvedRevision {
  */
 export function resolveRevision(view: RefSnapshot, revision: ByteString): ResolvedRevision | undefined {
   checkRevision(revision);
-  const suffix = suffixPattern.exec(revision)?.[0] ?? "";
-  const base = revision.slice(0, revision.length - suffix.length);
+  // No ref name has these characters.
+  const suffixAt = revision.search(/[\^~]/);
+  const [base, suffix] = suffixAt < 0 ? [revision, ""] : [revision.slice(0, suffixAt), revision.slice(suffixAt)];
+  if (suffix !== "" && !suffixPattern.test(suffix)) return undefined;
   const id = fullOid(view, base);
   // A full object id never names a ref, even if a ref has that name.
   if (id !== undefined) return { oid: id, suffix, fromRef: false };

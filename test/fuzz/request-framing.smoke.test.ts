@@ -13,7 +13,7 @@ import { RequestStream, UnaryRequest } from "../../src/grpc/server/requests.ts";
 import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
 import { readTreePageToken, writeTreePageToken } from "../../src/grpc/services/commit/tree-page-token.ts";
 import { pageTokenName } from "../../src/grpc/services/ref/page-token.ts";
-import { requestFieldCounter, serviceDefinitions } from "../../src/proto/index.ts";
+import { requestReader, serviceDefinitions } from "../../src/proto/index.ts";
 import { ByteMutator } from "../support/byte-mutator.ts";
 import { simRandom } from "../support/sim-random.ts";
 import { sized, testSeed } from "../support/soak.ts";
@@ -48,13 +48,7 @@ function codeOf(error: unknown): string {
 
 const method = serviceDefinitions["gitaly.RefService"]?.["UpdateReferences"];
 if (!method) throw new Error("no such method");
-const countFields = requestFieldCounter("gitaly.RefService", "UpdateReferences");
-const format = {
-  decode: (bytes: Uint8Array) => method.requestDeserialize(Buffer.from(bytes)),
-  countFields,
-  encoding: "gzip",
-  maxBytes: 2000,
-};
+const format = { ...requestReader("gitaly.RefService", "UpdateReferences"), encoding: "gzip", maxBytes: 2000 };
 const update = { reference: Buffer.from("refs/heads/main"), newObjectId: Buffer.from(oid) };
 const messages = [
   {},
@@ -114,8 +108,8 @@ test("no message decodes to more items than were counted", () => {
       let counted: number;
       let message: { updates: unknown[]; repository: { gitAlternateObjectDirectories: unknown[] } | null };
       try {
-        counted = runSteps(countFields(bytes, Number.POSITIVE_INFINITY));
-        message = format.decode(bytes);
+        counted = runSteps(format.countFields(bytes, Number.POSITIVE_INFINITY));
+        message = method.requestDeserialize(bytes);
       } catch {
         return fc.pre(false);
       }

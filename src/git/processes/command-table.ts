@@ -294,6 +294,8 @@ export interface Operands {
 const revisionPattern = /^\^?[0-9a-f]{40,64}(?:\^[0-9]*|~[0-9]*|\^\{[a-z]*\})*(?:\.{2,3}[0-9a-f]{40,64})?$/;
 /** Linux takes 2 MiB of arguments and environment, and 128 KiB in one argument. */
 const maxOperandBytes = 1024 * 1024;
+/** Preparing more would block the event loop for too long. */
+const maxArguments = 30_000;
 
 export interface CommandLine {
   /** Undefined for git. */
@@ -307,13 +309,16 @@ export interface CommandLine {
 /** Builds the arguments of an allowed command. Errors: `internal` for anything that the table does not allow. */
 export function commandLine(command: GitCommand, flags: readonly ByteString[], operands: Operands = {}): CommandLine {
   const rule = rules[command];
+  const { path, revisions = [], paths } = operands;
+  const tooLong = () =>
+    new CodedError("limit_exceeded", `a request may have at most ${maxArguments} paths or patterns, of 1 MiB together`, { command });
+  if (flags.length + revisions.length + (paths?.length ?? 0) > maxArguments) throw tooLong();
   for (const flag of flags) {
     if (!rule.flags.some((allowed) => (typeof allowed === "string" ? allowed === flag : allowed.test(flag)))) {
       throw new CodedError("internal", "git flag is not allowed", { command, flag });
     }
   }
   const args: string[] = rule.program === undefined ? [command, ...flags] : [...flags];
-  const { path, revisions = [], paths } = operands;
   if (path !== undefined) {
     if (!rule.path || !isAbsolute(path) || path.includes("\0")) throw new CodedError("internal", "git operand is not allowed", { command });
     if (rule.path === "after end-of-options") args.push("--end-of-options");
@@ -329,9 +334,7 @@ export function commandLine(command: GitCommand, flags: readonly ByteString[], o
     if (paths.some((one) => one.includes("\0"))) throw new CodedError("invalid_argument", "path contains NUL");
     args.push("--", ...paths);
   }
-  if (args.reduce((sum, arg) => sum + arg.length + 1, 0) > maxOperandBytes) {
-    throw new CodedError("limit_exceeded", "too many or too long paths in one request", { command });
-  }
+  if (args.reduce((sum, arg) => sum + arg.length + 1, 0) > maxOperandBytes) throw tooLong();
   const { program, config = {}, isFilter = false, readsAttributes = false } = rule;
   return { program, args, config, isFilter, readsAttributes };
 }

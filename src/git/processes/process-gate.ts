@@ -212,6 +212,7 @@ export function gitFailed(command: GitCommand, exit: ChildExit): CodedError {
   const fields = { command, exitCode: code, signal, problem, stderr: exit.stderr.trim() };
   if (problem === outOfMemory)
     return new CodedError("limit_exceeded", "git exceeded its memory limit (git.max_process_bytes, [cgroups])", fields);
-  if (problem === deadlinePassed) return new CodedError("deadline_exceeded", "git exceeded its time limit", fields);
+  if (problem === deadlinePassed)
+    return new CodedError("deadline_exceeded", "git did not finish within its time limit or the request's deadline", fields);
   return new CodedError("git_failed", "git command failed", fields);
 }

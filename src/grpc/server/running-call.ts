@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import { type Clock, CodedError, type MemoryBudget, type RepositoryName, type Steps, sharedAbortController } from "../../base/index.ts";
+import { type Clock, CodedError, type MemoryBudget, type RepositoryName, sharedAbortController } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { RequestReader } from "../../proto/index.ts";
 import { callStatusOf, decisiveError, statusTrailers } from "./errors.ts";
 import type { CallContext, Handler } from "./handler.ts";
 import { HandlerContext } from "./handler-context.ts";
@@ -25,11 +26,9 @@ export interface CallRuntime {
 }
 
 /** A method with its interceptor chain and codecs. */
-export interface ServedMethod {
+export interface ServedMethod extends RequestReader {
   readonly method: RpcMethod;
   readonly steps: CallStep;
-  readonly decode: (bytes: Uint8Array) => object;
-  readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
   readonly encode: (message: object) => Uint8Array;
   readonly encodeRequest: (message: object) => Uint8Array;
   /** The largest request message, in bytes. */

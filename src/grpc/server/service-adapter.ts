@@ -1,5 +1,5 @@
 import type { ServiceDefinition } from "@grpc/grpc-js";
-import { methodRoute, requestFieldCounter } from "../../proto/index.ts";
+import { methodRoute, requestReader } from "../../proto/index.ts";
 import type { ServiceHandlers } from "./handler.ts";
 import type { RunningCall, ServedMethod } from "./running-call.ts";
 import type { CallStep, Interceptor, RpcMethod } from "./server-call.ts";
@@ -26,12 +26,8 @@ export function* servedMethods(
     };
     const handle: CallStep = (call) => (call as RunningCall).handle(handler);
     const steps = interceptors.reduceRight((next, interceptor) => interceptor(method, next), handle);
-    const decode = codec.requestDeserialize as ServedMethod["decode"];
-    const countFields = requestFieldCounter(service, shortName);
-    yield [
-      path,
-      { method, steps, decode, countFields, encode: codec.responseSerialize, encodeRequest: codec.requestSerialize, maxReceiveBytes },
-    ];
+    const reader = requestReader(service, shortName);
+    yield [path, { method, steps, ...reader, encode: codec.responseSerialize, encodeRequest: codec.requestSerialize, maxReceiveBytes }];
   }
 }
 

@@ -19,7 +19,7 @@ export function clusterNode(member: MemberInfo, result: PollResult<NodeReport> |
     note: fullNote(member),
     share: shares.shares.get(name) ?? 0,
     nextShare: status === "warming" && weight > 0 ? shares.nextShare({ name, weight, zone }) : undefined,
-    answers: result?.isResponding,
+    isResponding: result?.isResponding,
     report: result?.report,
   };
 }
@@ -37,7 +37,7 @@ export function standaloneNode(own: StatusResponse): ClusterNode {
     note: "",
     share: 0,
     nextShare: undefined,
-    answers: true,
+    isResponding: true,
     report: reportOf(own),
   };
 }

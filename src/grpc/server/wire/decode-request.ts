@@ -1,11 +1,9 @@
 import { CodedError, type MemoryReservation, type Steps } from "../../../base/index.ts";
+import type { RequestReader } from "../../../proto/index.ts";
 import { decompress } from "./decompress.ts";
 
 /** How a method's request messages are decoded. */
-export interface RequestFormat {
-  readonly decode: (bytes: Uint8Array) => object;
-  /** Counts the fields of a message, but stops above `max`. */
-  readonly countFields: (bytes: Uint8Array, max: number) => Steps<number>;
+export interface RequestFormat extends RequestReader {
   /** The header `grpc-encoding`. */
   readonly encoding: string | undefined;
   readonly maxBytes: number;
@@ -28,7 +26,7 @@ export function* decodeRequest(bytes: Buffer, format: RequestFormat, memory: Mem
       if (fields > maxFields) throw new CodedError("limit_exceeded", `a request message may have at most ${maxFields} fields and items`);
       memory.grow(fields * fieldOverheadBytes);
     }
-    return format.decode(bytes);
+    return yield* format.decode(bytes);
   } catch (cause) {
     if (CodedError.is(cause)) throw cause;
     throw new CodedError("protocol_error", "the request message cannot be decoded", {}, { cause });

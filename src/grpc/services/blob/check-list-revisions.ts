@@ -1,11 +1,12 @@
-import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
+import { type ByteString, CodedError } from "../../../base/index.ts";
 import { checkRevisions } from "../../../operations/read/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 
 /** Validates the revisions of a request that lists reachable objects. Errors: `invalid_argument`. */
-export function checkListRevisions(revisions: readonly string[]): readonly ByteString[] {
+export async function checkListRevisions(revisions: readonly string[]): Promise<readonly ByteString[]> {
   if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
-  const bytes = revisions.map(toByteString);
-  withErrorPrefix("invalid revision", () => checkRevisions(bytes, { withPaths: true }));
-  return bytes;
+  return await byteStrings(revisions, (revision) =>
+    withErrorPrefix("invalid revision", () => checkRevisions([revision], { withPaths: true })),
+  );
 }

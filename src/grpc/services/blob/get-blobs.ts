@@ -1,4 +1,4 @@
-import { CodedError, toByteString, trimTrailing } from "../../../base/index.ts";
+import { CodedError, mapInSlices, toByteString, trimTrailing } from "../../../base/index.ts";
 import { typeOfMode } from "../../../git/index.ts";
 import { mapAhead, openObject, TreeEntryFinder } from "../../../operations/read/index.ts";
 import type { GetBlobsRequest__Output } from "../../../proto/gen/gitaly/GetBlobsRequest.ts";
@@ -14,12 +14,12 @@ export function getBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames
   return async function* (request: GetBlobsRequest__Output, call: CallContext): AsyncGenerator<GetBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.revisionPaths.length === 0) throw new CodedError("invalid_argument", "empty RevisionPaths");
-    const wanted = request.revisionPaths.map(({ revision, path }) => {
+    const wanted = await mapInSlices(request.revisionPaths, ({ revision, path }) => {
+      checkRevision(toByteString(revision));
       const whole = path.toString("latin1");
       const bytes = trimTrailing(whole, "/") || whole.slice(0, 1);
       return { revision: toByteString(revision), path: bytes, requested: { revision, path: Buffer.from(bytes, "latin1") } };
     });
-    for (const { revision } of wanted) checkRevision(revision);
     const limit = Number(request.limit);
 
     await using version = await openForRead(deps, name, call);

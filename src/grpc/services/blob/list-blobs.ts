@@ -11,7 +11,7 @@ import { checkListRevisions } from "./check-list-revisions.ts";
 export function listBlobs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListBlobsRequest__Output, call: CallContext): AsyncGenerator<ListBlobsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListRevisions(request.revisions);
+    const revisions = await checkListRevisions(request.revisions);
     await using version = await openForRead(deps, name, call);
     const listed = (async function* () {
       for await (const { oid, path } of listReachable(version, revisions, { type: "blob" }, call.signal)) {

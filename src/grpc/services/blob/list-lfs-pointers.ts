@@ -11,7 +11,7 @@ import { lfsPointers } from "./lfs-pointers.ts";
 export function listLfsPointers(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListLFSPointersRequest__Output, call: CallContext): AsyncGenerator<ListLFSPointersResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListRevisions(request.revisions);
+    const revisions = await checkListRevisions(request.revisions);
     await using version = await openForRead(deps, name, call);
     const small = listReachable(version, revisions, { type: "blob", belowBytes: maxLfsPointerBytes + 1 }, call.signal);
     for await (const pointers of lfsPointers(version, small, request.limit, call.signal)) yield { lfsPointers: pointers };

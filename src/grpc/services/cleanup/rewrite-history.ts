@@ -1,4 +1,4 @@
-import { CodedError, type MemoryReservation } from "../../../base/index.ts";
+import { CodedError, forEachInSlices, type MemoryReservation } from "../../../base/index.ts";
 import type { HistoryFilter } from "../../../git/index.ts";
 import type { RewriteHistoryRequest__Output } from "../../../proto/gen/gitaly/RewriteHistoryRequest.ts";
 import type { RewriteHistoryResponse } from "../../../proto/gen/gitaly/RewriteHistoryResponse.ts";
@@ -27,7 +27,7 @@ export function rewriteHistory(deps: Pick<ServicesDeps, "repositories" | "clock"
     if (version.objectFormat !== "sha1") {
       throw new CodedError("invalid_argument", "git-filter-repo does not support repositories using the SHA256 object format");
     }
-    for (const oid of filter.blobs) withErrorPrefix("validating object ID", () => checkObjectId(oid, version.objectFormat));
+    await forEachInSlices(filter.blobs, (oid) => withErrorPrefix("validating object ID", () => checkObjectId(oid, version.objectFormat)));
     const caller = programCallerOf(call, first?.repository ?? null);
     await rewrite({ repositories, name, caller, filterHistory: deps.filterHistory }, version, filter, call.signal);
     await new CallerConsistency(deps, call).changed(name);
@@ -45,8 +45,9 @@ async function readFilter(
   for (let request = first; request; request = (await rest.next()).value) {
     if (request !== first && request.repository)
       throw new CodedError("invalid_argument", "subsequent requests must not contain repository");
-    if (request.redactions.some((pattern) => pattern.includes("\n")))
-      throw new CodedError("invalid_argument", "redaction pattern contains newline");
+    await forEachInSlices(request.redactions, (pattern) => {
+      if (pattern.includes("\n")) throw new CodedError("invalid_argument", "redaction pattern contains newline");
+    });
     // Empty items and messages take memory too.
     const size = [...request.blobs, ...request.redactions].reduce((sum, { length }) => sum + length + 16, 64);
     bytes += size;

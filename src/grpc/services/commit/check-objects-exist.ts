@@ -7,6 +7,7 @@ import type {
 } from "../../../proto/gen/gitaly/CheckObjectsExistResponse.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import type { CallContext } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -20,8 +21,9 @@ export function checkObjectsExist(deps: Pick<ServicesDeps, "repositories" | "sto
   ): AsyncGenerator<CheckObjectsExistResponse> {
     async function* results(): AsyncGenerator<RevisionExistence> {
       for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
-        const revisions = request.revisions.map((revision) => revision.toString("latin1"));
-        withErrorPrefix("invalid revision", () => checkRevisions(revisions, { withPaths: true }));
+        await byteStrings(request.revisions, (revision) =>
+          withErrorPrefix("invalid revision", () => checkRevisions([revision], { withPaths: true })),
+        );
         yield* mapAhead(request.revisions, async (name) => ({ name, exists: await exists(version, name.toString("latin1"), call.signal) }));
       }
     }

@@ -4,6 +4,7 @@ import type { CountCommitsRequest__Output } from "../../../proto/gen/gitaly/Coun
 import type { CountCommitsResponse } from "../../../proto/gen/gitaly/CountCommitsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { findRevisions, timeLimits } from "./find-revisions.ts";
@@ -12,9 +13,7 @@ import { findRevisions, timeLimits } from "./find-revisions.ts";
 export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: CountCommitsRequest__Output, call: CallContext): Promise<CountCommitsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = revisionsOf(request);
-    if (request.revisions.length > 0) withErrorPrefix("invalid revision", () => checkRevisions(revisions));
-    else checkRevisions(revisions);
+    const revisions = await revisionsOf(request);
     const path = request.path.toString("latin1");
     const filter = {
       ...timeLimits(request),
@@ -30,9 +29,10 @@ export function countCommits(deps: Pick<ServicesDeps, "repositories" | "storageN
 }
 
 /** `revision` and `all` are from older clients. */
-function revisionsOf({ revisions, revision, all }: CountCommitsRequest__Output): readonly string[] {
-  if (revisions.length > 0) return revisions.map((each) => each.toString("latin1"));
+async function revisionsOf({ revisions, revision, all }: CountCommitsRequest__Output): Promise<readonly string[]> {
+  if (revisions.length > 0)
+    return await byteStrings(revisions, (each) => withErrorPrefix("invalid revision", () => checkRevisions([each])));
   if (all) return ["--all"];
   if (revision.length === 0) throw new CodedError("invalid_argument", "empty Revision and false All");
-  return [revision.toString("latin1")];
+  return await byteStrings([revision], (each) => checkRevisions([each]));
 }

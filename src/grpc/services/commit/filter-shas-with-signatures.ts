@@ -3,6 +3,7 @@ import type { FilterShasWithSignaturesRequest__Output } from "../../../proto/gen
 import type { FilterShasWithSignaturesResponse } from "../../../proto/gen/gitaly/FilterShasWithSignaturesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import type { CallContext } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { parseCommit } from "./parse-commit.ts";
 import { requestsWithVersion } from "./requests-with-version.ts";
@@ -14,8 +15,7 @@ export function filterShasWithSignatures(deps: Pick<ServicesDeps, "repositories"
     call: CallContext,
   ): AsyncGenerator<FilterShasWithSignaturesResponse> {
     for await (const { request, version } of requestsWithVersion(deps, requests, call)) {
-      const revisions = request.shas.map((sha) => sha.toString("latin1"));
-      for (const revision of revisions) checkRevision(revision);
+      const revisions = await byteStrings(request.shas, checkRevision);
       const shas: Buffer[] = [];
       for await (const { revision, object } of readObjects(version, revisions, { as: "commit" }, call.signal)) {
         const isSigned = object && parseCommit(object.oid, object.content).signatureType !== "NONE";

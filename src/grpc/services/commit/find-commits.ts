@@ -1,10 +1,11 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError, runInSlices, toByteString } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, refsByCommit, type WalkedCommit } from "../../../operations/read/index.ts";
 import type { FindCommitsRequest__Output } from "../../../proto/gen/gitaly/FindCommitsRequest.ts";
 import type { FindCommitsResponse } from "../../../proto/gen/gitaly/FindCommitsResponse.ts";
 import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { chunkedBatches } from "../chunked.ts";
 import { defaultBranch } from "../ref/default-branch.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -17,7 +18,7 @@ export function findCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
     const name = targetRepository(request.repository, deps.storageNames);
     const revision = request.revision.toString("latin1");
     if (revision !== "") checkRevisions([revision]);
-    const log = logOptionsOf(request);
+    const log = await logOptionsOf(request);
     await using version = await openForRead(deps, name, call);
     const start = request.all ? [...(revision ? [revision] : []), "--all"] : [revision || defaultBranch(version)];
     const found = start[0] === undefined ? undefined : await findRevisions(version, start as string[], call.signal);
@@ -29,8 +30,8 @@ export function findCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
   };
 }
 
-function logOptionsOf(request: FindCommitsRequest__Output) {
-  const paths = request.paths.map((path) => path.toString("latin1"));
+async function logOptionsOf(request: FindCommitsRequest__Output) {
+  const paths = await byteStrings(request.paths);
   if (paths.includes("")) throw new CodedError("invalid_argument", "path is empty string");
   if (request.follow && paths.length > 1) throw new CodedError("invalid_argument", "follow takes a single path");
   return {
@@ -58,8 +59,8 @@ async function* annotateCommits(
   { trailers, includeReferencedBy }: FindCommitsRequest__Output,
   signal: AbortSignal,
 ): AsyncGenerator<readonly GitCommit[]> {
-  const patterns = includeReferencedBy.map((pattern) => pattern.toString("latin1"));
-  const names = patterns.length === 0 ? undefined : refsByCommit(version, patterns);
+  const patterns = await byteStrings(includeReferencedBy);
+  const names = patterns.length === 0 ? undefined : await runInSlices(refsByCommit(version, patterns), signal);
   const stats = new Map<string, WalkedCommit["stats"]>();
   async function* oids() {
     for await (const commits of walk) {

@@ -1,10 +1,11 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError } from "../../../base/index.ts";
 import { objectHeaders, readObjects } from "../../../operations/read/index.ts";
 import type { GetCommitMessagesRequest__Output } from "../../../proto/gen/gitaly/GetCommitMessagesRequest.ts";
 import type { GetCommitMessagesResponse } from "../../../proto/gen/gitaly/GetCommitMessagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
@@ -12,8 +13,7 @@ import { splitBytes } from "../split-bytes.ts";
 export function getCommitMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetCommitMessagesRequest__Output, call: CallContext): AsyncGenerator<GetCommitMessagesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = request.commitIds.map(toByteString);
-    for (const revision of revisions) checkRevision(revision);
+    const revisions = await byteStrings(request.commitIds, checkRevision);
     await using version = await openForRead(deps, name, call);
     let at = 0;
     for await (const { object } of readObjects(version, revisions, { as: "commit" }, call.signal)) {

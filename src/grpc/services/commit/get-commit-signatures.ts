@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices, toByteString } from "../../../base/index.ts";
 import { readSignatureClaims, type Verify } from "../../../git/index.ts";
 import { readObjects, splitSignature } from "../../../operations/read/index.ts";
 import type { GetCommitSignaturesRequest__Output } from "../../../proto/gen/gitaly/GetCommitSignaturesRequest.ts";
@@ -28,7 +28,7 @@ export function getCommitSignatures(deps: Pick<ServicesDeps, "repositories" | "s
     const { commitIds } = request;
     if (commitIds.length === 0) throw new CodedError("invalid_argument", "empty CommitIds");
     await using version = await openForRead(deps, name, call);
-    for (const oid of commitIds) checkObjectId(toByteString(oid), version.objectFormat);
+    await forEachInSlices(commitIds, (oid) => checkObjectId(toByteString(oid), version.objectFormat));
     const verify = await verifierOf(deps, request.verificationKeys, call.signal);
     for await (const { object } of readObjects(version, commitIds, { as: "commit" }, call.signal)) {
       const found = object && splitSignature(object.content, version.objectFormat);

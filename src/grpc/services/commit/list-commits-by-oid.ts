@@ -1,9 +1,9 @@
-import { toByteString } from "../../../base/index.ts";
 import type { ListCommitsByOidRequest__Output } from "../../../proto/gen/gitaly/ListCommitsByOidRequest.ts";
 import type { ListCommitsByOidResponse } from "../../../proto/gen/gitaly/ListCommitsByOidResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
 
@@ -11,8 +11,7 @@ import { commitGroups } from "./commit-groups.ts";
 export function listCommitsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListCommitsByOidRequest__Output, call: CallContext): AsyncGenerator<ListCommitsByOidResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const oids = request.oid.map(toByteString).filter(Boolean);
-    for (const oid of oids) checkRevision(oid);
+    const oids = await byteStrings(request.oid.filter(Boolean), checkRevision);
     await using version = await openForRead(deps, name, call);
     for await (const commits of commitGroups(version, [oids], call.signal)) yield { commits };
   };

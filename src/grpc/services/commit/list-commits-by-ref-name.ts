@@ -7,6 +7,7 @@ import type {
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitBytes } from "./commit-groups.ts";
@@ -16,8 +17,10 @@ import { parseCommit } from "./parse-commit.ts";
 export function listCommitsByRefName(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListCommitsByRefNameRequest__Output, call: CallContext): AsyncGenerator<ListCommitsByRefNameResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const refNames = request.refNames.map((refName) => refName.toString("latin1")).filter(Boolean);
-    for (const refName of refNames) checkRevision(refName);
+    const refNames = await byteStrings(
+      request.refNames.filter(({ length }) => length > 0),
+      checkRevision,
+    );
     await using version = await openForRead(deps, name, call);
     const sizeOf = ({ commit, refName }: CommitForRef) => commitBytes(commit ?? {}) + (refName?.length ?? 0) + 8;
     for await (const commitRefs of chunkedAsync(commitsOf(version, refNames, call.signal), sizeOf)) yield { commitRefs };

@@ -1,9 +1,10 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError } from "../../../base/index.ts";
 import { checkRevisions, logCommits, readMailmap, type WalkedCommit } from "../../../operations/read/index.ts";
 import type { ListCommitsRequest__Output } from "../../../proto/gen/gitaly/ListCommitsRequest.ts";
 import type { ListCommitsResponse } from "../../../proto/gen/gitaly/ListCommitsResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { commitGroups } from "./commit-groups.ts";
@@ -13,11 +14,11 @@ import { findRevisions, timeLimits, walkOrders } from "./find-revisions.ts";
 export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListCommitsRequest__Output, call: CallContext): AsyncGenerator<ListCommitsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = request.revisions.map(toByteString);
+    const revisions = await byteStrings(request.revisions, (revision) =>
+      withErrorPrefix("invalid revision", () => checkRevisions([revision])),
+    );
     if (revisions.length === 0) throw new CodedError("invalid_argument", "missing revisions");
-    withErrorPrefix("invalid revision", () => checkRevisions(revisions));
     if (request.follow) checkFollow(request);
-    const latin1 = (bytes: Buffer) => bytes.toString("latin1");
     const filter = {
       ...timeLimits(request),
       order: walkOrders[request.order],
@@ -26,10 +27,10 @@ export function listCommits(deps: Pick<ServicesDeps, "repositories" | "storageNa
       noWalk: request.disableWalk,
       firstParent: request.firstParent,
       maxParents: request.maxParents || undefined,
-      author: latin1(request.author) || undefined,
-      messages: request.commitMessagePatterns.map(latin1),
+      author: request.author.toString("latin1") || undefined,
+      messages: await byteStrings(request.commitMessagePatterns),
       ignoreCase: request.ignoreCase,
-      paths: request.paths.map(latin1),
+      paths: await byteStrings(request.paths),
       literalPaths: request.globalOptions?.literalPathspecs ?? false,
     };
     await using version = await openForRead(deps, name, call);

@@ -3,6 +3,7 @@ import type { CommitDeltaRequest__Output } from "../../../proto/gen/gitaly/Commi
 import type { CommitDeltaResponse } from "../../../proto/gen/gitaly/CommitDeltaResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { chunkedAsync } from "../chunked.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
@@ -15,7 +16,7 @@ export function commitDelta(deps: Pick<ServicesDeps, "repositories" | "storageNa
     checkCompared(request);
     await using version = await openForRead(deps, name, call);
     const trees = await comparedTrees(request, version, call.signal);
-    const paths = request.paths.map((path) => path.toString("latin1"));
+    const paths = await byteStrings(request.paths);
     for await (const files of chunkedAsync(changedFiles(version, [trees], { renamedFrom: 50, paths }, call.signal), fileBytes)) {
       const deltas = files
         .flatMap((file) => splitTypeChange(file, version.objectFormat))

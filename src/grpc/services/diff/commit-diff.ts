@@ -3,6 +3,7 @@ import type { CommitDiffRequest__Output } from "../../../proto/gen/gitaly/Commit
 import type { CommitDiffResponse } from "../../../proto/gen/gitaly/CommitDiffResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkCompared, comparedTrees } from "./compared.ts";
 import { ignoredSpaces } from "./ignored-space.ts";
@@ -22,7 +23,7 @@ export function commitDiff(deps: Pick<ServicesDeps, "repositories" | "storageNam
     checkCompared(request);
     await using version = await openForRead(deps, name, call);
     const options = {
-      paths: request.paths.map((path) => path.toString("latin1")),
+      paths: await byteStrings(request.paths),
       ignoredSpace: ignoredSpaces[request.whitespaceChanges],
       words: request.diffMode === "WORDDIFF",
       limits: limitsOf(request),

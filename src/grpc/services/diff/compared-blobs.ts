@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, mapInSlices } from "../../../base/index.ts";
 import { Attributes, type ChangedFile, type ChangeStatus, splitRevisionPath } from "../../../operations/read/index.ts";
 import type { ChangedPaths__Output } from "../../../proto/gen/gitaly/ChangedPaths.ts";
 import type { DiffBlobsRequest__Output } from "../../../proto/gen/gitaly/DiffBlobsRequest.ts";
@@ -46,7 +46,7 @@ export async function comparedBlobs(
   version: RepositoryVersion,
   signal: AbortSignal,
 ): Promise<ComparedBlobs> {
-  if (rawInfo.length > 0) return { files: rawInfo.map((one) => fileOf(one, version)), binary: [] };
+  if (rawInfo.length > 0) return { files: await mapInSlices(rawInfo, (one) => fileOf(one, version)), binary: [] };
   const files: ChangedFile[] = [];
   const binary: BinaryPair[] = [];
   const head = version.refs.get(version.head);
@@ -81,7 +81,7 @@ function onePath(path: ByteString): Pick<ChangedFile, "path" | "oldPath"> {
 /** Errors: `invalid_argument`. */
 function fileOf({ path, oldPath, status, ...info }: ChangedPaths__Output, { objectFormat }: RepositoryVersion): ChangedFile {
   for (const oid of [info.oldBlobId, info.newBlobId]) {
-    if (!new RegExp(`^[0-9a-f]{${oidLength(objectFormat)}}$`).test(oid)) {
+    if (oid.length !== oidLength(objectFormat) || !/^[0-9a-f]+$/.test(oid)) {
       throw new CodedError("invalid_argument", "raw info entry has an invalid blob ID", { oid: oid.slice(0, 200) });
     }
   }

@@ -1,4 +1,4 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError, runInSlices, type Steps, toByteString } from "../../../base/index.ts";
 import { type ChangeStatus, type Comparison, changedFiles, type FileOfComparison, mapAhead } from "../../../operations/read/index.ts";
 import type { ChangedPaths } from "../../../proto/gen/gitaly/ChangedPaths.ts";
 import type { FindChangedPathsRequest__Output } from "../../../proto/gen/gitaly/FindChangedPathsRequest.ts";
@@ -16,7 +16,7 @@ import { statusNames } from "./status-names.ts";
 export function findChangedPaths(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: FindChangedPathsRequest__Output, call: CallContext): AsyncGenerator<FindChangedPathsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const requested = requestedComparisons(request);
+    const requested = await runInSlices(requestedComparisons(request), call.signal);
     const statuses = statusesOf(request);
     await using version = await openForRead(deps, name, call);
     const comparisons: Comparison[] = [];
@@ -42,10 +42,15 @@ type RequestedComparison =
   | { readonly commits: readonly RequestedRevision[] };
 
 /** Errors: `invalid_argument`. */
-function requestedComparisons({ commits, requests }: FindChangedPathsRequest__Output): readonly RequestedComparison[] {
+function* requestedComparisons({ commits, requests }: FindChangedPathsRequest__Output): Steps<readonly RequestedComparison[]> {
   if (commits.length > 0 && requests.length > 0) throw new CodedError("invalid_argument", "cannot specify both commits and requests");
-  const requested: RequestedComparison[] = commits.map((revision) => ({ commits: [{ revision, role: "commit" }] }));
+  const requested: RequestedComparison[] = [];
+  for (const revision of commits) {
+    yield 1;
+    requested.push({ commits: [{ revision, role: "commit" }] });
+  }
   for (const { treeRequest, commitRequest } of requests) {
+    yield 1;
     if (commitRequest) {
       const parents = commitRequest.parentCommitRevisions.map((revision) => ({ revision, role: "commit parent" }) as const);
       requested.push({ commits: [{ revision: commitRequest.commitRevision, role: "commit" }, ...parents] });
@@ -54,9 +59,12 @@ function requestedComparisons({ commits, requests }: FindChangedPathsRequest__Ou
       requested.push({ trees: [left, { revision: treeRequest.rightTreeRevision, role: "right tree" }] });
     } else throw new CodedError("invalid_argument", "a request has neither commits nor trees");
   }
-  for (const { revision, role } of requested.flatMap((one) => ("trees" in one ? one.trees : one.commits))) {
-    if (revision === "") throw new CodedError("invalid_argument", `resolving ${role}: revision cannot be empty`);
-    checkRevision(revision);
+  for (const one of requested) {
+    for (const { revision, role } of "trees" in one ? one.trees : one.commits) {
+      yield 1;
+      if (revision === "") throw new CodedError("invalid_argument", `resolving ${role}: revision cannot be empty`);
+      checkRevision(revision);
+    }
   }
   return requested;
 }

@@ -1,9 +1,10 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices } from "../../../base/index.ts";
 import type { DeleteRefsRequest__Output } from "../../../proto/gen/gitaly/DeleteRefsRequest.ts";
 import type { DeleteRefsResponse } from "../../../proto/gen/gitaly/DeleteRefsResponse.ts";
 import { checkRevision, zeroOid } from "../../../refs/index.ts";
 import { RefRefused, type RepositoryVersion, type WantedRef, writeRefs } from "../../../repository/index.ts";
 import { type CallContext, DetailedError, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
 import { tryAgainMessage } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -17,13 +18,13 @@ const maxKeptPrefixes = 256;
 export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames">) {
   return async (request: DeleteRefsRequest__Output, call: CallContext): Promise<DeleteRefsResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
-    const refs = request.refs.map((ref) => ref.toString("latin1"));
-    const exceptPrefixes = request.exceptWithPrefix.map((prefix) => prefix.toString("latin1"));
-    check(refs, exceptPrefixes);
+    const refs = await byteStrings(request.refs);
+    const exceptPrefixes = await byteStrings(request.exceptWithPrefix);
+    await check(refs, exceptPrefixes);
     /** Dangling symbolic refs. They have no value, so a ref update cannot delete them. */
     let dangling: readonly ByteString[] = [];
     const choose = (base: RepositoryVersion) => {
-      dangling = [...new Set(refs)].filter((ref) => base.symbolicRefs.has(ref) && !base.refs.get(ref));
+      dangling = [...base.symbolicRefs.keys()].filter((ref) => !base.refs.get(ref) && refs.includes(ref));
       return refs.length > 0 ? deletionsOf(base, refs) : deletionsExcept(base, exceptPrefixes);
     };
     const repositories = deps.repositories.value;
@@ -35,7 +36,7 @@ export function deleteRefs(deps: Pick<ServicesDeps, "repositories" | "clock" | "
   };
 }
 
-function check(refs: readonly ByteString[], exceptPrefixes: readonly ByteString[]): void {
+async function check(refs: readonly ByteString[], exceptPrefixes: readonly ByteString[]): Promise<void> {
   const problem =
     refs.length > 0 && exceptPrefixes.length > 0
       ? "ExceptWithPrefix and Refs are mutually exclusive"
@@ -49,7 +50,10 @@ function check(refs: readonly ByteString[], exceptPrefixes: readonly ByteString[
   if (problem !== undefined) throw new CodedError("invalid_argument", problem);
   if (exceptPrefixes.length > maxKeptPrefixes)
     throw new CodedError("limit_exceeded", `ExceptWithPrefix may have at most ${maxKeptPrefixes} prefixes`);
-  const invalid = refs.filter((ref) => !isRevision(ref)).map((ref) => Buffer.from(ref, "latin1"));
+  const invalid: Buffer[] = [];
+  await forEachInSlices(refs, (ref) => {
+    if (!isRevision(ref)) invalid.push(Buffer.from(ref, "latin1"));
+  });
   if (invalid.length === 0) return;
   const detail = { type: "gitaly.DeleteRefsError", message: { invalidFormat: { refs: invalid } } };
   throw new DetailedError("invalid_argument", "invalid references", detail);

@@ -1,10 +1,11 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError } from "../../../base/index.ts";
 import { objectHeaders, readObjects } from "../../../operations/read/index.ts";
 import type { GetTagMessagesRequest__Output } from "../../../proto/gen/gitaly/GetTagMessagesRequest.ts";
 import type { GetTagMessagesResponse } from "../../../proto/gen/gitaly/GetTagMessagesResponse.ts";
 import { checkRevision } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { splitBytes } from "../split-bytes.ts";
 
@@ -12,8 +13,7 @@ import { splitBytes } from "../split-bytes.ts";
 export function getTagMessages(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetTagMessagesRequest__Output, call: CallContext): AsyncGenerator<GetTagMessagesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const tagIds = request.tagIds.map(toByteString);
-    for (const tagId of tagIds) checkRevision(tagId);
+    const tagIds = await byteStrings(request.tagIds, checkRevision);
     await using version = await openForRead(deps, name, call);
     for await (const { revision: tagId, object } of readObjects(version, tagIds, {}, call.signal)) {
       if (object?.type !== "tag") throw new CodedError("not_found", "no annotated tag has this id", { tagId });

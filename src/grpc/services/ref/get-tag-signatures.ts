@@ -16,7 +16,7 @@ const overheadBytes = 96;
 export function getTagSignatures(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: GetTagSignaturesRequest__Output, call: CallContext): AsyncGenerator<GetTagSignaturesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
-    const revisions = checkListRevisions(request.tagRevisions);
+    const revisions = await checkListRevisions(request.tagRevisions);
     await using version = await openForRead(deps, name, call);
     const tagIds = (async function* () {
       for await (const { oid } of listReachable(version, revisions, { type: "tag" }, call.signal)) yield oid;

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { type ByteString, CodedError, toByteString } from "../../../base/index.ts";
+import { type ByteString, CodedError, mapInSlices, toByteString } from "../../../base/index.ts";
 import { type ArchiveOptions, archive } from "../../../operations/read/index.ts";
 import type { GetArchiveRequest__Output } from "../../../proto/gen/gitaly/GetArchiveRequest.ts";
 import type { GetArchiveResponse } from "../../../proto/gen/gitaly/GetArchiveResponse.ts";
@@ -25,7 +25,7 @@ export function getArchive(deps: Pick<ServicesDeps, "repositories" | "storageNam
     const name = targetRepository(request.repository, deps.storageNames);
     const format = formats[request.format];
     const path = cleanPath(request.path.toString("latin1"));
-    const exclude = request.exclude.map((one) => cleanPath(one.toString("latin1")));
+    const exclude = await mapInSlices(request.exclude, (one) => cleanPath(one.toString("latin1")));
     const revision = toByteString(request.commitId);
     withErrorPrefix("invalid commitId", () => checkRevision(revision));
     if (!format) throw new CodedError("invalid_argument", "invalid format");

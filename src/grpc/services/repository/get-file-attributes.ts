@@ -1,4 +1,4 @@
-import { CodedError, displayText, toByteString } from "../../../base/index.ts";
+import { CodedError, displayText, nextSlice, Slices, toByteString } from "../../../base/index.ts";
 import { Attributes } from "../../../operations/read/index.ts";
 import type { GetFileAttributesRequest__Output } from "../../../proto/gen/gitaly/GetFileAttributesRequest.ts";
 import type {
@@ -10,6 +10,9 @@ import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
+/** Each may become an item of the one response. GitLab asks for one or two attributes of the files in a diff. */
+const maxLookups = 200_000;
+
 /** GetFileAttributes: the git attributes of paths at a revision. Unspecified attributes are omitted. */
 export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: GetFileAttributesRequest__Output, call: CallContext): Promise<GetFileAttributesResponse> => {
@@ -17,6 +20,9 @@ export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "sto
     if (request.revision.length === 0) throw new CodedError("invalid_argument", "revision is required");
     if (request.paths.length === 0) throw new CodedError("invalid_argument", "file paths are required");
     if (request.attributes.length === 0) throw new CodedError("invalid_argument", "attributes are required");
+    if (request.paths.length * request.attributes.length > maxLookups) {
+      throw new CodedError("limit_exceeded", `the paths times the attributes of a request may be at most ${maxLookups}`);
+    }
     const revision = request.revision.toString("latin1");
     checkRevision(revision);
     await using version = await openForRead(deps, name, call);
@@ -24,7 +30,9 @@ export function getFileAttributes(deps: Pick<ServicesDeps, "repositories" | "sto
     if (!tree) throw new CodedError("not_found", "revision not found");
     const attributes = new Attributes(version, tree.oid);
     const attributeInfos: AttributeInfo[] = [];
+    const slices = new Slices();
     for (const path of request.paths) {
+      if (slices.isOver(2 + request.attributes.length / 16)) await nextSlice();
       const states = await attributes.of(toByteString(path), call.signal);
       for (const attribute of request.attributes) {
         const value = states.get(attribute);

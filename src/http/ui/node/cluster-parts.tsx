@@ -38,8 +38,8 @@ function Nodes({ snapshot }: { readonly snapshot: ClusterSnapshot }): Child {
 }
 
 function NodeRow({ node, isSelf }: { readonly node: ClusterNode; readonly isSelf: boolean }): Child {
-  const { name, httpUrl, zone, version, answers } = node;
-  const report = answers ? node.report : undefined;
+  const { name, httpUrl, zone, version, isResponding } = node;
+  const report = isResponding ? node.report : undefined;
   const url = pageOnNode(httpUrl, "/-/cluster");
   const { state, remark } = nodeState(node);
   const details = [isSelf ? "this node" : "", zone === "" ? "" : `zone ${zone}`, version].filter((fact) => fact !== "");

@@ -32,7 +32,7 @@ export interface ClusterNode {
   /** The fraction that it will own once it is ready. Undefined unless it is starting. */
   readonly nextShare: number | undefined;
   /** Whether it responded to the last status request. Undefined if none was sent. */
-  readonly answers: boolean | undefined;
+  readonly isResponding: boolean | undefined;
   /** Its last report. */
   readonly report: NodeReport | undefined;
 }

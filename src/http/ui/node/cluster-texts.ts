@@ -12,7 +12,7 @@ const goneStates: readonly string[] = ["failed", "left"];
 /** Whether all nodes see the same ring, as far as this node knows. */
 export function ringHealth({ self, nodes }: Pick<ClusterSnapshot, "self" | "nodes">): Health {
   const live = nodes.filter((node) => !isGone(node));
-  const responding = live.filter(({ answers, report }) => answers && report);
+  const responding = live.filter(({ isResponding, report }) => isResponding && report);
   const ownFingerprint = responding.find(({ name }) => name === self)?.report?.ringFingerprint;
   const different = responding.filter(({ report }) => report?.ringFingerprint !== ownFingerprint);
   if (different.length > 0) {
@@ -24,7 +24,7 @@ export function ringHealth({ self, nodes }: Pick<ClusterSnapshot, "self" | "node
   }
   const failed = nodes.filter(({ status }) => status === "failed");
   if (failed.length > 0) return { isGood: false, text: `${subject(failed, "has", "have")} failed.` };
-  const unreachable = live.filter(({ answers }) => answers === false);
+  const unreachable = live.filter(({ isResponding }) => isResponding === false);
   if (unreachable.length > 0) return { isGood: false, text: `${subject(unreachable, "is", "are")} unreachable from this node.` };
   // Members that run other software are never polled.
   if (responding.length < live.filter(({ status }) => status !== "alive").length)
@@ -44,9 +44,9 @@ export function isGone({ status }: Pick<ClusterNode, "status">): boolean {
 
 /** A node's state in one word, and a remark on what it is doing. */
 export function nodeState(node: ClusterNode): { readonly state: string; readonly remark: string } {
-  const { status, note, answers, report } = node;
+  const { status, note, isResponding, report } = node;
   if (isGone(node)) return { state: status, remark: "" };
-  if (answers === false) return { state: status, remark: "unreachable from this node" };
+  if (isResponding === false) return { state: status, remark: "unreachable from this node" };
   // Other nodes learn of a drain only after the repositories are handed over.
   if (report?.drain) return { state: "draining", remark: formatDrain(report.drain) };
   return { state: status, remark: note.replace(/^owns nothing: /, "") };
@@ -69,8 +69,8 @@ export interface CheckSummary {
 
 /** The checks of all responding nodes, failing ones first. */
 export function checkSummaries(nodes: readonly ClusterNode[]): readonly CheckSummary[] {
-  const all = nodes.flatMap(({ name: node, answers, report }) =>
-    answers && report ? report.checks.map((check) => ({ node, ...check })) : [],
+  const all = nodes.flatMap(({ name: node, isResponding, report }) =>
+    isResponding && report ? report.checks.map((check) => ({ node, ...check })) : [],
   );
   const summaries = [...new Set(all.map(({ name }) => name))].map((name) => {
     const same = all.filter((check) => check.name === name);

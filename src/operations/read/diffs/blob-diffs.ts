@@ -1,4 +1,4 @@
-import type { ByteString } from "../../../base/index.ts";
+import { type ByteString, nextSlice, Slices } from "../../../base/index.ts";
 import { type TreeEntry, treeContent, treeOid } from "../../../git/index.ts";
 import { isZeroOid } from "../../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
@@ -6,6 +6,9 @@ import { type ChangedFile, splitTypeChange } from "./changed-file.ts";
 import { type ComparableVersion, type DiffOptions, patchFlags, readDiffTree } from "./diff-tree.ts";
 import { patchHeader } from "./patch-header.ts";
 import { emptyPatch, type Patch, PatchReader } from "./patch-reader.ts";
+
+/** A tree of so many entries takes about a millisecond to make. */
+const maxRunLength = 1000;
 
 /** The diff of two blobs. */
 export interface BlobDiff {
@@ -25,12 +28,15 @@ export async function* blobDiffs(
 ): AsyncGenerator<BlobDiff> {
   const format = version.objectFormat;
   // Git compares trees, not lists of blobs. These exist only for the command.
-  const runs = Array.from(sortedRuns(files), (run) => {
+  const runs: { readonly trees: readonly Uint8Array[]; readonly heading: string; readonly files: readonly ChangedFile[] }[] = [];
+  const slices = new Slices();
+  for (const run of sortedRuns(files)) {
+    if (slices.isOver(8 + run.length)) await nextSlice();
     const oldTree = treeContent(run.filter((file) => !isZeroOid(file.oldOid)).map((file) => entry(file, file.oldMode, file.oldOid)));
     const newTree = treeContent(run.filter((file) => !isZeroOid(file.oid)).map((file) => entry(file, file.mode, file.oid)));
     const heading = `${treeOid(oldTree, format)} ${treeOid(newTree, format)}`;
-    return { trees: [oldTree, newTree], heading, files: run.flatMap((file) => splitTypeChange(file, format)) };
-  });
+    runs.push({ trees: [oldTree, newTree], heading, files: run.flatMap((file) => splitTypeChange(file, format)) });
+  }
   const command = {
     flags: ["--stdin", "--patch", "--full-index", "--no-renames", ...patchFlags(options)],
     input: runs.map(({ heading }) => `${heading}\n`).join(""),
@@ -58,7 +64,7 @@ function* sortedRuns(files: readonly ChangedFile[]): Generator<readonly ChangedF
   let run: ChangedFile[] = [];
   let last: ByteString = "";
   for (const file of files) {
-    if (run.length > 0 && file.path <= last) {
+    if (run.length === maxRunLength || (run.length > 0 && file.path <= last)) {
       yield run;
       run = [];
     }

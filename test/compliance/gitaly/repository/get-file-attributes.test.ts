@@ -21,6 +21,8 @@ onEachKindOfNode((node) => {
     expect(await node.failure(method, { ...ask, revision: Buffer.alloc(0) })).toMatchObject({ code, message: "revision is required" });
     expect(await node.failure(method, { ...ask, paths: [] })).toMatchObject({ code, message: "file paths are required" });
     expect(await node.failure(method, { ...ask, attributes: [] })).toMatchObject({ code, message: "attributes are required" });
+    const many = Array(500).fill("text");
+    expect(await node.failure(method, { ...ask, paths: many, attributes: many })).toMatchObject({ code: status.RESOURCE_EXHAUSTED });
     expect(await node.failure(method, { ...ask, revision: Buffer.from("none") })).toMatchObject({ code: status.NOT_FOUND });
   });
 });

@@ -17,6 +17,12 @@ test("a path must be absolute, follows `--end-of-options`, and is allowed only f
   expect(() => commandLine("rev-list", [], { path: "/r" })).toThrow("git operand is not allowed");
 });
 
+test("a command takes 30,000 arguments, however short", () => {
+  const withPaths = (count: number) => commandLine("rev-list", [], { paths: Array(count).fill("a") });
+  expect(withPaths(30_000).args).toHaveLength(30_002);
+  for (const count of [30_001, 200_000]) expect(() => withPaths(count)).toThrow("at most 30000 paths");
+});
+
 test("a child inherits nothing but PATH", () => {
   process.env["GIT_DIR"] = "/elsewhere";
   try {

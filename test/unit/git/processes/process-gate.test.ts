@@ -84,7 +84,7 @@ test.each([
   await using child = await gate.start({ command, flags: [] } as GitInvocation, neverAborted);
   const exit = await clock.until(child.exited, 24 * 3_600_000);
   expect(clock.monotonic()).toBe(minutes * 60_000);
-  expect(gitFailed("blame", exit)).toMatchObject({ code: "deadline_exceeded", message: "git exceeded its time limit" });
+  expect(gitFailed("blame", exit)).toMatchObject({ code: "deadline_exceeded", message: expect.stringContaining("time limit") });
 });
 
 test("the numbers of children and of waiting calls are limited, and long-lived children do not count", async () => {

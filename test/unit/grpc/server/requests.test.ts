@@ -7,7 +7,7 @@ import { frameOf } from "../../../../src/grpc/server/wire/message-reader.ts";
 
 test("a large message is not decoded once its call has ended", async () => {
   const stream = new EventEmitter();
-  const decode = vi.fn(() => ({}));
+  const decode = vi.fn(() => [].values() as never);
   function* countFields() {
     for (let slice = 0; slice < 10; slice++) yield 1000;
     return 1;

@@ -3,8 +3,8 @@ import type { ClusterNode } from "../../../../src/http/ui/index.ts";
 import { checkSummaries, formatPercent, nodeState, pageOnNode, ringHealth } from "../../../../src/http/ui/node/cluster-texts.ts";
 import { clusterNode, nodeReport } from "../../../support/cluster-node.ts";
 
-const silent = { answers: false, report: undefined };
-const unasked = { answers: undefined, report: undefined };
+const silent = { isResponding: false, report: undefined };
+const unasked = { isResponding: undefined, report: undefined };
 const otherRing = { report: nodeReport({ ringFingerprint: "bb" }) };
 
 test.each<[string, boolean, ...ClusterNode[]]>([
@@ -42,8 +42,8 @@ test.each<[Partial<ClusterNode>, string, string]>([
   [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 1 } }) }, "draining", "1 request in flight"],
   [{ report: nodeReport({ drain: { step: "finish_calls", runningCalls: 2 } }) }, "draining", "2 requests in flight"],
   [{ report: nodeReport({ drain: { step: "done", runningCalls: 0 } }) }, "draining", "shutting down"],
-  [{ status: "suspect", answers: false }, "suspect", "unreachable from this node"],
-  [{ status: "failed", answers: false, note: "owns nothing: it failed" }, "failed", ""],
+  [{ status: "suspect", isResponding: false }, "suspect", "unreachable from this node"],
+  [{ status: "failed", isResponding: false, note: "owns nothing: it failed" }, "failed", ""],
 ])("a node with %j is %s: %s", (given, state, remark) => {
   expect(nodeState(clusterNode("a", given))).toEqual({ state, remark });
 });
@@ -55,7 +55,7 @@ test("checks are counted over the nodes that answer, those that fail first", () 
   const nodes = [
     clusterNode("a", { report: nodeReport({ checks: [ok, good] }) }),
     clusterNode("b", { report: nodeReport({ checks: [ok, bad] }) }),
-    clusterNode("c", { answers: false, report: nodeReport({ checks: [bad] }) }),
+    clusterNode("c", { isResponding: false, report: nodeReport({ checks: [bad] }) }),
   ];
   expect(checkSummaries(nodes)).toEqual([
     { name: "object_storage", nodes: 2, failed: 1, remarks: [{ node: "b", ok: false, message: "the bucket is gone" }] },
