@@ -48,10 +48,13 @@ export async function fillObjectDir(
   for (const result of await Promise.allSettled(links)) if (result.status === "rejected") throw result.reason;
   if (!commitGraph) return;
   await mkdir(join(into, "info"), { recursive: true });
-  await linkOnce(paths.get(commitGraph) as string, join(into, commitGraphFile));
+  await linkOnce(paths.get(commitGraph) as string, commitGraphIn(into));
 }
 
-const commitGraphFile = "info/commit-graph";
+/** The path of the commit-graph in an object directory. */
+export function commitGraphIn(dir: string): string {
+  return join(dir, "info", "commit-graph");
+}
 
 /** Fills `into` with hard links to packs of a generation, whose object directory is `from`. The commit-graph comes with all packs only. */
 export async function linkPacks(from: string, generation: Generation, packs: readonly Pack[], into: string): Promise<void> {
@@ -62,7 +65,7 @@ export async function linkPacks(from: string, generation: Generation, packs: rea
   await Promise.all(files.map(([source, target, suffix]) => linkOnce(`${source}${suffix}`, `${target}${suffix}`)));
   if (!generation.commitGraph || packs.length < generation.packs.length) return;
   await mkdir(join(into, "info"));
-  await linkOnce(join(from, commitGraphFile), join(into, commitGraphFile));
+  await linkOnce(commitGraphIn(from), commitGraphIn(into));
 }
 
 async function fetchAll(
@@ -102,7 +105,7 @@ export async function isCompleteObjectDir(dir: string, generation: Generation): 
     filesOf(pack).map(async ([suffix, { sizeBytes }]) => (await stat(packBaseIn(dir, generation, pack) + suffix)).size === sizeBytes),
   );
   const { commitGraph } = generation;
-  if (commitGraph) links.push(stat(join(dir, commitGraphFile)).then(({ size }) => size === commitGraph.sizeBytes));
+  if (commitGraph) links.push(stat(commitGraphIn(dir)).then(({ size }) => size === commitGraph.sizeBytes));
   return (await Promise.allSettled(links)).every((result) => result.status === "fulfilled" && result.value);
 }
 

@@ -3,5 +3,5 @@ export {
   type RepositoryCacheDeps,
 } from "./create-repository-cache.ts";
 export { digestFile } from "./digest-file.ts";
-export { linkPacks, packBaseIn } from "./hydrate.ts";
+export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
 export type { RepositoryCache, RepositoryPin } from "./repository-cache.ts";

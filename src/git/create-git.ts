@@ -136,6 +136,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     return {
       version,
       signer,
+      packer,
       memory,
       get running() {
         return gate.running;
@@ -164,9 +165,6 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       indexPackFile: (packFile, objectFormat, signal) => indexPackFile(gate, packFile, objectFormat, signal),
       fsck: (view, signal) => fsck(gate, view, signal),
       peel: (view, oids, signal) => pool.with(view, signal, (catfile) => peelTags(catfile, oids, signal)),
-      mergePacks: (snapshot, into, signal, priority) => packer.merge(snapshot, into, signal, priority),
-      repack: (snapshot, dir, signal) => packer.repack(snapshot, dir, signal),
-      packRecent: (snapshot, recent, dir, signal) => packer.packRecent(snapshot, recent, dir, signal),
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),
       gc: (directories, options, signal) => gc(gate, directories, options, signal),

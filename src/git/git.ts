@@ -4,7 +4,7 @@ import type { HistoryFilter } from "./filter-history.ts";
 import type { CommitGraph } from "./graph/commit-graph.ts";
 import type { ObjectDraft } from "./objects/object-draft.ts";
 import type { GcOptions } from "./packing/gc.ts";
-import type { PacksToReplace, Priority, RecentObjects, Repacked } from "./packing/packer.ts";
+import type { Packer } from "./packing/packer.ts";
 import type { GitCommand } from "./processes/command-table.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
 import type { HookRun } from "./processes/run-hook.ts";
@@ -233,6 +233,7 @@ export interface Git extends AsyncDisposable {
   /** The number of children currently serving calls. */
   readonly running: number;
   readonly signer: Signer;
+  readonly packer: Pick<Packer, keyof Packer>;
   /** What buffered requests draw on. */
   readonly memory: MemoryBudget;
 
@@ -350,31 +351,13 @@ export interface Git extends AsyncDisposable {
   /** Maps each annotated tag among `oids` to its peeled object. */
   peel(view: RepositoryView, oids: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>>;
 
-  /**
-   * Merges all packs in `snapshot.objectDir` into one, by default at low priority. That directory may lack the rest of the history. `dir`
-   * is an empty private directory on the same disk. Errors: `git_failed`.
-   */
-  mergePacks(snapshot: PacksToReplace, dir: string, signal: AbortSignal, priority?: Priority): Promise<LocalPack>;
-
-  /**
-   * Repacks all objects of `snapshot` at low priority: one pack for the reachable objects, one for the others. `dir` is an empty private
-   * directory on the same disk. Errors: `git_failed`.
-   */
-  repack(snapshot: PacksToReplace, dir: string, signal: AbortSignal): Promise<Repacked>;
-
-  /**
-   * After `repack` into `dir`, packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined
-   * if there are none. Errors: `git_failed`, also if one of them references a missing object.
-   */
-  packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined>;
-
   /** Prepares to contact another git server. Errors: those of `RemoteSession.open`. */
   openRemote(remote: Remote, base: ScratchBase, signal: AbortSignal): Promise<RemoteSession>;
 
   /** Writes a filtered copy of the history of all refs into a scratch repository. Errors: those of `filterHistory`. */
   filterHistory(view: RepositoryView, filter: HistoryFilter, signal: AbortSignal): Promise<ScratchRepository>;
 
-  /** Runs `git gc` in a standalone repository. Errors: `git_failed`. */
+  /** Runs `git gc` in a standalone repository, and updates its commit-graph. Errors: `git_failed`. */
   gc(directories: RepositorySnapshot, options: GcOptions, signal: AbortSignal): Promise<void>;
 
   /** Removes a value from the configuration file of a standalone repository. Errors: `git_failed`. */

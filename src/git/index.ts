@@ -32,13 +32,14 @@ export type {
 export type { CommitGraph } from "./graph/commit-graph.ts";
 export { PathKey } from "./graph/path-key.ts";
 export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
-export { allIds, idsInIndex } from "./objects/index-ids.ts";
+export { allIds, areCommitsIndexed, idsInIndex } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";
 export { objectFiles } from "./objects/object-files.ts";
 export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
+export { minObjectsForGraph } from "./packing/commit-graph.ts";
 export type { GcOptions } from "./packing/gc.ts";
-export type { PacksToReplace, Repacked } from "./packing/packer.ts";
+export { type PackedHistory, type PacksToReplace, type Repacked, totalObjects } from "./packing/packer.ts";
 export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { outOfMemory } from "./processes/gated-child.ts";
 export { isAtLeast } from "./processes/git-version.ts";

@@ -1,7 +1,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, makeDir } from "../base/index.ts";
-import { type ObjectFormat, oidLength, type RefUpdate, zeroOid } from "../refs/index.ts";
+import { type ByteString, makeDir, mapInSlices } from "../base/index.ts";
+import { type ObjectFormat, oidLength, type RefEntry, type RefUpdate, zeroOid } from "../refs/index.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "./processes/process-gate.ts";
 import { readOutput } from "./processes/read-output.ts";
@@ -42,13 +42,9 @@ export class ScratchRepository implements AsyncDisposable {
     const borrowed = snapshot ? [snapshot.objectDir, ...(snapshot.alternates ?? [])] : [];
     const gitDir = await mkdtemp(join(deps.dir, "scratch-"));
     try {
-      for (const dir of ["refs", "objects/pack", "objects/info"]) await makeDir(join(gitDir, dir));
-      await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
-      const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${base.objectFormat}\n`;
-      await writeFile(join(gitDir, "config"), config);
+      await writeGitDir(gitDir, base.objectFormat, options.withRefs && "refs" in base ? base.refs.withPrefix("refs/") : []);
+      for (const dir of ["objects/pack", "objects/info"]) await makeDir(join(gitDir, dir));
       await writeFile(join(gitDir, "objects/info/alternates"), borrowed.map((dir) => `${dir}\n`).join(""));
-      const refs = options.withRefs ? Array.from(refsOf(base), ([name, oid]) => `${oid} ${name}\n`) : [];
-      await writeFile(join(gitDir, "packed-refs"), refs.join(""), "latin1");
       return new ScratchRepository(gitDir, base, options.isRemote, deps.gate);
     } catch (error) {
       await rm(gitDir, { recursive: true, force: true });
@@ -88,6 +84,16 @@ export class ScratchRepository implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await rm(this.directories.gitDir, { recursive: true, force: true });
   }
+}
+
+/** Writes a bare repository with these refs and without an object directory. */
+export async function writeGitDir(gitDir: string, objectFormat: ObjectFormat, refs: Iterable<RefEntry>): Promise<void> {
+  await makeDir(join(gitDir, "refs"));
+  await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
+  const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${objectFormat}\n`;
+  await writeFile(join(gitDir, "config"), config);
+  const lines = await mapInSlices(refs, ({ name, oid }) => `${oid} ${name}\n`);
+  await writeFile(join(gitDir, "packed-refs"), lines.join(""), "latin1");
 }
 
 function refsOf(base: ScratchBase): ReadonlyMap<ByteString, string> {

@@ -1,6 +1,6 @@
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
-export type { LocalPack } from "./local-pack.ts";
+export type { LocalPack, PackLayer } from "./local-pack.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
 export { emptyRefTable, maxRefTableBytes, type PackedRefTable, parseRefTable } from "./packed-refs.ts";

@@ -10,11 +10,15 @@ export interface PackInfo {
 export interface StoredVersion {
   readonly relativePath: string;
   readonly generation: number;
-  /** Oldest first. Packs before the first one with a bitmap hold objects that were unreachable when that pack was made. */
+  /** The results of the last full repack, which end with the first pack that has a bitmap, then newer packs. */
   readonly packs: readonly PackInfo[];
   /** Whether the refs are spread over enough tables to slow down reads. */
   readonly manyRefTables: boolean;
-  /** Set by a repack that did nothing, because the repository has no refs and its objects are within their grace period. */
+  /** Whether the pack with the bitmap may also hold what only topic branches and internal refs reach, so that forks cannot share it. */
+  readonly lacksLayers?: boolean;
+  /** Undefined if the repository is to have no commit-graph. A missing graph, or one of an earlier version, has size 0 and covers nothing. */
+  readonly commitGraph?: { readonly sizeBytes: number /** Objects written since the graph. */; readonly objectsBehind: number };
+  /** Set by a repack or a commit-graph update that did nothing, because no ref reaches a commit and nothing can be dropped yet. */
   readonly isRepackPostponed?: boolean;
 }
 
@@ -38,9 +42,9 @@ export interface RepositoryHousekeeping {
   mergePacks(relativePath: string, packIds: readonly string[], signal: AbortSignal): Promise<StoredVersion | undefined>;
 
   /**
-   * A full repack: one pack with a bitmap for what the refs reach. `prune` says when all other objects are dropped: `large` if they take a
-   * considerable part of the repository and are past their grace period. Otherwise they stay in packs of their own, also if a ref changes
-   * meanwhile. Returns and errors as `mergePacks`.
+   * A full repack: what the refs reach, in a base pack with a bitmap and up to two more layers. `prune` says when all other objects are
+   * dropped: `large` if they take a considerable part of the repository and are past their grace period. Otherwise they stay in packs of
+   * their own, also if a ref changes meanwhile. Returns and errors as `mergePacks`.
    *
    * `onStart` gets the version that is packed. Packs that are added to it later may be merged meanwhile.
    */
@@ -51,6 +55,9 @@ export interface RepositoryHousekeeping {
    * other changes; those of `mergePacks`.
    */
   prune(relativePath: string, signal: AbortSignal): Promise<void>;
+
+  /** Rewrites the commit-graph for the newest refs, and reuses its Bloom filters. Returns and errors as `mergePacks`. */
+  updateCommitGraph(relativePath: string, signal: AbortSignal): Promise<StoredVersion | undefined>;
 
   /** Merges tables of refs. Returns whether there were too many. */
   mergeRefTables(relativePath: string, signal: AbortSignal): Promise<boolean>;

@@ -23,6 +23,7 @@ import { readStoreTime } from "./collect/store-time.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
 import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
 import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
+import { type CommitGraphReplacement, replaceCommitGraph } from "./commit/replace-commit-graph.ts";
 import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
 import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
 import { changeExpiry, changeHead, changeSettings, createRepository, draftRepository, removeRepository } from "./lifecycle/lifecycle.ts";
@@ -234,6 +235,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
 
   replacePacks(replacement: PackReplacement, signal: AbortSignal): Promise<Generation | undefined> {
     return this.#write(replacement.base.path, signal, (linked) => replacePacks(replacement, this.#options, this.#deps, linked));
+  }
+
+  replaceCommitGraph(replacement: CommitGraphReplacement, signal: AbortSignal): Promise<Generation | undefined> {
+    return this.#write(replacement.base.path, signal, (linked) => replaceCommitGraph(replacement, this.#options, this.#deps, linked));
   }
 
   mergeRefTables(path: string, signal: AbortSignal): Promise<boolean> {

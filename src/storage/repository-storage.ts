@@ -2,6 +2,7 @@ import type { ByteString, Code } from "../base/index.ts";
 import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
 import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
+import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
 import type { PackReplacement } from "./commit/replace-packs.ts";
 import type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 import type { ForkRequest } from "./lifecycle/fork.ts";
@@ -181,6 +182,9 @@ export interface StorageHousekeeping {
    * `repository_not_found`, `conflict`, `store_refuses_writes`, `outcome_unknown`.
    */
   replacePacks(replacement: PackReplacement, signal: AbortSignal): Promise<Generation | undefined>;
+
+  /** Writes a generation with a new commit-graph. Returns and errors as `replacePacks`. */
+  replaceCommitGraph(replacement: CommitGraphReplacement, signal: AbortSignal): Promise<Generation | undefined>;
 
   /** Merges ref tables if the repository has too many. Returns whether it did. Errors: those of `replacePacks`. */
   mergeRefTables(path: string, signal: AbortSignal): Promise<boolean>;

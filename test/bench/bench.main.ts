@@ -11,6 +11,7 @@ import { benchDb } from "./db.ts";
 import { type Figure, printFigures } from "./figures.ts";
 import { benchFloods } from "./floods.ts";
 import { benchForge } from "./forge/forge.ts";
+import { benchForks } from "./forks.ts";
 import { benchGit } from "./git.ts";
 import { benchGossip } from "./gossip.ts";
 import { soakGossip } from "./gossip-soak.ts";
@@ -29,11 +30,11 @@ import { benchRedirect } from "./redirect.ts";
 import { benchRelay } from "./relay.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
-import { benchForks, benchManyRepositories, benchRefs } from "./storage-sizes.ts";
+import { benchManyRepositories, benchRefs } from "./storage-sizes.ts";
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks --repo PATH, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
 // clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -56,7 +57,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   transfers: () => benchTransfers({ commits: 1000, rounds: 21 }),
   uris: () => benchUriClones({ mib: 50, rounds: 5, requests: 10 }),
   refs: () => benchRefs({ refs: 100_000, rounds: 25 }),
-  forks: () => benchForks({ mib: 1024, rounds: 20 }),
+  forks: () => benchForks({ repo: values.repo, mib: 1024, rounds: 5 }),
   many: () => benchManyRepositories({ few: 100, many: 100_000, rounds: 15 }),
   packs: () => benchPacks({ packs: 64, warmUp: 500, rounds: 6, pushes: 5, calls: 800 }),
   calls: () => {

@@ -8,6 +8,7 @@ import { benchCommits } from "./commits.ts";
 import { benchCreates } from "./creates.ts";
 import { benchDb } from "./db.ts";
 import { benchForge } from "./forge/forge.ts";
+import { benchForks } from "./forks.ts";
 import { benchGit } from "./git.ts";
 import { benchGossip } from "./gossip.ts";
 import { startOurAgent } from "./gossip-fleet.ts";
@@ -22,7 +23,7 @@ import { benchPacks } from "./packs.ts";
 import { benchReads } from "./reads.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
-import { benchForks, benchRefs } from "./storage-sizes.ts";
+import { benchRefs } from "./storage-sizes.ts";
 
 // Runs benchmarks at a tiny size, so that they keep working. The figures mean nothing here, and no test checks them. The slowest are left out: floods,
 // join, many, pages, redirect, relay, transfers and uris.

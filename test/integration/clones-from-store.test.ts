@@ -103,6 +103,19 @@ test("a clone that leaves out little gets the packs, and one that leaves out muc
   expect((await clone()).downloads).toBe(1);
 });
 
+test("a clone gets the packs of the branches, however much only internal refs reach", async () => {
+  await create();
+  await git("-C", work, "checkout", "-q", "--detach");
+  await writeFile(join(work, "other"), randomBytes(1_500_000));
+  await git("-C", work, "add", ".");
+  await git("-C", work, "commit", "-q", "-m", "internal");
+  await git("-C", work, "push", "-q", url, "HEAD:refs/merge-requests/1/head");
+  await repack();
+  const { downloads, dir } = await clone();
+  expect([downloads, await has(dir, await head())]).toEqual([1, false]);
+  expect((await clone("--mirror")).downloads).toBe(2);
+});
+
 test("a fetch into a clone gets only what is new", async () => {
   await create();
   const { dir } = await clone();

@@ -77,14 +77,14 @@ const look = async () => (await node.upkeep.look("a.git", neverAborted)) as Stor
 const repack = (prune: "never" | "large" | "always") => node.upkeep.repack("a.git", { prune }, neverAborted);
 
 test.each(["sha1", "sha256"] as const)(
-  "many packs of a %s repository become one with a bitmap, and nobody notices",
+  "many packs of a %s repository become a base pack with a bitmap and one of topic branches, and nobody notices",
   async (objectFormat) => {
     await create(objectFormat);
     for (let i = 0; i < 6; i++) await push();
     await push("side");
     const before = await clone();
     expect((await look()).packs).toHaveLength(7);
-    expect(await repack("never")).toMatchObject({ packs: [{ hasBitmap: true, objectCount: 21 }] });
+    expect(await repack("never")).toMatchObject({ packs: [{ objectCount: 3 }, { hasBitmap: true, objectCount: 18 }] });
     expect(await clone()).toBe(before);
     await push();
     await using other = await startServicesNode(dir.path, "n2");

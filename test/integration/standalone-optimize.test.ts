@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync } from "node:fs";
-import { mkdir, utimes } from "node:fs/promises";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { mkdir, rm, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
+import { readCommitGraphInfo } from "../../src/git/graph/graph-info.ts";
 import { named, type StandaloneNode, startStandaloneNode } from "../support/standalone-node.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { TempRepo } from "../support/temp-repo.ts";
@@ -53,6 +54,33 @@ test("packs are joined if there are many, or if everything is to be packed", asy
   await optimize("packs.git", true);
   expect(packs("packs.git")).toHaveLength(1);
   onDisk("packs.git", "fsck", "--strict");
+});
+
+test("the commit-graph gets Bloom filters, and then a layer for new commits", async () => {
+  await create("graph.git", 5);
+  onDisk("graph.git", "commit-graph", "write", "--reachable");
+  const layers = () => readFileSync(at("graph.git", "objects/info/commit-graphs/commit-graph-chain"), "utf8").trimEnd().split("\n");
+  const fileOf = (layer: string) => at("graph.git", `objects/info/commit-graphs/graph-${layer}.graph`);
+  const filterVersions = () => Promise.all(layers().map(async (layer) => (await readCommitGraphInfo(fileOf(layer)))?.filterVersion));
+  await optimize("graph.git", false);
+  expect([await filterVersions(), existsSync(at("graph.git", "objects/info/commit-graph"))]).toEqual([[1], false]);
+  const [first] = layers();
+  await push("graph.git");
+  await optimize("graph.git", false);
+  expect([await filterVersions(), layers()[0]]).toEqual([[1, 1], first]);
+  await optimize("graph.git", true);
+  expect(await filterVersions()).toEqual([1]);
+
+  // Filters of version 2, as far as their header tells.
+  const file = fileOf(layers()[0] as string);
+  const graph = readFileSync(file);
+  const filtersOffset = Number(graph.readBigUInt64BE(graph.indexOf("BDAT") + 4));
+  graph.fill(0, filtersOffset + 12, graph.length - 20).writeUInt32BE(2, filtersOffset);
+  await rm(file);
+  await writeFile(file, graph);
+  await optimize("graph.git", false);
+  expect(await filterVersions()).toEqual([1]);
+  expect(onDisk("graph.git", "rev-list", "main", "--", "a.txt")).toBe(onDisk("graph.git", "rev-list", "main"));
 });
 
 test("an object that no ref reaches stays, because another repository may borrow it", async () => {

@@ -276,6 +276,7 @@ export class ServicesFixture {
         refTableBytes: () => undefined,
       },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
+      replaceCommitGraph: notFaked,
       recentArtifacts: notFaked,
       purge: {
         poolsOf: notFaked,
@@ -352,9 +353,7 @@ export class ServicesFixture {
       commitGraph: none,
       isAncestor: none,
       peel: none,
-      mergePacks: none,
-      repack: none,
-      packRecent: none,
+      packer: { merge: none, repack: none, copyHistory: none, packRemainder: none, packRecent: none, writeCommitGraph: none },
       ...{ holdsExactly: none, historyBytes: none, packHistory: none, fsck: none, indexPackFile: none },
       parseConfig: none,
       runHook: none,

@@ -2,6 +2,7 @@ import { subtle } from "node:crypto";
 import { runInSlices, type Steps } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import type { CommitGraph, GraphLayer } from "./commit-graph.ts";
+import { chunkOffsets } from "./graph-info.ts";
 import type { PathKey } from "./path-key.ts";
 
 const noParent = 0x70000000;
@@ -24,10 +25,7 @@ export class GraphFile implements GraphLayer {
     this.#bytes = bytes;
     this.#words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#hashBytes = hashBytes;
-    const chunks = new Map<string, number>();
-    for (let at = 8; chunks.size < bytes.readUInt8(6) && bytes.readUInt32BE(at) !== 0; at += 12) {
-      chunks.set(bytes.toString("latin1", at, at + 4), Number(bytes.readBigUInt64BE(at + 4)));
-    }
+    const chunks = chunkOffsets(bytes);
     // Reading a chunk that is missing throws a RangeError.
     const start = (id: string) => chunks.get(id) ?? bytes.length;
     const [fanout, oids, commits, edges] = [start("OIDF"), start("OIDL"), start("CDAT"), start("EDGE")];

@@ -1,25 +1,33 @@
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
+import { readCommitGraphInfo } from "../graph/graph-info.ts";
 import { RandomAccessFile } from "./random-access-file.ts";
 
 const headerBytes = 8;
 const fanoutBytes = 1024;
 
-/** The object ids of a pack index, read in 256 sorted buckets by their first byte. */
+/** The object ids of a pack index or a commit-graph, read in 256 sorted buckets by their first byte. */
 export class IndexIds implements AsyncDisposable {
   readonly #file: RandomAccessFile;
   readonly #fanout: Buffer;
+  readonly #idsOffset: number;
   readonly #width: number;
 
-  private constructor(file: RandomAccessFile, fanout: Buffer, width: number) {
+  private constructor(file: RandomAccessFile, fanout: Buffer, idsOffset: number, width: number) {
     this.#file = file;
     this.#fanout = fanout;
+    this.#idsOffset = idsOffset;
     this.#width = width;
   }
 
-  static async open(indexFile: string, format: ObjectFormat): Promise<IndexIds> {
+  /** The default offsets are those of a pack index. */
+  static async open(
+    indexFile: string,
+    format: ObjectFormat,
+    { fanoutOffset, idsOffset } = { fanoutOffset: headerBytes, idsOffset: headerBytes + fanoutBytes },
+  ): Promise<IndexIds> {
     const file = await RandomAccessFile.open(indexFile);
     try {
-      return new IndexIds(file, await file.read(headerBytes, fanoutBytes), oidLength(format) / 2);
+      return new IndexIds(file, await file.read(fanoutOffset, fanoutBytes), idsOffset, oidLength(format) / 2);
     } catch (error) {
       await file[Symbol.asyncDispose]();
       throw error;
@@ -33,7 +41,7 @@ export class IndexIds implements AsyncDisposable {
   /** The binary ids that begin with this byte. */
   bucket(first: number): Promise<Buffer> {
     const [from, to] = [first === 0 ? 0 : this.#fanout.readUInt32BE((first - 1) * 4), this.#fanout.readUInt32BE(first * 4)];
-    return this.#file.read(headerBytes + fanoutBytes + from * this.#width, (to - from) * this.#width);
+    return this.#file.read(this.#idsOffset + from * this.#width, (to - from) * this.#width);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -72,6 +80,33 @@ export async function commonIds(indexFile: string, otherFiles: readonly string[]
     }
   }
   return common;
+}
+
+/** Whether each of `ids` is in one of the pack indexes, which are searched in their order. */
+export async function areAllIndexed(ids: IndexIds, indexFiles: readonly string[], format: ObjectFormat): Promise<boolean> {
+  const width = oidLength(format) / 2;
+  let missing = await Promise.all(Array.from({ length: 256 }, (_, first) => ids.bucket(first)));
+  for (const indexFile of indexFiles) {
+    await using index = await IndexIds.open(indexFile, format);
+    const left: Buffer[] = [];
+    for (const [first, own] of missing.entries()) left.push(own.length === 0 ? own : idsNotIn(await index.bucket(first), own, width));
+    missing = left;
+  }
+  return missing.every(({ length }) => length === 0);
+}
+
+function idsNotIn(bucket: Buffer, ids: Buffer, width: number): Buffer {
+  const left: Buffer[] = [];
+  for (let from = 0; from < ids.length; from += width) if (!hasId(bucket, ids, from, width)) left.push(ids.subarray(from, from + width));
+  return Buffer.concat(left);
+}
+
+/** Whether each commit of a commit-graph is in one of the pack indexes. False if the file is no commit-graph. */
+export async function areCommitsIndexed(graphFile: string, indexFiles: readonly string[], format: ObjectFormat): Promise<boolean> {
+  const info = await readCommitGraphInfo(graphFile);
+  if (!info) return false;
+  await using ids = await IndexIds.open(graphFile, format, info);
+  return await areAllIndexed(ids, indexFiles, format);
 }
 
 /** All ids of a pack index. */

@@ -1,6 +1,7 @@
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
 import type { RepositorySnapshot } from "../repository-view.ts";
+import { updateCommitGraphChain } from "./commit-graph.ts";
 
 /** Options for `git gc` in a standalone repository. */
 export interface GcOptions {
@@ -10,7 +11,7 @@ export interface GcOptions {
   readonly prunes?: boolean;
 }
 
-/** Runs `git gc` at low priority. Errors: `git_failed`. */
+/** Runs `git gc` and updates the commit-graph, at low priority. Errors: `git_failed`. */
 export async function gc(
   gate: ProcessGate,
   directories: RepositorySnapshot,
@@ -20,6 +21,7 @@ export async function gc(
   const flags = ["--quiet", prunes ? "--prune=30.minutes.ago" : "--no-prune", ...(all ? [] : ["--auto"])];
   const { exit } = await readOutput(gate, { command: "gc", flags, directories, background: true }, "", signal);
   if (exit.code !== 0) throw gitFailed("gc", exit);
+  await updateCommitGraphChain(gate, directories, { rewrites: all || prunes === true }, signal);
 }
 
 /** Removes a value from a repository's configuration file. Errors: `git_failed`. */

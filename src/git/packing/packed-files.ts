@@ -23,7 +23,8 @@ async function objectCountOf(packFile: string): Promise<number> {
   return header.readUInt32BE(8);
 }
 
-async function exists(path: string): Promise<boolean> {
+/** Errors: those of the platform. */
+export async function exists(path: string): Promise<boolean> {
   return await stat(path).then(
     () => true,
     (error: unknown) => {

@@ -1,15 +1,15 @@
 import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { CodedError, makeDir } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
 import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
 import { countPackedObjects } from "../objects/count-packed.ts";
 import { commonIds } from "../objects/index-ids.ts";
-import type { GitCommand } from "../processes/command-table.ts";
-import type { GitDirectories } from "../processes/git-environment.ts";
-import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
-import { readOutput } from "../processes/read-output.ts";
+import type { ProcessGate } from "../processes/process-gate.ts";
 import type { RepositorySnapshot } from "../repository-view.ts";
-import { packedFiles } from "./packed-files.ts";
+import { writeCommitGraph } from "./commit-graph.ts";
+import { packLayers, type RefsToPack, tipsOf } from "./layers.ts";
+import { omitting, type Priority, packObjects, startJob } from "./pack-commands.ts";
+import { packRemainder, type Remainder, type SharingCandidates } from "./remainder.ts";
 
 /** The directories of packs to replace. */
 export interface PacksToReplace extends RepositorySnapshot {
@@ -18,30 +18,28 @@ export interface PacksToReplace extends RepositorySnapshot {
   readonly objectCount?: number;
 }
 
+/** The directories of packs, and the refs whose history they hold. The refs in the git directory are not used. */
+export type PackedHistory = PacksToReplace & RefsToPack;
+
 /** The result of a full repack. */
 export interface Repacked {
-  /** What the refs reach, with a bitmap. Undefined if there is nothing. */
-  readonly reachable: LocalPack | undefined;
+  /** What the refs reach, in layers. The base pack is last, and has a bitmap. */
+  readonly reachable: readonly LocalPack[];
   /** Everything else. Undefined if there is nothing else. */
   readonly unreachable: LocalPack | undefined;
-  /** Undefined if the repository is too small to benefit from one. */
-  readonly commitGraphFile: string | undefined;
 }
 
 /** The result of a repack, and the old packs whose unreachable objects must stay. */
 export interface RecentObjects {
-  readonly reachable: LocalPack | undefined;
+  readonly reachable: readonly LocalPack[];
   readonly unreachable: LocalPack;
   readonly recentIndexes: readonly string[];
 }
 
-/** Git parses the commits of a smaller repository faster than it opens a commit-graph. */
-const minObjectsForGraph = 2000;
-
-/** `low` leaves the CPU to other processes. */
-export type Priority = "normal" | "low";
-
-/** Packs objects, by default at low priority. Neither memory nor threads grow with the repository. */
+/**
+ * Packs objects, by default at low priority. Neither memory nor threads grow with the repository. Each method writes into `dir`, a private
+ * directory on the same disk. Errors: `git_failed`.
+ */
 export class Packer {
   readonly #gate: ProcessGate;
 
@@ -49,101 +47,83 @@ export class Packer {
     this.#gate = gate;
   }
 
-  /**
-   * Packs the objects of all packs in `snapshot.objectDir` into one. That directory needs no other packs, so history may be missing. Writes
-   * into `dir`, an empty private directory on the same disk. Errors: `git_failed`.
-   */
+  /** Packs the objects of all packs in `snapshot.objectDir` into one. That directory needs no other packs, so history may be missing. */
   async merge(snapshot: PacksToReplace, dir: string, signal: AbortSignal, priority: Priority = "low"): Promise<LocalPack> {
-    const packDir = await preparePackDir(dir);
-    const directories = { ...snapshot, objectDir: join(dir, "objects"), alternates: [snapshot.objectDir] };
-    const names = await packNames(snapshot.objectDir);
-    const name = await this.#pack(["--stdin-packs"], names, packDir, directories, signal, priority);
-    const merged = await packedFiles(join(packDir, `pack-${name}`));
-    await checkCount(snapshot, merged.objectCount);
+    const job = await startJob(this.#gate, snapshot, dir, priority, signal);
+    const merged = await packObjects(job, ["--stdin-packs"], await packNames(snapshot.objectDir));
+    if (!merged) throw new CodedError("git_failed", "git wrote no pack");
+    checkCount(await countObjects(snapshot), [merged]);
     return merged;
   }
 
-  /** Repacks everything in `snapshot` into `dir`, an empty private directory on the same disk. Errors: `git_failed`. */
-  async repack(snapshot: PacksToReplace, dir: string, signal: AbortSignal): Promise<Repacked> {
-    const packDir = await preparePackDir(dir);
-    const directories = { ...snapshot, objectDir: join(dir, "objects"), alternates: [snapshot.objectDir] };
-    const name = await this.#pack(["--all", "--write-bitmap-index"], [], packDir, directories, signal);
-    const reachable = name === "" ? undefined : await packedFiles(join(packDir, `pack-${name}`));
-    const excluded = name === "" ? [] : [`^pack-${name}.pack`];
-    const rest = [...(await packNames(snapshot.objectDir)).filter((old) => old !== `pack-${name}.pack`), ...excluded];
-    const restName = await this.#pack(["--stdin-packs"], rest, packDir, directories, signal);
-    const unreachable = restName === "" ? undefined : await packedFiles(join(packDir, `pack-${restName}`));
-    await checkCount(snapshot, (reachable?.objectCount ?? 0) + (unreachable?.objectCount ?? 0));
-    if (reachable === undefined || reachable.objectCount < minObjectsForGraph) {
-      return { reachable, unreachable, commitGraphFile: undefined };
-    }
-    await this.#run("commit-graph", ["write", "--reachable", "--changed-paths", "--no-progress"], { directories }, signal);
-    return { reachable, unreachable, commitGraphFile: join(directories.objectDir, "info", "commit-graph") };
+  /** Repacks everything in `source`: the history of its refs in layers, and the other objects apart. */
+  async repack(source: PackedHistory, dir: string, signal: AbortSignal, priority: Priority = "low"): Promise<Repacked> {
+    const job = await startJob(this.#gate, source, dir, priority, signal);
+    const objectCount = await countObjects(source);
+    const reachable = await packLayers(job, source, objectCount, dir);
+    if (totalObjects(reachable) === objectCount) return { reachable, unreachable: undefined };
+    const written = reachable.map(({ packFile }) => basename(packFile));
+    const old = (await packNames(source.objectDir)).filter((name) => !written.includes(name));
+    const unreachable = await packObjects(job, ["--stdin-packs"], [...old, ...written.map((name) => `^${name}`)]);
+    checkCount(objectCount, unreachable ? [unreachable, ...reachable] : reachable);
+    return { reachable, unreachable };
+  }
+
+  /** Packs the history of the refs in layers as `repack` does, and nothing else. Runs at normal priority. */
+  async copyHistory(source: PackedHistory, dir: string, signal: AbortSignal): Promise<readonly LocalPack[]> {
+    return await packLayers(await startJob(this.#gate, source, dir, "normal", signal), source, await countObjects(source), dir);
   }
 
   /**
-   * Packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined if there are none. `dir` is
-   * where `repack` wrote. Errors: `git_failed`, also if one of them names a missing object.
+   * Finds the candidates that hold only objects of a history, and packs the rest of it at normal priority. Undefined if the base pack holds
+   * other objects too. `source.objectDir` is private, and has the candidates.
+   */
+  async packRemainder(
+    source: PacksToReplace,
+    candidates: SharingCandidates,
+    dir: string,
+    signal: AbortSignal,
+  ): Promise<Remainder | undefined> {
+    const job = await startJob(this.#gate, source, dir, "normal", signal);
+    return await packRemainder({ ...job, directories: source }, candidates, source.objectFormat);
+  }
+
+  /**
+   * After `repack` into `dir`, packs the unreachable objects of the recent packs, with all unreachable objects that they lead to. Undefined
+   * if there are none. Fails if one of them names a missing object.
    */
   async packRecent(snapshot: PacksToReplace, recent: RecentObjects, dir: string, signal: AbortSignal): Promise<LocalPack | undefined> {
     const { reachable, unreachable, recentIndexes } = recent;
     const tips = [...(await commonIds(unreachable.indexFile, recentIndexes, snapshot.objectFormat))];
     if (tips.length === 0) return undefined;
-    const packDir = await preparePackDir(dir);
-    const directories = { ...snapshot, objectDir: join(dir, "objects"), alternates: [snapshot.objectDir] };
-    const flags = ["--revs", ...(reachable ? [`--keep-pack=${basename(reachable.packFile)}`] : [])];
-    const pack = await packedFiles(join(packDir, `pack-${await this.#pack(flags, tips, packDir, directories, signal)}`));
-    const packed = await commonIds(pack.indexFile, recentIndexes, snapshot.objectFormat);
-    if (!tips.every((oid) => packed.has(oid))) throw new CodedError("git_failed", "git did not pack every object");
+    const pack = await packObjects(await startJob(this.#gate, snapshot, dir, "low", signal), ["--revs", ...omitting(reachable)], tips);
+    const packed = pack && (await commonIds(pack.indexFile, recentIndexes, snapshot.objectFormat));
+    if (!tips.every((oid) => packed?.has(oid))) throw new CodedError("git_failed", "git did not pack every object");
     return pack;
   }
 
-  /** The checksum in the new pack's name; "" if there was nothing to pack. */
-  async #pack(
-    flags: readonly string[],
-    input: readonly string[],
-    packDir: string,
-    directories: GitDirectories,
-    signal: AbortSignal,
-    priority: Priority = "low",
-  ): Promise<string> {
-    const all = [...flags, "--delta-base-offset", "--non-empty", "--quiet"];
-    const lines = input.map((line) => `${line}\n`).join("");
-    return (await this.#run("pack-objects", all, { directories, path: join(packDir, "pack"), input: lines, priority }, signal)).trim();
+  /**
+   * Writes a commit-graph for the history of the refs. Computes changed-path Bloom filters only for commits that have none in the graph of
+   * `source`. Returns the file; undefined if there is no commit.
+   */
+  async writeCommitGraph(source: PackedHistory, dir: string, signal: AbortSignal, priority: Priority = "low"): Promise<string | undefined> {
+    return await writeCommitGraph(await startJob(this.#gate, source, dir, priority, signal), tipsOf(source.refs.withPrefix("")));
   }
+}
 
-  async #run(
-    command: GitCommand,
-    flags: readonly string[],
-    {
-      input = "",
-      priority = "low",
-      path,
-      directories,
-    }: { readonly directories: GitDirectories; readonly path?: string; readonly input?: string; readonly priority?: Priority },
-    signal: AbortSignal,
-  ): Promise<string> {
-    const { text, exit } = await readOutput(
-      this.#gate,
-      { command, flags, directories, operands: { path }, background: priority === "low" },
-      input,
-      signal,
-    );
-    if (exit.code !== 0) throw gitFailed(command, exit);
-    return text;
-  }
+/** The number of objects in these packs, with duplicates. */
+export function totalObjects(packs: readonly Pick<LocalPack, "objectCount">[]): number {
+  return packs.reduce((sum, { objectCount }) => sum + objectCount, 0);
+}
+
+async function countObjects({ objectDir, objectFormat, objectCount }: PacksToReplace): Promise<number> {
+  return objectCount ?? (await countPackedObjects(join(objectDir, "pack"), objectFormat));
 }
 
 /** The old packs are dropped afterwards, so verify that git has omitted no object. */
-async function checkCount({ objectDir, objectFormat, objectCount }: PacksToReplace, packed: number): Promise<void> {
-  const expected = objectCount ?? (await countPackedObjects(join(objectDir, "pack"), objectFormat));
+function checkCount(expected: number, packs: readonly LocalPack[]): void {
+  const packed = totalObjects(packs);
   if (packed !== expected) throw new CodedError("git_failed", "git did not pack every object", { expected, packed });
-}
-
-async function preparePackDir(dir: string): Promise<string> {
-  const packDir = join(dir, "objects", "pack");
-  await makeDir(packDir);
-  return packDir;
 }
 
 async function packNames(objectDir: string): Promise<string[]> {

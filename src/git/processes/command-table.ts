@@ -171,19 +171,29 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     config: { "core.fsync": "none", "pack.writeReverseIndex": "true" },
   },
   "ls-tree": { flags: ["-r", "-t", "-z", "--full-tree"], operands: "revisions and paths" },
-  "commit-graph": { flags: ["write", "--reachable", "--changed-paths", "--no-progress"], config: { "core.fsync": "none" } },
+  "commit-graph": {
+    flags: ["write", "--reachable", "--stdin-commits", "--changed-paths", "--split", "--split=replace", "--no-progress"],
+    // Git before 2.46 knows only this version of the filters.
+    config: { "commitGraph.changedPathsVersion": "1" },
+  },
   "pack-objects": {
     flags: [
       ...["--all", "--stdin-packs", "--write-bitmap-index", "--delta-base-offset", "--non-empty", "--quiet", "--revs"],
-      ...["--stdout", "--thin", "--window=0", /^--keep-pack=pack-[0-9a-f]{40,64}\.pack$/],
+      ...["--stdout", "--thin", "--window=0", "--use-bitmap-index", /^--keep-pack=pack-[0-9a-f]{40,64}\.pack$/],
     ],
     path: "after end-of-options",
-    config: { "core.fsync": "none", "pack.writeReverseIndex": "true", "pack.threads": "1" },
+    config: {
+      "core.fsync": "none",
+      "pack.writeReverseIndex": "true",
+      "pack.writeBitmapLookupTable": "true",
+      "pack.preferBitmapTips": "refs/heads/",
+      "pack.threads": "1",
+    },
   },
   config: { flags: ["--file=-", "--null", "--list", "--file=config", "--unset-all", /^http\.[^\0]+\.extraheader$/] },
   gc: {
     flags: ["--quiet", "--no-prune", "--prune=30.minutes.ago", "--auto"],
-    config: { "gc.auto": "6700", "gc.autoDetach": "false", "gc.cruftPacks": "true" },
+    config: { "gc.auto": "6700", "gc.autoDetach": "false", "gc.cruftPacks": "true", "gc.writeCommitGraph": "false" },
   },
   "patch-id": { flags: ["--verbatim"], isFilter: true },
   "diff-tree": {
@@ -247,7 +257,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     operands: "revisions and paths",
   },
   log: {
-    flags: [...["--format=%x01%H", "--format=%H %T %P", "--shortstat", "--follow"], ...walkFlags],
+    flags: [...["--format=%x01%H", "--format=%H %T %P", "--format=%S", "--source", "--shortstat", "--follow"], ...walkFlags],
     operands: "revisions and paths",
     config: { "log.showSignature": "false", "log.follow": "false", "log.showRoot": "true" },
     readsAttributes: true,
@@ -297,6 +307,12 @@ const maxOperandBytes = 1024 * 1024;
 /** Preparing more would block the event loop for too long. */
 const maxArguments = 30_000;
 
+/**
+ * Version 1 of the changed-path Bloom filters hashes bytes above 0x7f as `char`, which is signed on x86 and unsigned on ARM. For such a
+ * path, filters that another machine wrote would hide commits.
+ */
+const withoutFilters = { "commitGraph.readChangedPaths": "false", "commitGraph.changedPathsVersion": "0" };
+
 export interface CommandLine {
   /** Undefined for git. */
   readonly program: string | undefined;
@@ -336,5 +352,6 @@ export function commandLine(command: GitCommand, flags: readonly ByteString[], o
   }
   if (args.reduce((sum, arg) => sum + arg.length + 1, 0) > maxOperandBytes) throw tooLong();
   const { program, config = {}, isFilter = false, readsAttributes = false } = rule;
-  return { program, args, config, isFilter, readsAttributes };
+  const hasNonAsciiPath = paths?.some((one) => /[\x80-\xff]/.test(one));
+  return { program, args, config: hasNonAsciiPath ? { ...config, ...withoutFilters } : config, isFilter, readsAttributes };
 }

@@ -18,7 +18,7 @@ export function compactionMetrics(
   return {
     steps: metrics.counter(
       "gitaly_maintenance_compactions_total",
-      "Compaction steps by kind (merge, repack, refs) and outcome (done, overtaken, failed)",
+      "Compaction steps by kind (merge, repack, graph, refs) and outcome (done, overtaken, failed)",
       ["kind", "outcome"],
     ),
     seconds: metrics.histogram(

@@ -3,7 +3,7 @@ import type { Logger, Metrics } from "../../observability/index.ts";
 import type { RepositoryCheck, RepositoryHousekeeping, StoredVersion } from "../../repository/index.ts";
 import { type CompactionMetrics, compactionMetrics } from "./compaction-metrics.ts";
 import { delayMs, retryDelayMs } from "./delay.ts";
-import { type CompactionPlan, planCompaction } from "./plan.ts";
+import { type CompactionPlan, planCompaction, readsHistory } from "./plan.ts";
 
 export interface CompactorOptions {
   /** Maximum concurrent compactions. 0 disables compaction on this node. */
@@ -45,7 +45,7 @@ interface Task {
   failures: number;
   /** The last failure. */
   lastError: string;
-  /** After a failure, the earliest time for a full repack. */
+  /** After a failure, the earliest time for a step that reads the whole history. */
   repackAtMs: number;
   /** Whether a call has used a version since the compaction began. */
   changed: boolean;
@@ -56,7 +56,7 @@ interface Run {
   readonly done: Promise<void>;
   /** Human-readable status. */
   doing: string;
-  /** The packs that are being repacked. */
+  /** The packs that are being repacked; none during a commit-graph update. */
   repacked: ReadonlySet<string> | undefined;
   /** A concurrent merge of packs that were added since. */
   beside: Promise<void> | undefined;
@@ -126,7 +126,7 @@ export class Compactor implements AsyncDisposable {
     }
     const { clock, random, rankOf } = this.#deps;
     const rank = this.#takenOver.has(path) ? 0 : rankOf(path);
-    const dueMs = clock.monotonic() + delayMs(rank, version, planCompaction(version)?.kind === "repack", random);
+    const dueMs = clock.monotonic() + delayMs(rank, version, readsHistory(planCompaction(version)), random);
     if (task) {
       task.version = version;
       // After a failure, only work that needs no full repack is moved up.
@@ -224,13 +224,13 @@ export class Compactor implements AsyncDisposable {
       if (!plan && !version.manyRefTables) return task.repackAtMs;
       try {
         const result = await this.#step(version, plan, signal);
-        if (plan?.kind !== "repack" || !result) continue;
+        if (!readsHistory(plan) || !result) continue;
         if (result.isRepackPostponed) task.repackAtMs = clock.monotonic() + postponedMs;
         else if (result.packs.length > 0 && !result.packs.some(({ hasBitmap }) => hasBitmap))
           throw new CodedError("git_failed", "git made no pack with a bitmap");
         task.failures = 0;
       } catch (error) {
-        if (plan?.kind !== "repack" || signal.aborted || CodedError.is(error, "repository_not_found")) throw error;
+        if (!readsHistory(plan) || signal.aborted || CodedError.is(error, "repository_not_found")) throw error;
         // Small packs are still merged: a damaged object or a small disk must not make a repository unusable.
         const waitMs = noteFailure(task, error, random);
         task.repackAtMs = clock.monotonic() + waitMs;
@@ -248,22 +248,19 @@ export class Compactor implements AsyncDisposable {
 
   /** Returns the new version; undefined if a concurrent change conflicted, or only refs were merged. */
   async #step(version: StoredVersion, plan: CompactionPlan | undefined, signal: AbortSignal): Promise<StoredVersion | undefined> {
-    const { clock, housekeeping, logger } = this.#deps;
+    const { clock, logger } = this.#deps;
     const { relativePath, packs } = version;
     const kind = plan?.kind ?? "refs";
     const startedMs = clock.monotonic();
     let outcome = "failed";
     const run = this.#running.get(relativePath);
-    if (run && !run.repacked) run.doing = { merge: "merges packs of", repack: "packs", refs: "merges refs of" }[kind];
-    const onStart = ({ packs: chosen }: StoredVersion) => {
+    if (run && !run.repacked)
+      run.doing = { merge: "merges packs of", repack: "packs", graph: "writes the commit-graph of", refs: "merges refs of" }[kind];
+    const onStart = ({ packs: chosen }: Pick<StoredVersion, "packs">) => {
       if (run) run.repacked = new Set(chosen.map(({ id }) => id));
     };
     try {
-      const done = !plan
-        ? await housekeeping.mergeRefTables(relativePath, signal)
-        : plan.kind === "merge"
-          ? await housekeeping.mergePacks(relativePath, plan.packIds, signal)
-          : await housekeeping.repack(relativePath, { prune: "large", onStart }, signal);
+      const done = await this.#execute(version, plan, onStart, signal);
       outcome = done ? "done" : "overtaken";
       const result = typeof done === "object" ? done : undefined;
       if (result && !result.isRepackPostponed) {
@@ -273,10 +270,25 @@ export class Compactor implements AsyncDisposable {
       logger.debug("compaction step", { relativePath, kind, outcome, packs: packs.length, left: result?.packs.length });
       return result;
     } finally {
-      if (run && kind === "repack") run.repacked = undefined;
+      if (run && readsHistory(plan)) run.repacked = undefined;
       this.#metrics.steps.add(1, { kind, outcome });
       this.#metrics.seconds.observe((clock.monotonic() - startedMs) / 1000, { kind });
     }
+  }
+
+  /** `onStart` gets the packs that a long step replaces. The others may be merged meanwhile. */
+  #execute(
+    { relativePath }: StoredVersion,
+    plan: CompactionPlan | undefined,
+    onStart: (replaced: Pick<StoredVersion, "packs">) => void,
+    signal: AbortSignal,
+  ): Promise<StoredVersion | boolean | undefined> {
+    const { housekeeping } = this.#deps;
+    if (!plan) return housekeeping.mergeRefTables(relativePath, signal);
+    if (plan.kind === "merge") return housekeeping.mergePacks(relativePath, plan.packIds, signal);
+    if (plan.kind === "repack") return housekeeping.repack(relativePath, { prune: "large", onStart }, signal);
+    onStart({ packs: [] });
+    return housekeeping.updateCommitGraph(relativePath, signal);
   }
 }
 

@@ -4,7 +4,9 @@ import type { PackInfo, StoredVersion } from "../../repository/index.ts";
 export type CompactionPlan =
   | { readonly kind: "merge"; readonly packIds: readonly string[] }
   /** A full repack, with a bitmap. */
-  | { readonly kind: "repack" };
+  | { readonly kind: "repack" }
+  /** An update of the commit-graph. */
+  | { readonly kind: "graph" };
 
 /** Packs not covered by the bitmap. Each costs a clone about as much as one more commit there. */
 const maxLoosePacks = 9;
@@ -26,19 +28,37 @@ const minLooseShare = 0.04;
 const smallRepositoryBytes = 256 * 1024 ** 2;
 const maxLooseShare = 0.25;
 
+/** A smaller repository is not repacked only to get layers: a fork copies it quickly. */
+const minBytesForLayers = 1024 ** 2;
+
+/** An update uploads the whole commit-graph, so it waits until so many objects are new that it costs each at most this many bytes. */
+const graphBytesPerObject = 4096;
+const minObjectsBehind = 100;
+
 /**
  * Plans the next compaction step for a repository's packs. Undefined if none is needed. Without `mayRepack` (default true), plans only
  * merges. Pure.
  */
-export function planCompaction({ packs }: Pick<StoredVersion, "packs">, { mayRepack } = { mayRepack: true }): CompactionPlan | undefined {
+export function planCompaction(
+  { packs, lacksLayers, commitGraph }: Pick<StoredVersion, "packs" | "lacksLayers" | "commitGraph">,
+  { mayRepack } = { mayRepack: true },
+): CompactionPlan | undefined {
   const loose = packs.slice(packs.findIndex(({ hasBitmap }) => hasBitmap) + 1);
-  const looseObjects = sum(loose, "objectCount");
-  const share = looseShare(sum(packs, "sizeBytes"));
-  if (mayRepack && looseObjects > minLooseObjects + share * sum(packs, "objectCount")) {
+  const sizeBytes = sum(packs, "sizeBytes");
+  const hasGrown = sum(loose, "objectCount") > minLooseObjects + looseShare(sizeBytes) * sum(packs, "objectCount");
+  if (mayRepack && (hasGrown || (lacksLayers && sizeBytes >= minBytesForLayers))) {
     // A full repack takes long with thousands of packs, so they are merged first.
     return loose.length > maxPacksToRepack ? { kind: "merge", packIds: ids(loose) } : { kind: "repack" };
   }
-  return loose.length > maxLoosePacks ? { kind: "merge", packIds: ids(smallestOf(loose)) } : undefined;
+  if (loose.length > maxLoosePacks) return { kind: "merge", packIds: ids(smallestOf(loose)) };
+  if (!mayRepack || !commitGraph) return undefined;
+  const isBehind = commitGraph.objectsBehind >= Math.max(minObjectsBehind, commitGraph.sizeBytes / graphBytesPerObject);
+  return isBehind ? { kind: "graph" } : undefined;
+}
+
+/** Whether a step reads the whole history. It may take long, and fails if any part of the history is damaged. */
+export function readsHistory(plan: CompactionPlan | undefined): boolean {
+  return plan?.kind === "repack" || plan?.kind === "graph";
 }
 
 const maxPacksToRepack = 256;

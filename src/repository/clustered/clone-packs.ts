@@ -52,7 +52,7 @@ async function mergedPack(
   await using target = await cache.quarantine();
   await linkPacks(objectDir, pin.generation, packs, source.dir);
   const snapshot = { gitDir, objectDir: source.dir, objectFormat: pin.objectFormat };
-  return await readFile((await git.mergePacks(snapshot, target.dir, signal, "normal")).packFile);
+  return await readFile((await git.packer.merge(snapshot, target.dir, signal, "normal")).packFile);
 }
 
 /** The checksum at the end of a pack, in hex. */

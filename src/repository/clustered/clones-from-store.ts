@@ -6,7 +6,7 @@ import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type Re
 import type { Logger } from "../../observability/index.ts";
 import type { Generation, PublicObjects } from "../../storage/index.ts";
 import { type ClonePacks, noClonePacks, planClonePacks } from "./clone-packs.ts";
-import { canShare, packsToShare } from "./packs-to-share.ts";
+import { canShare, packsOfBranches, packsToShare } from "./packs-to-share.ts";
 
 export interface ClonesFromStoreOptions {
   /** A smaller repository comes faster from the node. Default: 1 MiB. */
@@ -57,7 +57,8 @@ const maxCachedBytes = 64 * 1024 * 1024;
 
 /**
  * Serves clones with packfile URIs that point into the object store, so that no large pack passes through the node. A client gets them only
- * if the packs hold exactly what the refs reach, and if the requested history takes nearly all of their bytes.
+ * if the packs hold exactly the requested history, or if they hold exactly what the refs reach and the requested history takes nearly all
+ * of their bytes.
  */
 export class ClonesFromStore {
   readonly #options: ClonesFromStoreOptions;
@@ -142,6 +143,10 @@ export class ClonesFromStore {
     const tips = new Set([...pin.refs.withPrefix("")].map(({ oid }) => oid));
     if ([...wants].some((want) => !tips.has(want))) return noClonePacks;
     if (wants.size < tips.size) {
+      const ofBranches = packsOfBranches(generation);
+      if (ofBranches.packs.length < shared.packs.length && (await canShare(ofBranches, pin, wants, this.#deps, signal))) {
+        return await planClonePacks(pin, ofBranches.packs, this.#options.maxOwnBytes, this.#deps, signal);
+      }
       const wantedBytes = await this.#deps.git.historyBytes(pin, wants, signal);
       if (wantedBytes < packBytes(shared) * minWantedShare) return noClonePacks;
     }

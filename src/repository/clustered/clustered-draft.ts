@@ -30,13 +30,14 @@ export class ClusteredDraft extends ClusteredWrite {
     return this.#repoId;
   }
 
-  override async commit({ commands, pack, isPush = true }: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  override async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+    const { commands, pack, isPush = true } = push;
     const { storage, cache, linkedPacks, customHooks, caller, onCommitted } = this.#deps;
     const { hooks = [], ...options } = this.#options;
     const { results, refs } = await initialRefs(commands, options.objectFormat);
     if (!refs) return results;
     const head = (isPush && !options.headChosen && initialHead(refs)) || options.head;
-    const packs = pack ? [pack] : [];
+    const packs = await this.packsToStore(push, head, signal);
     const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
       if (hooks.length > 0) await customHooks.attach(this.#path, incarnation, hooks, limited);
     };

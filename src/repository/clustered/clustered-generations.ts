@@ -2,14 +2,15 @@ import { join } from "node:path";
 import { CodedError, type RepositoryName, zoneText } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import type {
-  CheckOptions,
-  Generation,
-  HistoryEntry,
-  Pack,
-  RepositoryStorage,
-  StorageHousekeeping,
-  UnreadableEntry,
+import {
+  type CheckOptions,
+  type Generation,
+  type HistoryEntry,
+  layerOf,
+  type Pack,
+  type RepositoryStorage,
+  type StorageHousekeeping,
+  type UnreadableEntry,
 } from "../../storage/index.ts";
 import type {
   CheckResult,
@@ -27,6 +28,7 @@ import { purgeCache } from "./purge/purge-cache.ts";
 import { type PurgeDeps, purgeRepository } from "./purge/purge-repository.ts";
 import { type CheckRepositoryDeps, checkRepository } from "./repair/check-repository.ts";
 import { checkLocalCopies } from "./repair/local-copies.ts";
+import { ScratchDirs } from "./scratch-dirs.ts";
 import { checkSharedCatalog, type SharedCatalogDeps } from "./shared-catalog.ts";
 
 export interface ClusteredGenerationsDeps extends PurgeDeps, CheckRepositoryDeps, SharedCatalogDeps {
@@ -81,11 +83,11 @@ export class ClusteredGenerations implements Generations {
     if (earlier.state === "deleted") {
       throw new CodedError("invalid_argument", "the repository was removed in that generation; choose an earlier one", { generation: n });
     }
-    const quarantines: AsyncDisposable[] = [];
+    // After a lost race there is more than one.
+    await using scratch = new ScratchDirs(cache);
     const copies = async (packs: readonly Pack[], limited: AbortSignal) => {
-      const quarantine = await cache.quarantine(generationSizeBytes({ ...earlier, packs }));
-      quarantines.push(quarantine);
-      return await this.#download(earlier, packs, quarantine.dir, limited).catch(withRestoreRemedy);
+      const dir = await scratch.create(generationSizeBytes({ ...earlier, packs }));
+      return await this.#download(earlier, packs, dir, limited).catch(withRestoreRemedy);
     };
     try {
       const restored = await storage.restore({ path, earlier, copies }, signal);
@@ -94,9 +96,6 @@ export class ClusteredGenerations implements Generations {
     } catch (error) {
       if (CodedError.is(error, "artifact_missing")) throw notRetained(earlier, error);
       return locateDamage(error);
-    } finally {
-      // After a lost race there is more than one.
-      for (const quarantine of quarantines) await quarantine[Symbol.asyncDispose]();
     }
   }
 
@@ -140,8 +139,9 @@ export class ClusteredGenerations implements Generations {
 
   async #download(generation: Generation, packs: readonly Pack[], dir: string, signal: AbortSignal): Promise<LocalPack[]> {
     const local: LocalPack[] = [];
-    for (const [i, { pack, index, bitmap, objectCount }] of packs.entries()) {
-      const files = { packFile: join(dir, `${i}.pack`), indexFile: join(dir, `${i}.idx`), objectCount };
+    for (const [i, stored] of packs.entries()) {
+      const { pack, index, bitmap, objectCount } = stored;
+      const files = { packFile: join(dir, `${i}.pack`), indexFile: join(dir, `${i}.idx`), objectCount, layer: layerOf(stored) };
       await this.#deps.storage.fetchArtifact(generation, pack, files.packFile, signal);
       await this.#deps.storage.fetchArtifact(generation, index, files.indexFile, signal);
       const bitmapFile = join(dir, `${i}.bitmap`);

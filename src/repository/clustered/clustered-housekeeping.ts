@@ -2,24 +2,20 @@ import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
-import type { Git, RepositorySnapshot } from "../../git/index.ts";
+import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
-import {
-  type Generation,
-  hasManyRefTables,
-  type Pack,
-  type PackReplacement,
-  type RepositoryStorage,
-  type StorageHousekeeping,
-} from "../../storage/index.ts";
+import type { Artifact, Generation, Pack, PackReplacement, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
+import { HistorySteps } from "./history-steps.ts";
 import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
+import { packedHistory } from "./packed-history.ts";
+import { storedVersion } from "./stored-version.ts";
 
 export interface ClusteredHousekeepingDeps {
   readonly storage: Pick<RepositoryStorage, "newest"> & StorageHousekeeping;
@@ -45,8 +41,6 @@ interface Replaced {
 }
 
 interface WrittenPacks extends Omit<PackReplacement, "base" | "replaced" | "onUploaded"> {
-  /** The one of `packs` that has all objects that refs reach, and no others. */
-  readonly reachable?: LocalPack | undefined;
   /** One of the chosen packs that stays after all. */
   readonly aging?: Pack | undefined;
 }
@@ -60,6 +54,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
   readonly #listeners = new Set<(version: StoredVersion) => void>();
   /** Warm reads get the same object again and again. */
   readonly #used = new WeakSet<Generation>();
+  readonly #historySteps = new HistorySteps();
 
   constructor(deps: ClusteredHousekeepingDeps) {
     this.#deps = deps;
@@ -105,15 +100,21 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       const packs: LocalPack[] = [];
       for (let at = 0; at < replaced.length; at += maxMergedAtOnce) {
         const own = join(dir, String(at));
-        const source = await packsToReplace(pin, replaced.slice(at, at + maxMergedAtOnce), await pin.snapshot(signal), own);
-        packs.push(await this.#deps.git.mergePacks(source, own, signal));
+        const source = await packedHistory(pin, replaced.slice(at, at + maxMergedAtOnce), own, signal);
+        packs.push(await this.#deps.git.packer.merge(source, own, signal));
       }
       return { packs, prunes: false };
     });
     return merged?.version;
   }
 
-  async repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
+  repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    const repack = () => this.#repack(relativePath, options, signal);
+    // A repack that prunes otherwise is no substitute.
+    return options.prune === "large" ? this.#historySteps.run(relativePath, "repack", repack, signal) : repack();
+  }
+
+  async #repack(relativePath: string, options: RepackOptions, signal: AbortSignal): Promise<StoredVersion | undefined> {
     let postponed: StoredVersion | undefined;
     const replaced = await this.#replace(relativePath, allPacks, signal, async (pin, packs, dir) => {
       const { generation } = pin;
@@ -142,6 +143,26 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     }
   }
 
+  updateCommitGraph(relativePath: string, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    return this.#historySteps.run(relativePath, "graph", () => this.#updateCommitGraph(relativePath, signal), signal);
+  }
+
+  async #updateCommitGraph(relativePath: string, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    const { cache, git, storage } = this.#deps;
+    await using pin = await cache.acquire(relativePath, signal);
+    const base = pin.generation;
+    await using quarantine = await cache.quarantine(base.commitGraph?.sizeBytes);
+    const file = await this.#withRepair(pin, signal, async (attempt) => {
+      const dir = join(quarantine.dir, attempt);
+      return await git.packer.writeCommitGraph(await packedHistory(pin, base.packs, dir, signal), dir, signal);
+    });
+    if (file === undefined) return { ...storedVersion(base), isRepackPostponed: true };
+    const onUploaded = (commitGraph: Artifact) => cache.adopt({ ...base, commitGraph }, [], file);
+    const written = await storage.replaceCommitGraph({ base, file, onUploaded }, signal);
+    if (written) await this.#refreshCache(written, [], signal);
+    return written && storedVersion(written);
+  }
+
   mergeRefTables(relativePath: string, signal: AbortSignal): Promise<boolean> {
     return this.#deps.storage.mergeRefTables(relativePath, signal);
   }
@@ -154,15 +175,17 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
 
   async #packAll(pin: RepositoryPin, prune: RepackOptions["prune"] | "old", dir: string, signal: AbortSignal): Promise<WrittenPacks> {
     const { generation } = pin;
-    const source = await packsToReplace(pin, generation.packs, await pin.snapshot(signal, { withRefs: true }), dir);
-    const repacked = await this.#deps.git.repack(source, dir, signal);
-    const { reachable, unreachable, commitGraphFile } = repacked;
-    const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable ? keptObjects : undefined;
+    const { packer } = this.#deps.git;
+    const source = await packedHistory(pin, generation.packs, dir, signal);
+    const repacked = await packer.repack(source, dir, signal);
+    const { reachable, unreachable } = repacked;
+    const commitGraphFile = totalObjects(reachable) < minObjectsForGraph ? undefined : await packer.writeCommitGraph(source, dir, signal);
+    const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable.length > 0 ? keptObjects : undefined;
     const kept: KeptObjects = chooseKept
       ? await chooseKept(generation, { source, repacked, dir }, this.#deps, signal)
       : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
-    const packs = [kept.pack, reachable].filter((pack) => pack !== undefined);
-    const written = { packs, reachable, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
+    const packs = kept.pack ? [kept.pack, ...reachable] : reachable;
+    const written = { packs, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
     if (!unreachable || !kept.prunes) return { ...written, prunes: false };
     const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(pin, packs, newest, prune !== "always", limited);
     return { ...written, prunes: true, unreachable: { pack: unreachable, isNeeded } };
@@ -195,7 +218,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       const areLinked = written?.pruneEpoch === base.pruneEpoch && linkedPacks.hasAll(base, made.aging ? base.packs : replaced);
       for (const [i, pack] of (uploaded ?? []).entries()) {
         // Reachable objects reference only reachable objects.
-        if (written && (areLinked || made.packs[i] === made.reachable)) linkedPacks.add(written, pack);
+        if (written && (areLinked || made.packs[i]?.layer)) linkedPacks.add(written, pack);
       }
     }
     if (!written) return undefined;
@@ -259,27 +282,4 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       wanted.push(await objectsAsUpdates(`${packBaseIn(objectDir, newest, pack)}.idx`, objectFormat));
     return (await git.disconnected(view, scratch.dir, wanted.flat(), signal)).length > 0;
   }
-}
-
-/**
- * Links the packs into a directory of their own: the pin's directory gets packs of later pushes, and git counts the objects that it finds.
- */
-async function packsToReplace({ generation }: RepositoryPin, packs: readonly Pack[], snapshot: RepositorySnapshot, dir: string) {
-  const objectDir = join(dir, "source");
-  await linkPacks(snapshot.objectDir, generation, packs, objectDir);
-  return { ...snapshot, objectDir, objectFormat: generation.objectFormat };
-}
-
-function storedVersion(generation: Generation): StoredVersion {
-  return {
-    relativePath: generation.path,
-    generation: generation.n,
-    packs: generation.packs.map(({ pack, bitmap, objectCount }) => ({
-      id: pack.name,
-      objectCount,
-      sizeBytes: pack.sizeBytes,
-      hasBitmap: bitmap !== undefined,
-    })),
-    manyRefTables: hasManyRefTables(generation),
-  };
 }

@@ -7,9 +7,11 @@ import type { Generation, RepositoryStorage } from "../../storage/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
+import { packsToStore } from "./first-push.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
 import type { PushBatcher } from "./push-batcher.ts";
+import { ScratchDirs } from "./scratch-dirs.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly storage: RepositoryStorage;
@@ -33,6 +35,7 @@ export class ClusteredWrite implements RepositoryWrite {
   readonly #damage: CacheRepair;
   /** Resolves when the cache has the packs of the last commit. */
   #cached: Promise<unknown> | undefined;
+  readonly #scratch: ScratchDirs;
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
   constructor(pin: RepositoryPin, deps: ClusteredWriteDeps) {
@@ -40,6 +43,7 @@ export class ClusteredWrite implements RepositoryWrite {
     this.#pin = pin;
     this.#deps = deps;
     this.#damage = new CacheRepair(pin, deps);
+    this.#scratch = new ScratchDirs(deps.cache);
   }
 
   get repoId(): string | undefined {
@@ -115,8 +119,8 @@ export class ClusteredWrite implements RepositoryWrite {
 
   async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
     const { storage, cache, linkedPacks, caller = unknownCaller } = this.#deps;
-    const packs: readonly LocalPack[] = push.pack ? [push.pack] : [];
     const base = this.#pin.generation;
+    const packs = await this.packsToStore(push, base.headChosen || push.isPush === false ? base.head : undefined, signal);
     const staysComplete = push.pack?.linksExist === true && this.#isComplete();
     const published = await storage.publish(
       {
@@ -141,6 +145,11 @@ export class ClusteredWrite implements RepositoryWrite {
     return results;
   }
 
+  /** The packs that store the objects of a push. `head` is undefined if the push sets HEAD. */
+  protected packsToStore(push: CheckedPush, head: ByteString | undefined, signal: AbortSignal): Promise<readonly LocalPack[]> {
+    return packsToStore(this.#pin, push, head, { ...this.#deps, scratch: this.#scratch }, signal);
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     if (!this.#cached) return await this.#release();
     // The caller does not wait for the cache.
@@ -149,6 +158,7 @@ export class ClusteredWrite implements RepositoryWrite {
 
   async #release(): Promise<void> {
     await (await this.#quarantine?.catch(() => undefined))?.[Symbol.asyncDispose]();
+    await this.#scratch[Symbol.asyncDispose]();
     await this.#pin[Symbol.asyncDispose]();
   }
 

@@ -1,4 +1,4 @@
-import type { Generation } from "../../storage/index.ts";
+import { type Generation, packRoles } from "../../storage/index.ts";
 import type { RepositoryLayout } from "../repository-layout.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 
@@ -6,14 +6,13 @@ import { generationSizeBytes } from "./generation-size.ts";
 export function generationLayout(generation: Generation): RepositoryLayout {
   const sizeBytes = generationSizeBytes(generation);
   const refBytes = generationSizeBytes({ ...generation, packs: [] });
-  // A full repack puts the unreachable objects in front of the pack with the bitmap.
-  const main = generation.packs.findIndex(({ bitmap }) => bitmap !== undefined);
+  const roles = packRoles(generation.packs);
   return {
     sizeBytes,
     objectDirBytes: sizeBytes - refBytes,
     packs: generation.packs.map(({ pack, reverseIndex }, at) => ({
       sizeBytes: pack.sizeBytes,
-      isCruft: at < main,
+      isCruft: roles[at] === "unreachable",
       isKept: false,
       hasReverseIndex: reverseIndex !== undefined,
     })),

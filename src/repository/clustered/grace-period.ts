@@ -3,7 +3,7 @@ import { CodedError } from "../../base/index.ts";
 import { packBaseIn } from "../../cache/index.ts";
 import type { Git, PacksToReplace, Repacked } from "../../git/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
-import type { Generation, Pack, StorageHousekeeping } from "../../storage/index.ts";
+import { type Generation, type Pack, packRoles, type StorageHousekeeping } from "../../storage/index.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 
 /** Automatic pruning keeps what was written within this time: a squash or a rebase returns a commit before any ref reaches it. */
@@ -49,14 +49,13 @@ export async function keptObjects(
   const { reachable, unreachable } = repacked;
   const all = { pack: unreachable, prunes: false };
   const [oldest, ...others] = generation.packs;
-  if (!unreachable || !oldest || oldest.bitmap || !others.some(({ bitmap }) => bitmap) || oldest.pack.sizeBytes < minPrunedBytes)
-    return all;
+  if (!unreachable || !oldest || packRoles(generation.packs)[0] !== "unreachable" || oldest.pack.sizeBytes < minPrunedBytes) return all;
   const { size } = await stat(unreachable.packFile);
   if (size < Math.max(minPrunedBytes, minPrunedShare * generationSizeBytes(generation))) return all;
   const recentIndexes = others.map((pack) => `${packBaseIn(source.objectDir, generation, pack)}.idx`);
   let pack: LocalPack | undefined;
   try {
-    pack = await deps.git.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal);
+    pack = await deps.git.packer.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal);
   } catch (error) {
     // An unreachable object may reference one that the repository never had. It joins the oldest pack, from which nothing is walked.
     if (CodedError.is(error, "git_failed")) return all;
@@ -99,5 +98,5 @@ export async function keptRecentObjects(
   const recentIndexes = (await recentPacks(generation, deps, signal)).map(
     (pack) => `${packBaseIn(source.objectDir, generation, pack)}.idx`,
   );
-  return { pack: await deps.git.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal), prunes: true };
+  return { pack: await deps.git.packer.packRecent(source, { reachable, unreachable, recentIndexes }, dir, signal), prunes: true };
 }

@@ -7,6 +7,7 @@ import { allOrAbort } from "../all-or-abort.ts";
 import type { ObjectStore } from "../object-store.ts";
 import type { Artifact, Pack } from "../records/generation.ts";
 import { type ArtifactExt, artifactKey, artifactName } from "../records/keys.ts";
+import { withLabel } from "../records/labels.ts";
 import { digestOfBytes } from "./digest-of-bytes.ts";
 import { Download, type DownloadDeps, type DownloadSink } from "./download.ts";
 
@@ -26,8 +27,9 @@ export interface UploadScope {
 }
 
 /** Uploads a pack and its auxiliary files in parallel. Resolves when the store has confirmed all of them. */
-export async function uploadPack(store: ObjectStore, scope: UploadScope, pack: LocalPack, signal: AbortSignal): Promise<Pack> {
-  const { content } = pack;
+export async function uploadPack(store: ObjectStore, transaction: UploadScope, pack: LocalPack, signal: AbortSignal): Promise<Pack> {
+  const { content, layer } = pack;
+  const scope = layer ? { ...transaction, txid: withLabel(transaction.txid, layer) } : transaction;
   const files: [ArtifactExt, string | Uint8Array][] = [
     ["pack", content?.pack ?? pack.packFile],
     ["idx", content?.index ?? pack.indexFile],

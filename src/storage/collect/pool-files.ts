@@ -2,6 +2,7 @@ import { inheritanceKey, lfsPrefix, parseLfsKey } from "../lfs/lfs-keys.ts";
 import type { ListedObject, ObjectStore } from "../object-store.ts";
 import { attachmentKey } from "../records/attachment-key.ts";
 import { artifactsPrefix, parseArtifactName } from "../records/keys.ts";
+import { withoutLabel } from "../records/labels.ts";
 import { listAll } from "../scan/list-all.ts";
 
 /** The files that a pool held when a collection began. */
@@ -36,8 +37,9 @@ function incarnationsWithSeveralTransactions(names: Iterable<string>): Set<strin
   for (const name of names) {
     const parts = parseArtifactName(name);
     if (!parts) continue;
-    if ((transactions.get(parts.repoId) ?? parts.txid) !== parts.txid) incarnations.add(parts.repoId);
-    transactions.set(parts.repoId, parts.txid);
+    const transaction = withoutLabel(parts.txid);
+    if ((transactions.get(parts.repoId) ?? transaction) !== transaction) incarnations.add(parts.repoId);
+    transactions.set(parts.repoId, transaction);
   }
   return incarnations;
 }

@@ -1,7 +1,8 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
-import { uploadFile, uploadPack } from "../artifacts/artifacts.ts";
+import { uploadPack } from "../artifacts/artifacts.ts";
+import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
 import type { Artifact, Generation, Pack } from "../records/generation.ts";
 import { artifactNames } from "../records/generation-artifacts.ts";
 import { idByteCount } from "../records/keys.ts";
@@ -48,7 +49,8 @@ export async function replacePacks(
       limited,
     );
   const packs = await upload(replacement.packs, signal);
-  const commitGraph = commitGraphFile === undefined ? undefined : await uploadFile(deps.store, scope, "graph", commitGraphFile, signal);
+  const commitGraph =
+    commitGraphFile === undefined ? undefined : await uploadCommitGraph(deps.store, scope, { file: commitGraphFile, packs }, signal);
   await replacement.onUploaded?.({ packs, commitGraph });
   let retained: readonly Pack[] | undefined;
   const change = async (newest: Generation, limited: AbortSignal) => {
@@ -74,7 +76,7 @@ function canReplace(newest: Generation, { base, replaced }: PackReplacement): bo
   return newest.pruneEpoch === base.pruneEpoch && replaced.every(({ pack }) => present.has(pack.name));
 }
 
-/** The new packs take the position of the first replaced one: packs before one with a bitmap hold unreachable objects. */
+/** The new packs take the position of the first replaced one: their order tells their roles. */
 function replaceIn(
   newest: Generation,
   replaced: readonly Pack[],
@@ -85,7 +87,7 @@ function replaceIn(
   const remaining = newest.packs.filter(({ pack }) => !removed.has(pack.name));
   return {
     packs: [...remaining.slice(0, at), ...packs, ...remaining.slice(at)],
-    // The old commit-graph may name commits that a prune has dropped, or that a new main pack lacks.
+    // The old commit-graph may name commits that a prune has dropped, or that the new layers lack.
     commitGraph: commitGraph ?? (prunes || packs.some(({ bitmap }) => bitmap) ? undefined : newest.commitGraph),
     pruneEpoch: newest.pruneEpoch + (prunes ? 1 : 0),
   };

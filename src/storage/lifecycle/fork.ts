@@ -3,6 +3,7 @@ import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from
 import { allOrAbort } from "../all-or-abort.ts";
 import { type UploadScope, uploadBytes, uploadPack } from "../artifacts/artifacts.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
+import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
 import { damageError } from "../records/damage-error.ts";
@@ -16,7 +17,7 @@ import { beginIncarnation } from "./begin-incarnation.ts";
 
 export interface ForkRequest {
   readonly path: string;
-  /** The generation that the fork starts from. */
+  /** The generation that the fork starts from, with those of its packs and that commit-graph which the fork shares. */
   readonly source: Generation;
   readonly actor?: string;
   readonly expiresAtMs?: number;
@@ -26,8 +27,10 @@ export interface ForkRequest {
   readonly refs?: PackedRefTable;
   /** Default: those of the source. */
   readonly symbolicRefs?: SymbolicRefs;
-  /** Packs with the fork's objects. Default: the fork references the source's packs, at a cost independent of their size. */
+  /** Packs with the objects that the shared packs lack. Default: none. */
   readonly packs?: readonly LocalPack[];
+  /** A commit-graph in place of the source's. */
+  readonly commitGraphFile?: string;
 }
 
 export interface ForkOptions extends ChangeOptions {
@@ -60,7 +63,7 @@ export async function forkRepository(
     // Read after the marker was written: a collector either sees the marker, or read the source before it dropped any of this.
     const newest = await deps.reader.newest(source.path, limited);
     checkSource(request, newest);
-    if (!request.packs) await checkStored(request, deps, limited);
+    await checkStored(request, deps, limited);
     await new LfsObjects(deps).inherit(source, scope.repoId, limited);
     return {
       head,
@@ -74,17 +77,13 @@ export async function forkRepository(
   return await beginIncarnation({ path, kind: "fork", actor, objectFormat, poolId, content }, options, deps, signal);
 }
 
-function checkSource({ source, packs, refs }: ForkRequest, newest: Generation | undefined): void {
+function checkSource({ source, refs }: ForkRequest, newest: Generation | undefined): void {
   const fields = { relativePath: source.path };
   if (newest?.state !== "live" || newest.repoId !== source.repoId) {
     throw new CodedError("repository_not_found", "the repository to fork was removed", fields);
   }
   const present = new Set(artifactsOf(newest).map(({ name }) => name));
-  const shared = artifactsOf({
-    packs: packs ? [] : source.packs,
-    refTables: refs ? [] : source.refTables,
-    commitGraph: packs ? undefined : source.commitGraph,
-  });
+  const shared = artifactsOf({ ...source, refTables: refs ? [] : source.refTables });
   // The fork's own packs, if built before a prune, may hold what a purge has erased since.
   if (newest.pruneEpoch !== source.pruneEpoch || shared.some(({ name }) => !present.has(name))) {
     throw new CodedError("conflict", "the repository changed while it was forked; try again", fields, { retryAfterMs: 100 });
@@ -103,7 +102,7 @@ async function checkStored(request: ForkRequest, { store, reader }: ChangeDeps, 
 }
 
 async function ownContent(
-  { source, refs, packs }: ForkRequest,
+  { source, refs, packs: own = [], commitGraphFile: file }: ForkRequest,
   scope: UploadScope,
   options: ForkOptions,
   { store }: ChangeDeps,
@@ -112,7 +111,9 @@ async function ownContent(
   const upload = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
   const stored = refs && (await storeRefs({ refTables: [] }, RefStack.of(refs, source.objectFormat), options.inlineRefTableBytes, upload));
   const { refTables, inlineRefTable } = stored ?? source;
-  if (!packs) return { refTables, inlineRefTable, packs: source.packs, commitGraph: source.commitGraph };
-  const uploads = packs.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  return { refTables, inlineRefTable, packs: await allOrAbort(uploads, signal) };
+  const uploads = own.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
+  // In front of a shared base pack, they do not count towards a full repack.
+  const packs = [...(await allOrAbort(uploads, signal)), ...source.packs];
+  const commitGraph = file === undefined ? source.commitGraph : await uploadCommitGraph(store, scope, { file, packs }, signal);
+  return { refTables, inlineRefTable, packs, commitGraph };
 }

@@ -45,6 +45,11 @@ const objectFormats: Readonly<Partial<Record<string, Generation["objectFormat"]>
   OBJECT_FORMAT_SHA256: "sha256",
 };
 
+/** Whether the successor of this generation is certain to keep a commit-graph. */
+export function canStoreCommitGraph({ format }: Generation): boolean {
+  return format >= 2;
+}
+
 /** A generation that is not encoded yet. */
 export type GenerationDraft = Omit<Generation, "digest">;
 

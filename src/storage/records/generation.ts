@@ -62,7 +62,7 @@ export interface Generation {
   readonly refTables: readonly Artifact[];
   /** The newest ref table, if it fits into the record. */
   readonly inlineRefTable: Uint8Array;
-  /** Oldest first. Packs before the first one with a bitmap hold objects that were unreachable when that one was built. */
+  /** The results of the last full repack, which end with the first pack that has a bitmap, then newer packs. See `packRoles`. */
   readonly packs: readonly Pack[];
   /** `replicas` 0 means the cluster's default. */
   readonly settings: { readonly replicas: number; readonly placement: string };

@@ -101,7 +101,9 @@ async function fork(client: Client, path: string): Promise<void> {
   const more = own
     ? {
         refs: parseRefTable(packedRefs(refs), "sha1"),
-        ...(random.int(2) === 0 ? { packs: reached.size === 0 ? [] : [world.localPack(reached)] } : {}),
+        ...(random.int(2) === 0
+          ? { source: { ...source, packs: [], commitGraph: undefined }, packs: reached.size === 0 ? [] : [world.localPack(reached)] }
+          : {}),
       }
     : {};
   const codes = ["repository_exists", "conflict", "limit_exceeded", ...mayBeUnknown];

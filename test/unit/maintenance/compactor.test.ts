@@ -49,6 +49,17 @@ class FakeUpkeep implements RepositoryHousekeeping {
     return this.#write(path, [this.#pack("all", countObjects(packs), true)]);
   }
 
+  async updateCommitGraph(path: string, signal: AbortSignal): Promise<StoredVersion | undefined> {
+    await this.inStep(path, signal);
+    this.done.push(`graph ${path}`);
+    return this.#write(path, this.versions.get(path)?.packs ?? [], { commitGraph: { sizeBytes: 1, objectsBehind: 0 } });
+  }
+
+  /** Reports a well-packed version without a commit-graph. */
+  loseGraph(path: string): void {
+    this.#write(path, [this.#pack("all", 5000, true)], { commitGraph: { sizeBytes: 0, objectsBehind: 5000 } });
+  }
+
   async prune(): Promise<void> {}
 
   async mergeRefTables(path: string): Promise<boolean> {
@@ -59,16 +70,16 @@ class FakeUpkeep implements RepositoryHousekeeping {
 
   /** Reports a version whose refs are spread over many tables. */
   spreadRefs(path: string): void {
-    this.#write(path, [], true);
+    this.#write(path, [], { manyRefTables: true });
   }
 
   #pack(id: string, objectCount: number, hasBitmap: boolean) {
     return { id, objectCount, sizeBytes: objectCount, hasBitmap };
   }
 
-  #write(relativePath: string, packs: StoredVersion["packs"], manyRefTables = false): StoredVersion {
-    const generation = (this.versions.get(relativePath)?.generation ?? 0) + 1;
-    const version = { relativePath, generation, packs, manyRefTables };
+  #write(relativePath: string, packs: StoredVersion["packs"], more: Partial<StoredVersion> = {}): StoredVersion {
+    const old = this.versions.get(relativePath);
+    const version = { ...old, relativePath, generation: (old?.generation ?? 0) + 1, packs, manyRefTables: false, ...more };
     this.versions.set(relativePath, version);
     for (const listener of this.#listeners) listener(version);
     return version;
@@ -336,4 +347,24 @@ test("a node that may compact nothing leaves every repository to others", async 
   upkeep.push("a", 100);
   await clock.advance(60 * minute);
   expect(upkeep.done).toEqual([]);
+});
+
+test("small packs are merged while a commit-graph is being written, and after that has failed", async () => {
+  await using _compactor = compactor();
+  const writing = deferred<void>();
+  const { updateCommitGraph } = upkeep;
+  upkeep.updateCommitGraph = () => writing.promise.then(() => Promise.reject(new CodedError("git_failed", "git command failed")));
+  upkeep.loseGraph("a");
+  await clock.advance(0);
+  upkeep.push("a", 10);
+  await clock.advance(0);
+  expect(upkeep.done).toEqual(["merge a"]);
+  writing.resolve();
+  await clock.advance(0);
+  upkeep.updateCommitGraph = updateCommitGraph;
+  upkeep.push("a", 10);
+  await clock.advance(0);
+  expect(upkeep.done).toEqual(["merge a", "merge a"]);
+  await clock.advance(minute);
+  expect(upkeep.done).toEqual(["merge a", "merge a", "graph a"]);
 });

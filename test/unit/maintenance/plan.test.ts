@@ -33,6 +33,23 @@ test.each<[string, readonly PackInfo[], string]>([
   ["ten thousand packs", times(10_000, 3), `merge ${Array.from({ length: 10_000 }, (_, i) => i).join()}`],
 ])("%s", (_, packs, expected) => expect(planOf(packs)).toBe(expected));
 
+test.each([
+  ["a missing commit-graph", 0, 100_000, "graph"],
+  ["a small graph that is 99 objects behind", 10_000, 99, undefined],
+  ["a small graph that is 100 objects behind", 10_000, 100, "graph"],
+  ["a graph of 8 MiB that is 2,047 objects behind", 8 * mebibyte, 2047, undefined],
+  ["a graph of 8 MiB that is 2,048 objects behind", 8 * mebibyte, 2048, "graph"],
+])("%s", (_, sizeBytes, objectsBehind, kind) => {
+  const version = { packs: [pack(100_000, bitmap)], commitGraph: { sizeBytes, objectsBehind } };
+  expect(planCompaction(version)?.kind).toBe(kind);
+  expect(planCompaction(version, { mayRepack: false })).toBeUndefined();
+});
+
+test("a repository without layers is repacked, unless it is small", () => {
+  const kindOf = (sizeBytes: number) => planCompaction({ packs: [pack(100, { ...bitmap, sizeBytes })], lacksLayers: true })?.kind;
+  expect([kindOf(mebibyte), kindOf(mebibyte - 1)]).toEqual(["repack", undefined]);
+});
+
 /** Applies plans until none is left. Returns the packs and the number of objects that were written again. */
 function settle(packs: readonly PackInfo[]): { packs: readonly PackInfo[]; copied: number } {
   let copied = 0;
@@ -40,7 +57,7 @@ function settle(packs: readonly PackInfo[]): { packs: readonly PackInfo[]; copie
     const plan = planCompaction({ packs });
     if (!plan) return { packs, copied };
     expect(round).toBeLessThan(3);
-    const ids = new Set(plan.kind === "repack" ? packs.map(({ id }) => id) : plan.packIds);
+    const ids = new Set(plan.kind === "merge" ? plan.packIds : packs.map(({ id }) => id));
     const objects = packs.reduce((sum, { id, objectCount }) => sum + (ids.has(id) ? objectCount : 0), 0);
     copied += objects;
     const at = packs.findIndex(({ id }) => ids.has(id));

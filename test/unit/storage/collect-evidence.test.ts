@@ -244,7 +244,9 @@ test("a fork that has lost its only record keeps its LFS objects", async () => {
 test("a fork whose own pack was made before a prune of its source is refused", async () => {
   const source = await pushedTwice();
   await storage.replacePacks({ base: source, replaced: source.packs, packs: [await pack()], prunes: true }, neverAborted);
-  await expect(storage.fork({ path: "b", source, packs: [await pack()] }, neverAborted)).rejects.toMatchObject({ code: "conflict" });
+  await expect(storage.fork({ path: "b", source: { ...source, packs: [] }, packs: [await pack()] }, neverAborted)).rejects.toMatchObject({
+    code: "conflict",
+  });
 });
 
 test("a purge finds the pools of a path past a damaged record", async () => {
@@ -325,7 +327,7 @@ describe("a record that only another node knows", () => {
     ["the newest one", () => pushedTwice()],
     [
       "the only one of a fork",
-      async () => await storage.fork({ path: "b", source: await pushedTwice(), packs: [await pack()] }, neverAborted),
+      async () => await storage.fork({ path: "b", source: { ...(await pushedTwice()), packs: [] }, packs: [await pack()] }, neverAborted),
     ],
   ])("is not written over, and its files stay: %s", async (_, write) => {
     const newest = await write();

@@ -114,7 +114,7 @@ test("a fork may have refs and packs of its own, and must start from what the so
   await storage.replacePacks({ base: second, replaced: second.packs, packs: [await local()], prunes: false }, neverAborted);
   await expect(storage.fork({ path: "b", source: old }, neverAborted)).rejects.toMatchObject({ code: "conflict" });
   const own = { refs: emptyRefTable("sha1"), packs: [await local()] };
-  const fork = await storage.fork({ path: "b", source: old, ...own }, neverAborted);
+  const fork = await storage.fork({ path: "b", source: { ...old, packs: [] }, ...own }, neverAborted);
   expect(fork.packs[0]?.pack.name).toMatch(new RegExp(`^${fork.repoId}\\.0\\.`));
   expect(await refsOf(storage, fork)).toEqual([]);
 });

@@ -1,0 +1,100 @@
+import { commitGraphIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
+import { areCommitsIndexed, type Git, minObjectsForGraph, type PackedHistory, totalObjects } from "../../git/index.ts";
+import type { LocalPack, RefSnapshot } from "../../refs/index.ts";
+import { coveredObjects, type Generation, type Pack, packsInRoles } from "../../storage/index.ts";
+import { generationSizeBytes } from "./generation-size.ts";
+import { localPack, packedHistory } from "./packed-history.ts";
+import { canShare, packsOfBranches } from "./packs-to-share.ts";
+import type { ScratchDirs } from "./scratch-dirs.ts";
+
+/** The refs of a fork. */
+export interface ForkedHistory extends Pick<RefSnapshot, "refs" | "head"> {
+  readonly tips: ReadonlySet<string>;
+}
+
+/** The objects of a fork. */
+export interface ForkObjects {
+  /** The source, with only those packs and that commit-graph which the fork shares. */
+  readonly source: Generation;
+  /** What the fork uploads. */
+  readonly packs: readonly LocalPack[];
+  readonly commitGraphFile?: string;
+}
+
+interface ForkObjectsDeps {
+  readonly cache: RepositoryCache;
+  readonly git: Git;
+  /** Must last until the fork is written. */
+  readonly scratch: ScratchDirs;
+}
+
+interface ForkPacks {
+  readonly shared: readonly Pack[];
+  readonly own: readonly LocalPack[];
+}
+
+/**
+ * Shares each pack of the source that holds only objects of the fork's history, and packs the rest. A fork must lack no object, and git
+ * serves any object that it finds to whoever knows the id. Errors: `git_failed`, `limit_exceeded`.
+ */
+export async function forkObjects(
+  pin: RepositoryPin,
+  forked: ForkedHistory,
+  deps: ForkObjectsDeps,
+  signal: AbortSignal,
+): Promise<ForkObjects> {
+  const { generation } = pin;
+  const candidates = packsOfBranches(generation);
+  const holdsHistory = await canShare(candidates, pin, forked.tips, deps, signal);
+  if (holdsHistory && candidates.packs.length === generation.packs.length) return { source: generation, packs: [] };
+  const linked = await packedHistory(pin, generation.packs, await deps.scratch.create(), signal);
+  const history = { ...linked, refs: forked.refs, head: forked.head };
+  const { shared, own } = holdsHistory
+    ? { shared: candidates.packs, own: [] }
+    : ((await sharePackByPack(candidates, history, forked.tips, deps, signal)) ?? (await copyAll(generation, history, deps, signal)));
+  const objects = { source: { ...generation, packs: shared, commitGraph: undefined }, packs: own };
+  const { commitGraph, objectFormat } = generation;
+  if (!commitGraph) return objects;
+  const all = [...own, ...shared.map((pack) => localPack(history.objectDir, generation, pack))];
+  const indexFiles = all.toSorted((a, b) => b.objectCount - a.objectCount).map(({ indexFile }) => indexFile);
+  if (await areCommitsIndexed(commitGraphIn(history.objectDir), indexFiles, objectFormat)) {
+    return { ...objects, source: { ...objects.source, commitGraph } };
+  }
+  // Without filters to take over, a graph takes long. Then compaction writes it.
+  if (coveredObjects(commitGraph) === undefined || totalObjects(all) < minObjectsForGraph) return objects;
+  const commitGraphFile = await deps.git.packer.writeCommitGraph(
+    history,
+    await deps.scratch.create(commitGraph.sizeBytes),
+    signal,
+    "normal",
+  );
+  return commitGraphFile === undefined ? objects : { ...objects, commitGraphFile };
+}
+
+/** Undefined if the base pack cannot be shared. */
+async function sharePackByPack(
+  candidates: Generation,
+  history: PackedHistory,
+  tips: ReadonlySet<string>,
+  { git, scratch }: ForkObjectsDeps,
+  signal: AbortSignal,
+): Promise<ForkPacks | undefined> {
+  const { packs } = candidates;
+  const [base] = [...packsInRoles(packs, "base"), ...packs.toSorted((a, b) => b.pack.sizeBytes - a.pack.sizeBytes)];
+  if (!base) return undefined;
+  const files = new Map(packs.map((pack) => [pack, localPack(history.objectDir, candidates, pack)]));
+  const fileOf = (pack: Pack) => files.get(pack) as LocalPack;
+  const others = packs.filter((pack) => pack !== base);
+  const dir = await scratch.create(generationSizeBytes({ ...candidates, packs: others }));
+  const remainder = await git.packer.packRemainder(history, { tips, base: fileOf(base), others: others.map(fileOf) }, dir, signal);
+  if (!remainder) return undefined;
+  const shared = packs.filter((pack) => remainder.shared.has(fileOf(pack)));
+  return { shared, own: remainder.pack ? [{ ...remainder.pack, layer: "topics" }] : [] };
+}
+
+async function copyAll(generation: Generation, history: PackedHistory, deps: ForkObjectsDeps, signal: AbortSignal): Promise<ForkPacks> {
+  return {
+    shared: [],
+    own: await deps.git.packer.copyHistory(history, await deps.scratch.create(generationSizeBytes(generation)), signal),
+  };
+}

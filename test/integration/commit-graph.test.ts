@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { neverAborted, toByteString } from "../../src/base/index.ts";
+import { PackingScene } from "../support/packing-scene.ts";
+
+const main = "refs/heads/main";
+
+/** The sum of a Trace2 counter. */
+function counted(trace: string, name: string): number {
+  const values = trace.matchAll(new RegExp(`"${name}"(?::|,"value":")(\\d+)`, "g"));
+  return Array.from(values).reduce((sum, [, value]) => sum + Number(value), 0);
+}
+
+/** Has the node count the commits that change a path. `filtered` is the number of commits for which git consulted a Bloom filter. */
+async function history(scene: PackingScene, relativePath: string, path: string): Promise<{ commits: number; filtered: number }> {
+  await using version = await scene.node.deps.repositories.value.open({ storageName: "default", relativePath }, neverAborted);
+  const revisions = [version.refs.get(main)?.oid as string];
+  let output = "";
+  const trace = await scene.trace(async () => {
+    const command = { command: "rev-list", flags: ["--count"], revisions, paths: [toByteString(path)] } as const;
+    for await (const chunk of version.output(command, neverAborted)) output += Buffer.from(chunk).toString();
+  });
+  return { commits: Number(output), filtered: counted(trace, "maybe") + counted(trace, "definitely_not") };
+}
+
+/** 21 commits, with enough objects for a commit-graph. */
+async function largeHistory(scene: PackingScene): Promise<void> {
+  await scene.commit(main, { count: 20, files: 110 });
+  await scene.commit(main, { from: main, path: "größe" });
+  await scene.push();
+}
+
+const update = (scene: PackingScene) => scene.node.upkeep.updateCommitGraph("a.git", neverAborted);
+const computedFilters = async (scene: PackingScene, work: () => Promise<unknown>) => counted(await scene.trace(work), "filter-computed");
+
+test("the commit-graph follows pushes, and no filter is computed twice", async () => {
+  await using scene = await PackingScene.start();
+  await largeHistory(scene);
+  await scene.packAsEarlierVersion();
+  expect(await scene.plan()).toBe("graph");
+  expect(await computedFilters(scene, () => update(scene))).toBe(21);
+  expect(await history(scene, "a.git", "d1")).toEqual({ commits: 4, filtered: 20 });
+
+  await scene.commit(main, { from: main, count: 30, path: "new" });
+  await scene.push();
+  expect(await scene.plan()).toBeUndefined();
+  await scene.commit(main, { from: main, count: 5, path: "new" });
+  await scene.push();
+  expect(await scene.plan()).toBe("graph");
+  const { packs } = await scene.newest();
+  expect(await computedFilters(scene, () => update(scene))).toBe(35);
+  expect([await scene.plan(), (await scene.newest()).packs]).toEqual([undefined, packs]);
+  expect(await history(scene, "a.git", "new")).toEqual({ commits: 35, filtered: 55 });
+
+  await scene.commit(main, { from: main });
+  await scene.push();
+  expect(await computedFilters(scene, () => scene.repack())).toBe(1);
+  expect(await scene.plan()).toBeUndefined();
+  expect(await history(scene, "a.git", "größe")).toEqual({ commits: 1, filtered: 0 });
+});
+
+test("a fork shares the commit-graph only if it has all its commits, and otherwise takes over the filters", async () => {
+  await using scene = await PackingScene.start();
+  await largeHistory(scene);
+  await scene.repack();
+  await scene.commit("refs/keep-around/1", { from: main });
+  await scene.push();
+  expect((await scene.fork("before.git")).fork.commitGraph).toEqual((await scene.newest()).commitGraph);
+
+  await update(scene);
+  expect(await computedFilters(scene, () => scene.fork("after.git"))).toBe(0);
+  const fork = await scene.newest("after.git");
+  expect(fork.commitGraph?.name).toContain(fork.repoId);
+  await scene.inspect("after.git", ["commit-graph", "verify"]);
+  expect([await history(scene, "after.git", "d1"), await scene.plan("after.git")]).toEqual([{ commits: 4, filtered: 20 }, undefined]);
+});
+
+test("a commit-graph is discarded if a prune has dropped one of its commits meanwhile", async () => {
+  await using scene = await PackingScene.start();
+  await scene.commit(main);
+  await scene.commit("refs/heads/gone", { from: main });
+  await scene.push();
+  const upkeep = scene.node.upkeepWith(async () => {
+    await scene.push(":refs/heads/gone");
+    await scene.node.upkeep.prune("a.git", neverAborted);
+  });
+  expect(await upkeep.updateCommitGraph("a.git", neverAborted)).toBeUndefined();
+  expect((await scene.newest()).commitGraph).toBeUndefined();
+});
+
+test("the commit-graph of a repository without refs is postponed", async () => {
+  await using scene = await PackingScene.start();
+  await scene.commit("refs/tags/gone");
+  await scene.push();
+  await scene.push(":refs/tags/gone");
+  expect(await update(scene)).toMatchObject({ isRepackPostponed: true });
+});
