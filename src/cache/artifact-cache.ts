@@ -153,6 +153,12 @@ export class ArtifactCache {
     return (await this.#verifier.isIntact(artifact, signal)) ? entry.path : undefined;
   }
 
+  /** Removes a file in which a reader has found damage. */
+  reject({ name }: Artifact): void {
+    const entry = this.#entries.get(name);
+    if (entry) this.#onDamaged(entry);
+  }
+
   /** Adds a hard link to a file that is known to match the artifact. */
   async link(artifact: Artifact, file: string, signal: AbortSignal): Promise<void> {
     await this.#singleFlight(artifact.name, signal, async (ownSignal) => {

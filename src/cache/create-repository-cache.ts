@@ -8,6 +8,7 @@ import { adoptFile, adoptPack } from "./adopt-packs.ts";
 import { ArtifactCache } from "./artifact-cache.ts";
 import { CacheDisk, type DiskSpace } from "./cache-disk.ts";
 import { type CacheMetrics, cacheMetrics } from "./cache-metrics.ts";
+import { CachedRefTables } from "./cached-ref-tables.ts";
 import { diskFull, isDiskFull } from "./disk-full.ts";
 import { packArtifacts } from "./hydrate.ts";
 import { PersistedOnlyCopies } from "./only-copies.ts";
@@ -70,6 +71,7 @@ export async function createRepositoryCache(
 
 class DiskRepositoryCache implements LocalRepositoryCache {
   readonly onlyCopies: PersistedOnlyCopies;
+  readonly refTables: CachedRefTables;
   readonly #dir: string;
   readonly #deps: RepositoryCacheDeps;
   readonly #logger: Logger;
@@ -110,9 +112,12 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         disk: this.#disk,
         stopped: this.#stop.signal,
         isOnlyCopy: (name) => this.onlyCopies.has(name),
-        retire: (dir) => this.#objectDirs.retire(dir),
+        retire: (dir) => {
+          if (!this.refTables.retire(dir)) this.#objectDirs.retire(dir);
+        },
       },
     );
+    this.refTables = new CachedRefTables({ artifacts: this.#artifacts, trash: this.#trash, logger: this.#logger });
   }
 
   async open(): Promise<void> {
@@ -165,9 +170,9 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     this.#artifacts.noteGeneration(generation);
     const packsKey = this.#lines.keyOf(generation);
     using linked = linkSignals(signal, this.#stop.signal);
-    const refs = await this.#deps.storage.refTable(generation, linked.signal);
+    const refTable = await this.#deps.storage.refTable(generation, linked.signal);
     return new Pin(
-      { generation, refs, packsKey, stopped: this.#stop.signal },
+      { generation, refTable, packsKey, stopped: this.#stop.signal },
       {
         artifacts: this.#artifacts,
         objectDirs: this.#objectDirs,
@@ -228,7 +233,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
 
   async reportDamage(pin: RepositoryPin, signal: AbortSignal, options = { maxComparedBytes: Infinity }): Promise<number> {
     const broken = pin instanceof Pin ? await pin.retireBrokenDirs() : 0;
-    const artifacts = packArtifacts(pin.generation);
+    const artifacts = [...packArtifacts(pin.generation), ...pin.generation.refTables];
     const sizeBytes = artifacts.reduce((sum, artifact) => sum + artifact.sizeBytes, 0);
     return broken + (await this.#artifacts.verify(artifacts, sizeBytes <= options.maxComparedBytes, signal));
   }

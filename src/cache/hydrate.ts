@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { link, mkdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, errnoOf, linkSignals, sharedAbortController } from "../base/index.ts";
+import { type ByteString, errnoOf, linkSignals, onePerTurn, sharedAbortController } from "../base/index.ts";
 import type { ObjectFormat, RefTable } from "../refs/index.ts";
 import type { Artifact, Generation, Pack } from "../storage/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
@@ -94,7 +94,7 @@ export async function buildGitDir(into: string, format: ObjectFormat, head: Byte
   await Promise.all([
     mkdir(join(into, "refs")),
     writeFile(join(into, "HEAD"), `ref: ${head}\n`, "latin1"),
-    writeFile(join(into, "packed-refs"), Buffer.concat(refs.packedRefs())),
+    writeFile(join(into, "packed-refs"), onePerTurn(refs.packedRefs())),
     writeFile(join(into, "config"), configOf(format)),
   ]);
 }

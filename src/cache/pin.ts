@@ -1,7 +1,7 @@
 import { type ByteString, CodedError, linkSignals } from "../base/index.ts";
 import type { ObjectSnapshot, RepositorySnapshot } from "../git/index.ts";
-import { emptyRefTable, type ObjectFormat, type RefTable, type SymbolicRefs } from "../refs/index.ts";
-import type { Artifact, Generation } from "../storage/index.ts";
+import { emptyRefTable, type ObjectFormat, RefStack, type RefTable, type SymbolicRefs } from "../refs/index.ts";
+import type { Artifact, Generation, HeldRefTable } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
 import { errnosOf } from "./errnos.ts";
@@ -12,7 +12,8 @@ import type { RepositoryPin } from "./repository-cache.ts";
 
 export interface PinOptions {
   readonly generation: Generation;
-  readonly refs: RefTable;
+  /** The pin disposes it. */
+  readonly refTable: HeldRefTable;
   readonly packsKey: string;
   /** Aborts when the cache closes. */
   readonly stopped: AbortSignal;
@@ -30,7 +31,7 @@ export interface PinDeps {
 /** Maximum attempts of a snapshot while another program removes the cache. */
 const maxAttempts = 3;
 
-/** Pins the directories of one generation. The refs are in memory, so a pin exists before any pack is downloaded. */
+/** Pins the directories of one generation. A pin needs only the ref tables, so it exists before any pack is downloaded. */
 export class Pin implements RepositoryPin {
   readonly generation: Generation;
   readonly refs: RefTable;
@@ -46,7 +47,7 @@ export class Pin implements RepositoryPin {
 
   constructor(options: PinOptions, deps: PinDeps) {
     this.generation = options.generation;
-    this.refs = options.refs;
+    this.refs = options.refTable.refs;
     this.#options = options;
     this.#deps = deps;
     const { repoId, n, packs } = options.generation;
@@ -105,6 +106,7 @@ export class Pin implements RepositoryPin {
     this.#objects.release();
     this.#bare.release();
     this.#withRefs?.release();
+    this.#options.refTable[Symbol.dispose]();
     this.#deps.artifacts.trim();
   }
 
@@ -139,7 +141,8 @@ export class Pin implements RepositoryPin {
 
   async #gitDir(git: HeldDir, signal: AbortSignal): Promise<string> {
     await git.check();
-    const { head, refs } = git === this.#bare ? { head: "refs/heads/none", refs: emptyRefTable(this.objectFormat) } : this;
+    const { head, refs } =
+      git === this.#bare ? { head: "refs/heads/none", refs: RefStack.of(emptyRefTable(this.objectFormat), this.objectFormat) } : this;
     return await git.ready(signal, (into) => buildGitDir(into, this.objectFormat, head, refs));
   }
 

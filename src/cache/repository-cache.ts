@@ -1,6 +1,6 @@
 import type { RepositoryView } from "../git/index.ts";
 import type { LocalPack, RefTable } from "../refs/index.ts";
-import type { Artifact, Generation, Pack } from "../storage/index.ts";
+import type { Artifact, Generation, Pack, RefTableFiles } from "../storage/index.ts";
 
 /** One generation of a repository, pinned for one call: none of its files is evicted until the pin is disposed. */
 export interface RepositoryPin extends RepositoryView, AsyncDisposable {
@@ -71,6 +71,8 @@ export interface RepositoryCache extends AsyncDisposable {
 
 /** The cache with what only its owner needs. */
 export interface LocalRepositoryCache extends RepositoryCache {
+  /** For the storage to keep its ref tables in. */
+  readonly refTables: RefTableFiles;
   /**
    * Checks whether the cache's disk can take repositories. Resolves with what is wrong and what to do about it; "" if nothing is.
    * Never rejects.

@@ -1,14 +1,24 @@
+export { BlockRefTable, type RefTableSource } from "./block-ref-table.ts";
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack, PackLayer } from "./local-pack.ts";
+export { mergedText } from "./merge-tables.ts";
 export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
-export { emptyRefTable, maxRefTableBytes, type PackedRefTable, parseRefTable } from "./packed-refs.ts";
+export {
+  checkTableSize,
+  emptyRefTable,
+  maxRefTableBytes,
+  type PackedRefTable,
+  packedRefsHeader,
+  parseRefTable,
+  type SortedRefs,
+} from "./packed-refs.ts";
 export { isRefName, maxRefNameBytes, refNameExcess } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
 export { atomicFailure, badName, missingObjects, otherRejection, type RefProblem, type Rejection } from "./ref-problem.ts";
 export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";
-export type { RefEntry, RefSnapshot, RefTable, RefView, SymbolicRefs } from "./ref-table.ts";
+export { hasRefs, type RefEntry, type RefSnapshot, type RefTable, type RefView, type SymbolicRefs } from "./ref-table.ts";
 export type { RefResult, RefUpdate } from "./ref-update.ts";
 export { checkRevision, resolveRevision } from "./revision.ts";
 export { mayPointAt, planSymbolicRef } from "./symbolic-ref-plan.ts";

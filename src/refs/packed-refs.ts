@@ -1,29 +1,39 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import { type ObjectFormat, oidLength } from "./object-format.ts";
-import type { RefEntry, RefTable } from "./ref-table.ts";
+import type { RefEntry, RefView } from "./ref-table.ts";
 
 const header = Buffer.from("# pack-refs with: peeled fully-peeled sorted \n", "latin1");
-const refsPrefix = [...Buffer.from("refs/")];
+const refsPrefix = Buffer.from("refs/");
 const LF = 0x0a;
 const SPACE = 0x20;
 const CARET = 0x5e;
 const DEL = 0x7f;
 const ZERO = 0x30;
+const hexDigits = Uint8Array.from({ length: 256 }, (_, byte) => (/[0-9a-f]/.test(String.fromCharCode(byte)) ? 1 : 0));
 
 /** The largest ref table that this code reads or writes, in bytes. */
 export const maxRefTableBytes = 256 * 1024 * 1024;
+
+/** One table of a stack, in memory or in a file. Its entries include tombstones. */
+export interface SortedRefs extends RefView {
+  /** Memory that the table takes. */
+  readonly byteSize: number;
+  /** The length of its packed-refs text. */
+  readonly textBytes: number;
+  /** All entries, as consecutive tables in memory. */
+  blocks(): Iterable<PackedRefTable>;
+}
 
 /**
  * A ref table in git's packed-refs text. It keeps the bytes and the offset of each ref's line, and decodes a line only
  * on request. 100,000 refs need 400 KB in addition to the text. In a stack of tables, an all-zero id deletes a ref.
  */
-export class PackedRefTable implements RefTable {
+export class PackedRefTable implements SortedRefs {
   readonly size: number;
   readonly byteSize: number;
   readonly #bytes: Buffer;
   readonly #starts: Uint32Array;
   readonly #oidLength: number;
-  #deletions: number | undefined;
 
   /** Internal to this file. Other modules call `parseRefTable`. */
   constructor(bytes: Buffer, starts: Uint32Array, hexLength: number) {
@@ -39,8 +49,8 @@ export class PackedRefTable implements RefTable {
     return this.hasAt(at, name) ? this.entry(at) : undefined;
   }
 
-  *withPrefix(prefix: ByteString): Generator<RefEntry> {
-    for (let at = this.lowerBound(prefix); at < this.size; at++) {
+  *withPrefix(prefix: ByteString, from: ByteString = prefix): Generator<RefEntry> {
+    for (let at = this.lowerBound(from); at < this.size; at++) {
       const entry = this.entry(at);
       if (!entry.name.startsWith(prefix)) return;
       yield entry;
@@ -51,20 +61,16 @@ export class PackedRefTable implements RefTable {
     return this.#bytes;
   }
 
-  packedRefs(): readonly Uint8Array[] {
-    return [this.#bytes];
+  get textBytes(): number {
+    return this.#bytes.length;
   }
 
-  /** The number of entries with an all-zero id. */
-  get deletions(): number {
-    this.#deletions ??= this.#starts.reduce((count, start) => count + (this.#isDeletion(start) ? 1 : 0), 0);
-    return this.#deletions;
+  blocks(): Iterable<PackedRefTable> {
+    return [this];
   }
 
-  /** The number of refs whose name is less than `name`. */
-  lowerBound(name: ByteString): number {
-    let low = 0;
-    let high = this.size;
+  /** The position of the first ref whose name is not less than `name`, among the positions `low` to `high` (exclusive); else `high`. */
+  lowerBound(name: ByteString, low = 0, high: number = this.size): number {
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#compare(middle, name) < 0) low = middle + 1;
@@ -76,6 +82,12 @@ export class PackedRefTable implements RefTable {
   /** Whether there is a ref with this name at a position. */
   hasAt(at: number, name: ByteString): boolean {
     return at < this.size && this.#compare(at, name) === 0;
+  }
+
+  /** The name at a position below `size`. */
+  name(at: number): ByteString {
+    const start = (this.#starts[at] as number) + this.#oidLength + 1;
+    return this.#bytes.toString("latin1", start, this.#bytes.indexOf(LF, start));
   }
 
   /** The ref at a position below `size`. */
@@ -95,17 +107,12 @@ export class PackedRefTable implements RefTable {
     return this.#bytes.subarray(offset(from), offset(to));
   }
 
-  /** The text without the entries that have an all-zero id. */
-  withoutDeletions(): Uint8Array[] {
-    const parts: Uint8Array[] = [];
-    let from = 0;
-    for (let at = 0; at < this.size; at++) {
-      if (!this.#isDeletion(this.#starts[at] as number)) continue;
-      if (from < at) parts.push(this.slice(from, at));
-      from = at + 1;
-    }
-    parts.push(this.slice(from, this.size));
-    return parts;
+  /** Whether the entry at a position has an all-zero id. */
+  isTombstone(at: number): boolean {
+    const start = this.#starts[at] as number;
+    let end = start;
+    while (this.#bytes[end] === ZERO) end++;
+    return end === start + this.#oidLength;
   }
 
   /** Negative if the ref at a position comes before `name`. A loop takes a fraction of the time of a call to `Buffer`'s methods. */
@@ -119,12 +126,6 @@ export class PackedRefTable implements RefTable {
       const difference = byte - (name.charCodeAt(offset) & 0xff);
       if (difference !== 0) return difference;
     }
-  }
-
-  #isDeletion(start: number): boolean {
-    let at = start;
-    while (this.#bytes[at] === ZERO) at++;
-    return at === start + this.#oidLength;
   }
 }
 
@@ -142,31 +143,35 @@ export function parseRefTable(bytes: Uint8Array, format: ObjectFormat): PackedRe
   if (bytes.length === 0) return emptyRefTable(format);
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   ensure(text.length <= maxRefTableBytes, "table is too large", 0);
+  checkHeader(text);
+  return parseRefLines(text, header.length, format);
+}
+
+/** Checks the start of a table. Errors: `corrupt`. */
+export function checkHeader(text: Buffer): void {
   ensure(text.subarray(0, header.length).equals(header), "header is not the expected one", 0);
-  ensure(text[text.length - 1] === LF, "last line is not complete", text.length);
+}
+
+/** Parses the lines from offset `from` on, as strictly as `parseRefTable`. This runs for each block that a lookup reads from a file. */
+export function parseRefLines(text: Buffer, from: number, format: ObjectFormat): PackedRefTable {
+  ensure(from === text.length || text[text.length - 1] === LF, "last line is not complete", text.length);
   const hexLength = oidLength(format);
   const starts: number[] = [];
-  let lastName = 0;
-  let lastEnd = 0;
-  let peelable = false;
-  for (let at = header.length; at < text.length; ) {
-    const end = text.indexOf(LF, at);
-    if (text[at] === CARET) {
-      ensure(peelable && end === at + 1 + hexLength && isHex(text, at + 1, end), "peeled line is malformed", at);
-      peelable = false;
-    } else {
-      const name = at + hexLength + 1;
-      ensure(end > name + 5 && text[name - 1] === SPACE && isHex(text, at, name - 1), "line is malformed", at);
-      ensure(isPrintable(text, name, end) && refsPrefix.every((byte, offset) => text[name + offset] === byte), "name is malformed", at);
-      ensure(starts.length === 0 || text.compare(text, lastName, lastEnd, name, end) > 0, "names are not in order", at);
-      starts.push(at);
-      lastName = name;
-      lastEnd = end;
-      peelable = true;
-    }
+  let lastName = -1;
+  for (let at = from; at < text.length; ) {
+    const name = at + hexLength + 1;
+    ensure(text[name - 1] === SPACE && isHex(text, at, name - 1), "line is malformed", at);
+    const end = printableEnd(text, name);
+    ensure(text[end] === LF && end > name + refsPrefix.length && isBelowRefs(text, name), "name is malformed", at);
+    ensure(lastName === -1 || isBefore(text, lastName, name), "names are not in order", at);
+    starts.push(at);
+    lastName = name;
     at = end + 1;
+    if (text[at] !== CARET) continue;
+    ensure(text[at + 1 + hexLength] === LF && isHex(text, at + 1, at + 1 + hexLength), "peeled line is malformed", at);
+    at += hexLength + 2;
   }
-  return new PackedRefTable(text, Uint32Array.from(starts), hexLength);
+  return new PackedRefTable(text, new Uint32Array(starts), hexLength);
 }
 
 /** The header line, which declares the refs sorted and peeled. */
@@ -175,13 +180,16 @@ export const packedRefsHeader: Uint8Array = header;
 /** Builds a table from parts of packed-refs text that are already in order. */
 export function joinRefTable(parts: readonly Uint8Array[], format: ObjectFormat): PackedRefTable {
   const text = Buffer.concat([header, ...parts]);
-  if (text.length > maxRefTableBytes)
-    throw new CodedError("limit_exceeded", `the refs of a repository may take at most ${maxRefTableBytes} bytes`, {
-      sizeBytes: text.length,
-    });
+  checkTableSize(text.length);
   const starts: number[] = [];
   for (let at = header.length; at < text.length; at = text.indexOf(LF, at) + 1) if (text[at] !== CARET) starts.push(at);
   return new PackedRefTable(text, Uint32Array.from(starts), oidLength(format));
+}
+
+/** Errors: `limit_exceeded` if a table of this size could not be read. */
+export function checkTableSize(sizeBytes: number): void {
+  if (sizeBytes > maxRefTableBytes)
+    throw new CodedError("limit_exceeded", `the refs of a repository may take at most ${maxRefTableBytes} bytes`, { sizeBytes });
 }
 
 /** Formats one ref as packed-refs text. */
@@ -190,21 +198,30 @@ export function formatRef(entry: RefEntry): ByteString {
 }
 
 function isHex(text: Buffer, from: number, to: number): boolean {
-  for (let at = from; at < to; at++) {
-    const byte = text[at] as number;
-    if (!((byte >= 0x30 && byte <= 0x39) || (byte >= 0x61 && byte <= 0x66))) return false;
-  }
+  let all = 1;
+  for (let at = from; at < to; at++) all &= hexDigits[text[at] as number] as number;
+  return all === 1;
+}
+
+function printableEnd(text: Buffer, from: number): number {
+  let at = from;
+  while (at < text.length && (text[at] as number) > SPACE && text[at] !== DEL) at++;
+  return at;
+}
+
+function isBelowRefs(text: Buffer, name: number): boolean {
+  for (let offset = 0; offset < refsPrefix.length; offset++) if (text[name + offset] !== refsPrefix[offset]) return false;
   return true;
 }
 
-function isPrintable(text: Buffer, from: number, to: number): boolean {
-  for (let at = from; at < to; at++) {
-    const byte = text[at] as number;
-    if (byte <= SPACE || byte === DEL) return false;
-  }
-  return true;
+/** Compares the names at two offsets. The line feed that ends a name is less than any byte of a name. */
+function isBefore(text: Buffer, first: number, second: number): boolean {
+  let offset = refsPrefix.length;
+  while (text[first + offset] === text[second + offset] && text[first + offset] !== LF) offset++;
+  return (text[first + offset] as number) < (text[second + offset] as number);
 }
 
-function ensure(condition: boolean, problem: string, offset: number): asserts condition {
+/** Errors: `corrupt` unless `condition` holds. */
+export function ensure(condition: boolean, problem: string, offset: number): asserts condition {
   if (!condition) throw new CodedError("corrupt", "a ref table is damaged", { problem, offset });
 }

@@ -10,18 +10,17 @@ export interface RefEntry {
 
 /** An immutable snapshot of all refs of a repository except HEAD, sorted bytewise by name. */
 export interface RefView {
-  readonly size: number;
   get(name: ByteString): RefEntry | undefined;
-  /** Entries whose name starts with `prefix`, in order. */
-  withPrefix(prefix: ByteString): Iterable<RefEntry>;
+  /** Entries whose name starts with `prefix`, in order. With `from`, which starts with `prefix`, seeks to that name first. */
+  withPrefix(prefix: ByteString, from?: ByteString): Iterable<RefEntry>;
 }
 
-/** A ref view backed by packed-refs text. */
+/** The refs of a generation. Every method may throw `corrupt`, because large tables are read on demand. */
 export interface RefTable extends RefView {
-  /** Memory that the table takes. */
-  readonly byteSize: number;
-  /** The parts of git's packed-refs file for this table, with header and peeled lines. */
-  packedRefs(): readonly Uint8Array[];
+  /** The number of refs. The first call may read all of them. */
+  count(): Promise<number>;
+  /** Git's packed-refs file for these refs, with header and peeled lines. Each chunk takes a bounded time to produce. */
+  packedRefs(): Iterable<Uint8Array>;
 }
 
 /** Maps each symbolic ref except HEAD to its target. The target need not exist, and is not symbolic itself. */
@@ -35,4 +34,10 @@ export interface RefSnapshot {
   /** Includes symbolic refs, with the values of their targets. */
   readonly refs: RefView;
   readonly symbolicRefs: SymbolicRefs;
+}
+
+/** Whether there is any ref whose name starts with `prefix`. */
+export function hasRefs(refs: RefView, prefix: ByteString = ""): boolean {
+  const [first] = refs.withPrefix(prefix);
+  return first !== undefined;
 }

@@ -5,6 +5,7 @@ import {
   type RefEntry,
   type RefSnapshot,
   type RefUpdate,
+  type RefView,
   type SymbolicRefs,
   zeroOid,
 } from "../refs/index.ts";
@@ -28,7 +29,13 @@ export function forkedRefs({ refs, symbolicRefs }: Omit<RefSnapshot, "head">, br
   const isForked = (ref: ByteString) => ref.startsWith("refs/heads/") || ref.startsWith("refs/tags/");
   const forked = single ? noSymbolicRefs : new Map([...symbolicRefs].filter((names) => names.every(isForked)));
   const entries = found.filter(({ name }) => !forked.has(name));
-  return { entries, symbolicRefs: forked, oids: new Set(entries.map(({ oid }) => oid)), isAll: found.length === refs.size };
+  return { entries, symbolicRefs: forked, oids: new Set(entries.map(({ oid }) => oid)), isAll: !hasMoreThan(refs, found.length) };
+}
+
+function hasMoreThan(refs: RefView, limit: number): boolean {
+  let count = 0;
+  for (const _ref of refs.withPrefix("")) if (++count > limit) return true;
+  return false;
 }
 
 /** The updates that create these refs. */

@@ -1,5 +1,6 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import type { Git, HistoryFilter } from "../git/index.ts";
+import { hasRefs } from "../refs/index.ts";
 import { importRefs } from "./import-refs.ts";
 import type { ReplicaTarget } from "./replicate.ts";
 import type { RepositoryVersion } from "./repositories.ts";
@@ -14,7 +15,7 @@ export async function rewriteHistory(
   filter: HistoryFilter,
   signal: AbortSignal,
 ): Promise<void> {
-  if (version.refs.size === 0) return;
+  if (!hasRefs(version.refs)) return;
   await using filtered = await version.read((view) => target.filterHistory(view, filter, signal), signal);
   const updates = (await filtered.changes(signal)).filter(({ ref }) => !version.symbolicRefs.has(ref));
   const before = new Map(Array.from(version.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]));

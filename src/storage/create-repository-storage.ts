@@ -9,10 +9,10 @@ import {
   sharedAbortController,
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
-import type { RefTable } from "../refs/index.ts";
 import type { ArtifactDeps } from "./artifacts/artifacts.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
+import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
@@ -45,6 +45,7 @@ import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
 import type {
   CollectRequest,
   CreateOptions,
+  HeldRefTable,
   PublishRequest,
   PublishResult,
   RepositoryStorage,
@@ -102,6 +103,8 @@ export interface ProbedRepositoryStorage extends RepositoryStorage, StorageHouse
   /** Probes the store once and records the result as the storage's health. */
   probe(signal: AbortSignal): Promise<StoreHealth>;
   setHealth(health: StoreHealth): void;
+  /** Keeps ref tables on disk from now on. The disk cache downloads through this storage, so it is created later. */
+  cacheRefTablesIn(files: RefTableFiles): void;
 }
 
 /** Creates a repository storage on an object store. */
@@ -288,8 +291,13 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     return await this.#publisher.publish(request, signal);
   }
 
-  refTable(generation: Generation, signal: AbortSignal): Promise<RefTable> {
-    return this.#refTables.resolved(generation, signal);
+  async refTable(generation: Generation, signal: AbortSignal): Promise<HeldRefTable> {
+    const held = await this.#refTables.hold(generation, signal);
+    return { refs: held.resolved, [Symbol.dispose]: held[Symbol.dispose] };
+  }
+
+  cacheRefTablesIn(files: RefTableFiles): void {
+    this.#refTables.useFiles(files);
   }
 
   fetchArtifact(generation: Generation, artifact: Artifact, file: string, signal: AbortSignal, options?: FetchOptions): Promise<void> {
@@ -304,6 +312,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     await this.#publisher[Symbol.asyncDispose]();
+    this.#refTables[Symbol.dispose]();
   }
 
   /** Runs a change to one repository. It is aborted when the storage closes. */

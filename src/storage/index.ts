@@ -1,7 +1,7 @@
 export { digestOfBytes } from "./artifacts/digest-of-bytes.ts";
 export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
+export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
-
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export {
   createRepositoryStorage,
@@ -14,7 +14,6 @@ export { digestOfObject } from "./lfs/digest-of-object.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
 export { LfsObjects } from "./lfs/lfs-objects.ts";
-
 export { defaultManagedStoreOptions, type ManagedStoreOptions } from "./managed/managed-store.ts";
 export type {
   ByteRange,
@@ -46,6 +45,7 @@ export { type Findings, mergeFindings } from "./repair/findings.ts";
 export type { CheckOptions, StoreRepair } from "./repair/store-repair.ts";
 export type {
   CreateOptions,
+  HeldRefTable,
   PublishRequest,
   PublishResult,
   RepositoryStorage,

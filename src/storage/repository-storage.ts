@@ -12,6 +12,11 @@ import type { Artifact, Generation, Pack } from "./records/generation.ts";
 import type { HistoryEntry, HistoryRequest, UnreadableEntry } from "./records/history.ts";
 import type { StoreRepair } from "./repair/store-repair.ts";
 
+/** The refs of a generation. They can be read until this is disposed. */
+export interface HeldRefTable extends Disposable {
+  readonly refs: RefTable;
+}
+
 export interface PublishRequest {
   readonly path: string;
   /** The generation the caller checked its objects against. */
@@ -159,7 +164,7 @@ export interface RepositoryStorage extends AsyncDisposable {
   publish(request: PublishRequest, signal: AbortSignal): Promise<PublishResult>;
 
   /** The merged ref table of a generation, in which each symbolic ref has the value of its target. */
-  refTable(generation: Generation, signal: AbortSignal): Promise<RefTable>;
+  refTable(generation: Generation, signal: AbortSignal): Promise<HeldRefTable>;
 
   /**
    * Streams an artifact into a new file at `file` and checks its length and SHA-256. On any failure the file is removed,

@@ -27,10 +27,11 @@ import { benchPacks } from "./packs.ts";
 import { benchPages } from "./pages.ts";
 import { benchReads } from "./reads.ts";
 import { benchRedirect } from "./redirect.ts";
+import { benchRefs } from "./refs.ts";
 import { benchRelay } from "./relay.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
-import { benchManyRepositories, benchRefs } from "./storage-sizes.ts";
+import { benchManyRepositories } from "./storage-sizes.ts";
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
@@ -56,7 +57,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   storage: () => benchGrowth({ pushes: Number(values.pushes), samples: 12, clones: 5, collects: true }),
   transfers: () => benchTransfers({ commits: 1000, rounds: 21 }),
   uris: () => benchUriClones({ mib: 50, rounds: 5, requests: 10 }),
-  refs: () => benchRefs({ refs: 100_000, rounds: 25 }),
+  refs: () => benchRefs({ repositories: 10, refs: 500_000, pushedRefs: 100_000, rounds: 30 }),
   forks: () => benchForks({ repo: values.repo, mib: 1024, rounds: 5 }),
   many: () => benchManyRepositories({ few: 100, many: 100_000, rounds: 15 }),
   packs: () => benchPacks({ packs: 64, warmUp: 500, rounds: 6, pushes: 5, calls: 800 }),

@@ -21,9 +21,9 @@ import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
 import { benchPacks } from "./packs.ts";
 import { benchReads } from "./reads.ts";
+import { benchRefs } from "./refs.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
-import { benchRefs } from "./storage-sizes.ts";
 
 // Runs benchmarks at a tiny size, so that they keep working. The figures mean nothing here, and no test checks them. The slowest are left out: floods,
 // join, many, pages, redirect, relay, transfers and uris.
@@ -80,7 +80,7 @@ test.each([
   ["commits", () => benchCommits({ directories: 2, rounds: 1 })],
   ["api", () => benchApi({ directories: 2, rounds: 1, reads: 5, changes: 10 })],
   ["creates", () => benchCreates({ repositories: 5, callers: [1, 2] })],
-  ["refs", () => benchRefs({ refs: 20, rounds: 1 })],
+  ["refs", () => benchRefs({ repositories: 2, refs: 200, pushedRefs: 20, rounds: 1 })],
   ["forks", () => benchForks({ mib: 1, rounds: 1 })],
 ])("the benchmark %s runs and prints figures", async (_, bench) => {
   for (const { ours } of await readAll(bench())) expect(ours).toBeGreaterThan(0);

@@ -1,39 +1,8 @@
 import { join } from "node:path";
 import { makeHistory } from "../support/history.ts";
-import { createRefs } from "../support/raw-push.ts";
 import { git } from "../support/stock-git.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 import { named, type Scene, startScene } from "./storage-scene.ts";
-
-/** What one push of one commit costs in a repository of many refs, beside one of ten. */
-export async function* benchRefs(options: { readonly refs: number; readonly rounds: number }): AsyncGenerator<Figure> {
-  await using scene = await startScene();
-  const { client, source, url } = scene;
-  makeHistory(source, 10);
-  const tip = (await git("-C", source, "rev-parse", "main")).trim();
-  for (const [path, count] of [
-    ["few.git", 10],
-    ["many.git", options.refs],
-  ] as const) {
-    await client.repository.createRepository({ repository: named(path) });
-    const names = Array.from({ length: count }, (_, i) => `refs/heads/b${String(i).padStart(7, "0")}`);
-    for (let at = 0; at < count; at += 90_000) await createRefs(url(path), source, names.slice(at, at + 90_000), tip, at > 0 ? [tip] : []);
-  }
-  const push = async (path: string, round: number) => {
-    const tree = `${tip}^{tree}`;
-    const oid = (await git("-C", source, "commit-tree", tree, "-p", tip, "-m", `${path} ${round}`)).trim();
-    return await timed(() => createRefs(url(path), source, [`refs/heads/new${round}`], oid, [tip]));
-  };
-  const before = scene.storedBytes();
-  const pair = await pairwise(
-    options.rounds,
-    (round) => push("many.git", round),
-    (round) => push("few.git", round),
-  );
-  const stored = (scene.storedBytes() - before) / (2 * (options.rounds + 1));
-  yield { name: `push, ${options.refs} refs`, unit: "ms", ...pair, peerName: "10 refs", aim: "<= 1.3" };
-  yield { name: "  stored for one push", unit: "B", ours: stored, peer: 65_536, peerName: "limit", ratio: undefined, aim: "< 64 KiB" };
-}
 
 /** What one repository costs in a store of many, beside the same in a store of few. Both nodes know their catalog when the first round begins. */
 export async function* benchManyRepositories(options: {

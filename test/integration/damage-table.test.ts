@@ -145,7 +145,7 @@ describe.each(Object.entries(table).map(([name, row], index) => [name, row, inde
     expect(problems.length > 0 ? "reported" : isFound ? "repaired" : "nothing", problems.join("\n")).toBe(expected.fsck);
     // The fork inherits the object.
     if (expected.fsck === "reported") expect(problems).toHaveLength(2);
-    const refs = await provenStorage(store).refTable(await newestOf(store), neverAborted);
+    const { refs } = await provenStorage(store).refTable(await newestOf(store), neverAborted);
     expect(refs.get("refs/heads/pushed") !== undefined).toBe(pushed);
     if (expected.fsck !== "repaired") return;
     expect(await fsck(cold, false)).toEqual({ problems: [], repairs: [] });

@@ -184,7 +184,7 @@ test("if the repository loses objects meanwhile, only pushes that do without the
   await scene.work.git("checkout", "-q", "--orphan", "own");
   const ownRoot = await scene.work.commit("c.txt", "c\n");
   const base = await scene.newest();
-  const inlineRefTable = Buffer.concat(emptyRefTable("sha1").packedRefs());
+  const inlineRefTable = emptyRefTable("sha1").toPackedRefs();
   meanwhile(async () => void overtake(scene.store, base, { packs: [], inlineRefTable }));
   const results = await push(
     scene,
@@ -245,7 +245,7 @@ test("a push to a repository that was removed and created again meanwhile change
   await scene.storage.remove(base.path, neverAborted);
   await scene.storage.create(base.path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
   expect(await scene.push(base, { refs: { "refs/heads/b": tip } })).toMatchObject([{ reason: { code: "repository_not_found" } }]);
-  expect((await scene.storage.refTable(await scene.newest(), neverAborted)).size).toBe(0);
+  expect(await (await scene.storage.refTable(await scene.newest(), neverAborted)).refs.count()).toBe(0);
 });
 
 test("pushes are served alone where they would need too much memory or time together", async () => {

@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { CodedError } from "../../src/base/index.ts";
-import type { ObjectFormat, RefEntry, RefTable } from "../../src/refs/index.ts";
-import type { Artifact, Generation, Pack, RepositoryStorage } from "../../src/storage/index.ts";
+import type { ObjectFormat, RefEntry } from "../../src/refs/index.ts";
+import type { Artifact, Generation, HeldRefTable, Pack, RepositoryStorage } from "../../src/storage/index.ts";
+import { refTableOf } from "./ref-tables.ts";
 
 /** The bytes of a pack and of the files that belong to it. */
 export interface PackFiles {
@@ -88,8 +89,8 @@ export class FakeRepositoryStorage implements Pick<RepositoryStorage, "newest" |
     return this.#newest.get(path);
   }
 
-  async refTable(generation: Generation): Promise<RefTable> {
-    return new ListRefTable(this.#refs.get(generation.digest) ?? []);
+  async refTable(generation: Generation): Promise<HeldRefTable> {
+    return { refs: refTableOf(this.#refs.get(generation.digest) ?? [], generation.objectFormat), [Symbol.dispose]: () => {} };
   }
 
   async fetchArtifact(_generation: Generation, artifact: Artifact, file: string, signal: AbortSignal): Promise<void> {
@@ -105,33 +106,4 @@ export class FakeRepositoryStorage implements Pick<RepositoryStorage, "newest" |
 /** 32 hexadecimal digits, like the ids in artifact names. */
 export function fakeId(text: string): string {
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
-}
-
-class ListRefTable implements RefTable {
-  readonly #entries: readonly RefEntry[];
-
-  constructor(entries: readonly RefEntry[]) {
-    this.#entries = entries;
-  }
-
-  get size(): number {
-    return this.#entries.length;
-  }
-
-  get(name: string): RefEntry | undefined {
-    return this.#entries.find((entry) => entry.name === name);
-  }
-
-  withPrefix(prefix: string): Iterable<RefEntry> {
-    return this.#entries.filter((entry) => entry.name.startsWith(prefix));
-  }
-
-  get byteSize(): number {
-    return 0;
-  }
-
-  packedRefs(): readonly Uint8Array[] {
-    const lines = this.#entries.map(({ name, oid, peeled }) => `${oid} ${name}\n${peeled === undefined ? "" : `^${peeled}\n`}`);
-    return [Buffer.from(`# pack-refs with: peeled fully-peeled sorted \n${lines.join("")}`, "latin1")];
-  }
 }

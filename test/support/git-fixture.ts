@@ -10,9 +10,8 @@ export function refViewOf(refs: Iterable<RefEntry>): RefView {
   const sorted = [...refs].sort((a, b) => (a.name < b.name ? -1 : 1));
   const byName = new Map(sorted.map((ref) => [ref.name, ref]));
   return {
-    size: sorted.length,
     get: (name) => byName.get(name),
-    withPrefix: (prefix) => sorted.filter((ref) => ref.name.startsWith(prefix)),
+    withPrefix: (prefix, from = prefix) => sorted.filter(({ name }) => name.startsWith(prefix) && name >= from),
   };
 }
 

@@ -77,6 +77,7 @@ export class JointScene implements AsyncDisposable {
     const deps = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
     const cacheDir = join(dir.path, "cache");
     const cache = await createRepositoryCache({ dir: cacheDir, minFreeBytes: 0 }, { ...deps, storage });
+    storage.cacheRefTablesIn(cache.refTables);
     const git = await startGit(options.git);
     const scene = new JointScene({ work, storage, store, cacheDir, git, cache, close: [git, cache, storage, work, dir] }, format);
     await storage.create(path, { objectFormat: format, head: "refs/heads/main" }, neverAborted);
@@ -98,7 +99,7 @@ export class JointScene implements AsyncDisposable {
   /** Lets clients that know `generation` push at the same moment. */
   async push(generation: Generation, ...pushes: readonly ClientPush[]): Promise<PromiseSettledResult<readonly RefResult[] | undefined>[]> {
     const zero = "0".repeat(this.#format === "sha1" ? 40 : 64);
-    const table = await this.storage.refTable(generation, neverAborted);
+    const { refs: table } = await this.storage.refTable(generation, neverAborted);
     const known = [...table.withPrefix("")].map(({ oid }) => oid);
     const ready = pushes.map(({ refs, pack, atomic = false, signal = neverAborted, actor = "", isPush = true }) => {
       const commands = Object.entries(refs).map(([ref, oid]) => ({ ref, oldOid: table.get(ref)?.oid ?? zero, newOid: oid || zero }));
@@ -139,7 +140,7 @@ export class JointScene implements AsyncDisposable {
     const { objectDir } = await lease.snapshot(neverAborted);
     const gitDir = join(this.cacheDir, "..", "bare");
     execFileSync("git", ["init", "-q", "--bare", `--object-format=${this.#format}`, gitDir]);
-    writeFileSync(join(gitDir, "packed-refs"), Buffer.concat(lease.refs.packedRefs()));
+    writeFileSync(join(gitDir, "packed-refs"), Buffer.concat([...lease.refs.packedRefs()]));
     const env = { PATH: process.env["PATH"], GIT_DIR: gitDir, GIT_OBJECT_DIRECTORY: objectDir };
     return execFileSync("git", args, { env, encoding: "latin1", stdio: "pipe" });
   }

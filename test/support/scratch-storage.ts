@@ -77,6 +77,6 @@ export function push(
 
 /** Lists the refs of a generation in the form "main 1". */
 export async function refsOf(storage: ProbedRepositoryStorage, generation: Generation): Promise<string[]> {
-  const table = await storage.refTable(generation, neverAborted);
-  return [...table.withPrefix("")].map(({ name, oid: value }) => `${name.slice(11)} ${value[0]}`);
+  using held = await storage.refTable(generation, neverAborted);
+  return [...held.refs.withPrefix("")].map(({ name, oid: value }) => `${name.slice(11)} ${value[0]}`);
 }

@@ -8,7 +8,7 @@ import { Hooks } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import { postJson, RepositoryTokens } from "../../src/policy/auth/index.ts";
 import type { Repository__Output } from "../../src/proto/gen/gitaly/Repository.ts";
-import type { RefEntry, RefTable } from "../../src/refs/index.ts";
+import type { RefEntry } from "../../src/refs/index.ts";
 import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks, type Repositories } from "../../src/repository/index.ts";
 import { Ring } from "../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../src/routing/index.ts";
@@ -22,6 +22,7 @@ import type {
 } from "../../src/storage/index.ts";
 import { memberInfo } from "./member-view.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
+import { refTableOf } from "./ref-tables.ts";
 
 /** A repository as a test describes it. */
 export interface FakeRepository {
@@ -224,18 +225,11 @@ export class ServicesFixture {
 
   #leaseOf(generation: Generation, refs: readonly RefEntry[]): RepositoryPin {
     this.openLeases++;
-    const table: RefTable = {
-      size: refs.length,
-      get: (name) => refs.find((ref) => ref.name === name),
-      withPrefix: (prefix) => refs.filter((ref) => ref.name.startsWith(prefix)),
-      byteSize: 0,
-      packedRefs: () => [],
-    };
     return {
       generation,
       objectFormat: generation.objectFormat,
       head: generation.head,
-      refs: table,
+      refs: refTableOf(refs, generation.objectFormat),
       symbolicRefs: generation.symbolicRefs,
       snapshot: async () => ({ gitDir: "", objectDir: "" }),
       [Symbol.asyncDispose]: async () => void this.openLeases--,
@@ -313,7 +307,7 @@ export class ServicesFixture {
         return { ...repository.generation, n: repository.generation.n + 1, state: "deleted" };
       },
       publish: async (request) => this.#publish(request),
-      refTable: async (generation) => this.lease(generation.path).refs,
+      refTable: async (generation) => ({ refs: this.lease(generation.path).refs, [Symbol.dispose]: () => {} }),
       fetchArtifact: async () => {},
       paths: async function* () {},
       [Symbol.asyncDispose]: async () => {},

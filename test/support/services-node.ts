@@ -74,6 +74,7 @@ export async function startServicesNode(
   const storage = change.storage?.(probed) ?? probed;
   const cacheDir = join(dir, `cache-${name}`);
   const cache = await createRepositoryCache({ dir: cacheDir, minFreeBytes: 0 }, { ...shared, clock: change.clock ?? systemClock, storage });
+  probed.cacheRefTablesIn(cache.refTables);
   const git = await createGit(change.git ?? {}, shared);
   const linkedPacks = new LinkedPacks();
   const upkeep = new ClusteredHousekeeping({ ...shared, storage: probed, cache, git, linkedPacks });

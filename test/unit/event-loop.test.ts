@@ -33,13 +33,12 @@ async function largestShare(work: (tick: () => void) => Promise<unknown>): Promi
 
 function counting(refs: RefView, tick: () => void): RefView {
   return {
-    size: refs.size,
     get: (name) => {
       tick();
       return refs.get(name);
     },
-    *withPrefix(prefix) {
-      for (const entry of refs.withPrefix(prefix)) {
+    *withPrefix(prefix, from) {
+      for (const entry of refs.withPrefix(prefix, from)) {
         tick();
         yield entry;
       }

@@ -4,7 +4,7 @@ import { CodedError } from "../../base/index.ts";
 import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
 import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import { hasRefs, type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
 import type { Artifact, Generation, Pack, PackReplacement, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
 import { CacheRepair } from "./cache-repair.ts";
@@ -120,7 +120,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       const { generation } = pin;
       options.onStart?.(storedVersion(generation));
       // Without refs there is nothing to make a bitmap for, so a repack helps only if it drops everything.
-      const waits = options.prune === "large" && pin.refs.size === 0 && !(await isPastGrace(generation, packs, this.#deps, signal));
+      const waits = options.prune === "large" && !hasRefs(pin.refs) && !(await isPastGrace(generation, packs, this.#deps, signal));
       if (!waits) return await this.#packAll(pin, options.prune, dir, signal);
       postponed = { ...storedVersion(generation), isRepackPostponed: true };
       return undefined;

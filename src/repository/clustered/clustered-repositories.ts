@@ -314,7 +314,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
       await cached;
       using deadline = startDeadline(this.#deps.clock, recordTimeoutMs, this.#stop.signal);
       await using pin = await this.#deps.cache.acquireGeneration(generation, deadline.signal);
-      this.#deps.catalog.record(catalogEntry(generation, pin.refs.size));
+      this.#deps.catalog.record(catalogEntry(generation, await pin.refs.count()));
     };
     this.#catalogUpdates.add(generation.path, record());
   }

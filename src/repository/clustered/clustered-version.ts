@@ -76,7 +76,7 @@ export class ClusteredVersion implements RepositoryVersion {
   }
 
   async info(): Promise<RepositoryInfo> {
-    return catalogEntry(this.#pin.generation, this.#pin.refs.size);
+    return catalogEntry(this.#pin.generation, await this.#pin.refs.count());
   }
 
   async layout(): Promise<RepositoryLayout> {

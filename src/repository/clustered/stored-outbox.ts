@@ -81,13 +81,14 @@ export class StoredOutbox implements Outbox {
       if (found?.generation.n !== n) break;
       const { generation } = found;
       if (generation.state === "deleted" || generation.writtenAtMs - writtenAtMs > settledAfterMs) return [];
-      const refs = await storage.refTable(generation, signal).catch((error: unknown) => {
+      using held = await storage.refTable(generation, signal).catch((error: unknown) => {
         if (!CodedError.is(error, "artifact_missing")) throw error;
+        return undefined;
       });
       // Its refs were garbage-collected. A spurious notification is better than a lost one.
-      if (!refs) return commands;
+      if (!held) return commands;
       const none = zeroOid(generation.objectFormat);
-      const moved = commands.filter(({ ref, newOid }) => (refs.get(ref)?.oid ?? none) === newOid);
+      const moved = commands.filter(({ ref, newOid }) => (held.refs.get(ref)?.oid ?? none) === newOid);
       if (moved.length > 0) return moved;
       this.#checkedGenerations.set(id, n);
     }

@@ -3,7 +3,6 @@ import type { PackedRefTable, RefEntry, RefView } from "../../refs/index.ts";
 
 /** Loose refs on top of packed ones. A broken loose ref has no entry and hides the packed ref of its name. */
 export class LayeredRefs implements RefView {
-  readonly size: number;
   readonly #packed: PackedRefTable;
   readonly #loose: ReadonlyMap<ByteString, RefEntry | undefined>;
   /** Names of `#loose` in order. */
@@ -16,9 +15,6 @@ export class LayeredRefs implements RefView {
     this.#loose = loose;
     this.#names = [...loose.keys()].sort();
     this.#detachedHead = detachedHead === undefined ? undefined : { name: "HEAD", oid: detachedHead };
-    let { size } = packed;
-    for (const [name, entry] of loose) size += (entry ? 1 : 0) - (packed.get(name) ? 1 : 0);
-    this.size = size;
   }
 
   get(name: ByteString): RefEntry | undefined {
@@ -26,13 +22,13 @@ export class LayeredRefs implements RefView {
     return this.#loose.has(name) ? this.#loose.get(name) : this.#packed.get(name);
   }
 
-  *withPrefix(prefix: ByteString): Generator<RefEntry> {
-    let at = this.#lowerBound(prefix);
+  *withPrefix(prefix: ByteString, from: ByteString = prefix): Generator<RefEntry> {
+    let at = this.#lowerBound(from);
     const next = (): ByteString | undefined => {
       const name = this.#names[at];
       return name?.startsWith(prefix) ? name : undefined;
     };
-    for (const entry of this.#packed.withPrefix(prefix)) {
+    for (const entry of this.#packed.withPrefix(prefix, from)) {
       for (let name = next(); name !== undefined && name < entry.name; name = next()) {
         at++;
         const loose = this.#loose.get(name);

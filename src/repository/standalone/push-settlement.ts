@@ -166,8 +166,7 @@ function viewOf(updates: readonly RefUpdate[]): RefView {
   const made = updates.filter(({ newOid }) => !isZeroOid(newOid)).map(({ ref, newOid }) => ({ name: ref, oid: newOid }));
   made.sort((a, b) => (a.name < b.name ? -1 : 1));
   return {
-    size: made.length,
     get: (name) => made.find((entry) => entry.name === name),
-    withPrefix: (prefix) => made.filter(({ name }) => name.startsWith(prefix)),
+    withPrefix: (prefix, from = prefix) => made.filter(({ name }) => name.startsWith(prefix) && name >= from),
   };
 }

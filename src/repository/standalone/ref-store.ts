@@ -17,4 +17,4 @@ export interface RefStore {
 }
 
 /** Refs of a view that is only used to read objects. */
-export const noRefs: RefView = { size: 0, get: () => undefined, withPrefix: () => [] };
+export const noRefs: RefView = { get: () => undefined, withPrefix: () => [] };

@@ -1,5 +1,6 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { forEachInSlices } from "../../base/index.ts";
 import { filesBelow, totalBytes } from "../files-below.ts";
 import type { RepositoryInfo } from "../repositories.ts";
 import type { DiskView } from "./disk-repository.ts";
@@ -9,6 +10,8 @@ import { undefinedIfNotFound } from "./file-stamp.ts";
 export async function repositoryInfo(path: string, view: DiskView, signal: AbortSignal): Promise<RepositoryInfo> {
   const { gitDir, objectDir } = await view.snapshot(signal);
   const [created, packs, files] = await Promise.all([stat(gitDir), namesIn(join(objectDir, "pack")), filesBelow(gitDir, signal)]);
+  let refCount = 0;
+  await forEachInSlices(view.refs.withPrefix(""), () => void refCount++);
   return {
     path,
     repoId: "",
@@ -16,7 +19,7 @@ export async function repositoryInfo(path: string, view: DiskView, signal: Abort
     head: view.head,
     generation: 0,
     sizeBytes: totalBytes(files),
-    refCount: view.refs.size,
+    refCount,
     packCount: packs.filter((name) => name.endsWith(".pack")).length,
     replicas: 0,
     placement: "",

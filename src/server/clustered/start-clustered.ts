@@ -80,6 +80,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
   const cacheOptions = { dir: cacheDir, maxBytes, minFreeBytes };
   const cache = closing.use("cache", await createRepositoryCache(cacheOptions, { ...parts, storage }), disposeAsync);
+  storage.cacheRefTablesIn(cache.refTables);
 
   onWaiting("the other members");
   const contact = await queryOnce(targets, clusterId, calls, signal);

@@ -4,9 +4,9 @@ import { commitBlocker, type Incarnation } from "../commit/commit-blocker.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { idByteCount } from "../records/keys.ts";
 import type { Content } from "../records/successor.ts";
-import { uploadBytes } from "./artifacts.ts";
 import type { RefTables } from "./ref-tables.ts";
 import { newestToMerge } from "./store-refs.ts";
+import { mergeAbove } from "./table-merge.ts";
 
 interface Merge {
   /** The incarnation and the epoch under which the merged table was uploaded. */
@@ -33,16 +33,16 @@ export async function mergeStoredRefTables(
 
 async function mergeNewest(
   base: Generation,
-  { store, random, refTables }: ChangeDeps & { readonly refTables: RefTables },
+  { random, refTables }: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Merge | undefined> {
   const count = newestToMerge(base.refTables.map(({ sizeBytes }) => sizeBytes));
   if (count < 2) return undefined;
-  const stored = (await refTables.of(base, signal)).older;
-  const table = stored?.compact(count).newest;
-  if (!table) return undefined;
+  using refs = await refTables.hold(base, signal);
+  const stored = refs.stack.older;
+  if (!stored) return undefined;
   const scope = { ...base, txid: randomHex(random, idByteCount) };
-  const merged = table.size === 0 ? undefined : await uploadBytes(store, scope, "refs", table.toPackedRefs(), signal);
+  const merged = await refTables.upload(scope, mergeAbove(stored, base.refTables.length - count), signal);
   return { incarnation: base, replaced: base.refTables.slice(-count), merged };
 }
 

@@ -1,92 +1,134 @@
+import { writeFile } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
-import { runInSlices, SingleFlight } from "../../base/index.ts";
-import { parseRefTable, RefStack, resolveSymbolicRefs } from "../../refs/index.ts";
+import { onePerTurn } from "../../base/index.ts";
+import { checkTableSize, packedRefsHeader, parseRefTable, RefStack, resolveSymbolicRefs, type SortedRefs } from "../../refs/index.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
-import { parseArtifactName } from "../records/keys.ts";
-import { type ArtifactDeps, readArtifact } from "./artifacts.ts";
-import { digestOfBytes } from "./digest-of-bytes.ts";
+import { type ArtifactDeps, type UploadScope, uploadBytes, uploadFile } from "./artifacts.ts";
+import { ifDiskFailed, maxWholeTableBytes, OpenRefTables } from "./open-ref-tables.ts";
+import type { RefTableFiles } from "./ref-table-files.ts";
+import { joinText, type TableMerge } from "./table-merge.ts";
 
 /** Approximate memory of one entry without its tables. */
 const entryBytes = 512;
 
-interface CachedRefs {
-  readonly generation: Pick<Generation, "n" | "digest" | "refTables">;
-  /** One level for each stored table, and the inline table on top. */
+interface GenerationRefs {
+  /** All refs but the symbolic ones: one level for each stored table, and the inline table on top. */
   readonly stack: RefStack;
-  /** The same with the symbolic refs. */
+  /** All refs as clients see them. */
   readonly resolved: RefStack;
 }
 
-/** Reads the ref tables of generations. Caches those of recently used repositories in memory, up to a byte limit. */
-export class RefTables {
+/** The refs of a generation. They can be read until this is disposed. */
+export type HeldRefs = GenerationRefs & Disposable;
+
+interface CachedRefs extends GenerationRefs {
+  readonly generation: Pick<Generation, "n" | "digest">;
+}
+
+/** Reads and writes the ref tables of generations. Tables are kept in the disk cache, if there is one, and the small ones in memory too. */
+export class RefTables implements Disposable {
   readonly #deps: ArtifactDeps;
+  readonly #tables: OpenRefTables;
   /** The newest generation of each repository, by the repository's id. */
   readonly #cache: LRUCache<string, CachedRefs>;
-  readonly #flights = new SingleFlight<CachedRefs>();
+  readonly #counts = new WeakMap<Generation, number>();
+  #files: RefTableFiles | undefined;
 
   constructor(options: { refTableCacheBytes: number }, deps: ArtifactDeps) {
+    // Both caches reference tables, usually the same ones.
+    const half = Math.ceil(options.refTableCacheBytes / 2);
     this.#deps = deps;
-    this.#cache = new LRUCache({ maxSize: options.refTableCacheBytes, sizeCalculation: ({ resolved }) => resolved.byteSize + entryBytes });
+    this.#tables = new OpenRefTables({ maxIdleBytes: half }, { ...deps, files: () => this.#files });
+    this.#cache = new LRUCache({ maxSize: half, sizeCalculation: ({ resolved }) => resolved.byteSize + entryBytes });
   }
 
-  /**
-   * All refs of a generation but the symbolic ones. Reads only the tables that it does not share with the newest known one. Errors:
-   * `artifact_missing`, `corrupt`, `store_unavailable`.
-   */
-  async of(generation: Generation, signal: AbortSignal): Promise<RefStack> {
-    return (await this.#load(generation, signal)).stack;
+  /** Without a disk cache, whole tables are held in memory. */
+  useFiles(files: RefTableFiles): void {
+    this.#files = files;
   }
 
-  /** All refs of a generation, as clients see them. Errors: those of `of`. */
-  async resolved(generation: Generation, signal: AbortSignal): Promise<RefStack> {
-    return (await this.#load(generation, signal)).resolved;
-  }
-
-  /** Caches the refs of a generation: one level for each stored table, and the inline table on top. */
-  put(generation: Generation, stack: RefStack): CachedRefs {
-    const cached = { generation, stack, resolved: resolveSymbolicRefs(stack, generation.symbolicRefs) };
-    const newest = this.#cache.peek(generation.repoId)?.generation.n ?? 0;
-    if (newest <= generation.n) this.#cache.set(generation.repoId, cached);
-    return cached;
-  }
-
-  /** The stored bytes of one of a repository's tables, if they are in memory. */
-  bytesOf({ repoId }: Generation, { name, sizeBytes }: Artifact): Uint8Array | undefined {
-    for (let level = this.#cache.get(repoId)?.stack; level; level = level.older) {
-      const [bytes] = level.newest.packedRefs();
-      if (bytes?.length === sizeBytes && digestOfBytes(bytes) === parseArtifactName(name)?.sha256) return bytes;
+  /** Opens only the tables that are not open yet. Errors: `artifact_missing`, `corrupt`, `store_unavailable`. */
+  async hold(generation: Generation, signal: AbortSignal): Promise<HeldRefs> {
+    const held = await this.#tables.hold(generation, signal);
+    try {
+      const { stack, resolved } = this.#refsOf(generation, held.tables);
+      return { stack, resolved, [Symbol.dispose]: held[Symbol.dispose] };
+    } catch (error) {
+      held[Symbol.dispose]();
+      throw error;
     }
-    return undefined;
   }
 
-  async #load(generation: Generation, signal: AbortSignal): Promise<CachedRefs> {
-    const cached = this.#cache.get(generation.repoId);
-    if (cached?.generation.digest === generation.digest) return cached;
-    return await this.#flights.run(generation.digest, signal, async (shared) => {
-      const stored = await this.#read(generation, cached, shared);
-      const inline = parseRefTable(generation.inlineRefTable, generation.objectFormat);
-      return this.put(generation, stored?.push(inline) ?? RefStack.of(inline, generation.objectFormat));
-    });
+  /** Notes that a new generation has the refs of `stack`, so that they are not counted again. */
+  committed(generation: Generation, { knownCount }: RefStack): void {
+    if (knownCount !== undefined) this.#counts.set(generation, knownCount);
   }
 
-  async #read(generation: Generation, cached: CachedRefs | undefined, signal: AbortSignal): Promise<RefStack | undefined> {
-    const { refTables, objectFormat, poolId } = generation;
-    const { common, stack: shared } = sharedPart(refTables, cached);
-    let stack = shared;
-    for (const artifact of refTables.slice(common)) {
-      const table = parseRefTable(await readArtifact(this.#deps, poolId, artifact, signal), objectFormat);
-      stack = stack ? await runInSlices(stack.pushSteps(table)) : RefStack.of(table, objectFormat);
+  /** Uploads a merged table and caches it. A large one is streamed through a file. Undefined if it has no entries. */
+  async upload(scope: UploadScope, merge: TableMerge, signal: AbortSignal): Promise<Artifact | undefined> {
+    const { store } = this.#deps;
+    const files = this.#files;
+    const isSmall = merge.maxBytes <= maxWholeTableBytes;
+    using scratch = isSmall ? undefined : await files?.scratch(merge.maxBytes, signal).catch(ifDiskFailed(signal));
+    if (scratch) {
+      if ((await writeText(scratch.path, merge.text(), signal)) === packedRefsHeader.length) return undefined;
+      const artifact = await uploadFile(store, scope, "refs", scratch.path, signal);
+      await files?.add(artifact, scratch.path);
+      return artifact;
     }
-    return stack;
+    const bytes = await joinText(merge, signal);
+    if (bytes.length === 0) return undefined;
+    const artifact = await uploadBytes(store, scope, "refs", bytes, signal);
+    this.#tables.add(artifact, bytes, merge.format);
+    await files?.add(artifact, bytes);
+    return artifact;
+  }
+
+  /** The stored bytes of a table, if they are in memory. */
+  bytesOf(artifact: Artifact): Uint8Array | undefined {
+    return this.#tables.bytesOf(artifact);
+  }
+
+  [Symbol.dispose](): void {
+    this.#tables[Symbol.dispose]();
+  }
+
+  #refsOf(generation: Generation, tables: readonly SortedRefs[]): GenerationRefs {
+    const { repoId, n, digest, objectFormat } = generation;
+    const cached = this.#cache.get(repoId);
+    const stored = stackOf(tables, cached?.stack.older, objectFormat);
+    const isSame = cached?.generation.digest === digest;
+    if (isSame && cached.stack.older === stored) return cached;
+    const count = isSame ? cached.stack.knownCount : this.#counts.get(generation);
+    const stack = new RefStack(parseRefTable(generation.inlineRefTable, objectFormat), stored, objectFormat, count);
+    const refs = { generation: { n, digest }, stack, resolved: resolveSymbolicRefs(stack, generation.symbolicRefs) };
+    if ((cached?.generation.n ?? 0) <= n) this.#cache.set(repoId, refs);
+    return refs;
   }
 }
 
-/** The number of oldest tables that are unchanged, and their part of the cached stack. */
-function sharedPart(refTables: Generation["refTables"], cached: CachedRefs | undefined): { common: number; stack: RefStack | undefined } {
-  const cachedTables = cached?.generation.refTables ?? [];
-  const changed = refTables.findIndex(({ name }, i) => name !== cachedTables[i]?.name);
-  const common = changed === -1 ? refTables.length : changed;
-  let stack = cached?.stack.older;
-  for (let level = cachedTables.length; level > common; level--) stack = stack?.older;
-  return { common, stack };
+/** Stacks `tables`. Reuses the levels of `earlier` that have the same tables, because they may have been counted. */
+function stackOf(
+  tables: readonly SortedRefs[],
+  earlier: RefStack<SortedRefs> | undefined,
+  format: Generation["objectFormat"],
+): RefStack<SortedRefs> | undefined {
+  let stack = earlier;
+  while (stack?.tables.some((table, at) => table !== tables[at])) stack = stack.older;
+  for (const table of tables.slice(stack?.tables.length ?? 0)) stack = new RefStack(table, stack, format);
+  return stack;
+}
+
+/** Returns the file's size. */
+async function writeText(path: string, text: Iterable<Uint8Array>, signal: AbortSignal): Promise<number> {
+  let sizeBytes = 0;
+  async function* counted(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of onePerTurn(text)) {
+      sizeBytes += chunk.length;
+      checkTableSize(sizeBytes);
+      yield chunk;
+    }
+  }
+  await writeFile(path, counted(), { flag: "wx", mode: 0o600, signal });
+  return sizeBytes;
 }

@@ -1,5 +1,7 @@
+import { runInSlices } from "../../base/index.ts";
 import type { RefStack } from "../../refs/index.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
+import { joinText, mergeAbove, type TableMerge } from "./table-merge.ts";
 
 /** Maximum bytes that a push uploads only to keep the number of ref tables low. Maintenance merges larger tables. */
 const maxFoldedBytes = 48 * 1024;
@@ -11,50 +13,34 @@ const minRefBytes = 50;
 const minTablesToMerge = 6;
 
 /** The refs of a new generation as its record names them. */
-export interface StoredRefs {
-  readonly refTables: readonly Artifact[];
-  readonly inlineRefTable: Uint8Array;
-  /** The same refs, with one level for each stored table and the inline one on top. */
-  readonly stack: RefStack;
-}
+export type StoredRefs = Pick<Generation, "refTables" | "inlineRefTable">;
 
 /**
- * Decides where the refs of the generation after `base` are stored: inline in its record if the newest table is small enough, else in a new
- * table, into which small older ones are merged.
+ * Decides where the refs of the generation after `base` are stored. The oldest tables of `stack` are those of `base`. The others go inline
+ * into the record if they are small enough, else into a new table, into which small older ones are merged.
  */
 export async function storeRefs(
   base: Pick<Generation, "refTables">,
   stack: RefStack,
   inlineBytes: number,
-  upload: (table: Uint8Array) => Promise<Artifact>,
+  upload: (merge: TableMerge) => Promise<Artifact | undefined>,
+  signal: AbortSignal,
 ): Promise<StoredRefs> {
-  const small = smallStack(stack, inlineBytes);
-  if (small) return { refTables: [], inlineRefTable: textOf(small), stack: small };
-  const text = textOf(stack);
-  if (text.length <= inlineBytes) return { refTables: base.refTables, inlineRefTable: text, stack };
-  const folded = tablesToFold(
-    base.refTables.map(({ sizeBytes }) => sizeBytes),
-    text.length,
-  );
-  const merged = stack.compact(folded + 1);
-  const kept = base.refTables.slice(0, base.refTables.length - folded);
-  return {
-    refTables: [...kept, await upload(merged.newest.toPackedRefs())],
-    inlineRefTable: new Uint8Array(),
-    stack: merged.grow(),
-  };
+  const all = await textIfFew(stack, inlineBytes / 2, signal);
+  if (all) return { refTables: [], inlineRefTable: all };
+  const unstored = mergeAbove(stack, base.refTables.length);
+  if (unstored.maxBytes <= inlineBytes) return { refTables: base.refTables, inlineRefTable: await joinText(unstored, signal) };
+  const storedBytes = base.refTables.map(({ sizeBytes }) => sizeBytes);
+  const kept = base.refTables.slice(0, storedBytes.length - tablesToFold(storedBytes, unstored.maxBytes));
+  const merged = await upload(mergeAbove(stack, kept.length));
+  return { refTables: merged ? [...kept, merged] : kept, inlineRefTable: new Uint8Array() };
 }
 
-/** A copy of the newest table's text; nothing if it has no entries. */
-function textOf({ newest }: RefStack): Uint8Array {
-  return newest.size === 0 ? new Uint8Array() : Uint8Array.from(newest.toPackedRefs());
-}
-
-/** The stack as one table, if the refs fit easily into the record, also again after many were deleted. */
-function smallStack(stack: RefStack, inlineBytes: number): RefStack | undefined {
-  if (stack.size * minRefBytes > inlineBytes / 2) return undefined;
-  const flat = stack.compact(Number.POSITIVE_INFINITY);
-  return textOf(flat).length <= inlineBytes / 2 ? flat : undefined;
+/** All refs as one table, if that has at most `maxBytes`, also again after many were deleted. */
+async function textIfFew(stack: RefStack, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
+  if (!(await runInSlices(stack.hasAtMost(maxBytes / minRefBytes), signal))) return undefined;
+  const text = await joinText(mergeAbove(stack, 0), signal);
+  return text.length <= maxBytes ? text : undefined;
 }
 
 /**

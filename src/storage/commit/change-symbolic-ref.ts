@@ -1,6 +1,5 @@
 import { type ByteString, randomHex } from "../../base/index.ts";
 import { planSymbolicRef, type RefEntry, type RefStack, zeroOid } from "../../refs/index.ts";
-import { uploadBytes } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import type { ForkOptions } from "../lifecycle/fork.ts";
@@ -18,7 +17,8 @@ export async function changeSymbolicRef(
   signal: AbortSignal,
 ): Promise<Generation> {
   const change = async (base: Generation, limited: AbortSignal): Promise<Partial<Content> | undefined> => {
-    const refs = await deps.refTables.of(base, limited);
+    using held = await deps.refTables.hold(base, limited);
+    const refs = held.stack;
     const plan = planSymbolicRef({ ...base, refs }, ref, target);
     if (!plan) return undefined;
     const { symbolicRefs, head, replaced } = plan;
@@ -32,12 +32,10 @@ async function storeRefsWithout(
   base: Generation,
   refs: RefStack,
   { inlineRefTableBytes }: ForkOptions,
-  { store, random }: ChangeDeps,
+  { refTables, random }: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Pick<Content, "refTables" | "inlineRefTable">> {
   const scope = { ...base, txid: randomHex(random, idByteCount) };
   const remaining = refs.update([{ ref: name, oldOid: oid, newOid: zeroOid(base.objectFormat) }]);
-  const upload = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
-  const { refTables, inlineRefTable } = await storeRefs(base, remaining, inlineRefTableBytes, upload);
-  return { refTables, inlineRefTable };
+  return await storeRefs(base, remaining, inlineRefTableBytes, (merge) => refTables.upload(scope, merge, signal), signal);
 }

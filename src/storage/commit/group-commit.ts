@@ -1,9 +1,9 @@
 import { type Clock, CodedError, type Random, randomHex, runInSlices, startDeadline } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { checkSameTargets, initialHead, type RefStack, type RefUpdate } from "../../refs/index.ts";
-import { uploadBytes } from "../artifacts/artifacts.ts";
-import type { RefTables } from "../artifacts/ref-tables.ts";
+import type { HeldRefs, RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
+import type { TableMerge } from "../artifacts/table-merge.ts";
 import type { ObjectStore } from "../object-store.ts";
 import { damageError } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
@@ -84,8 +84,8 @@ export class GroupCommit {
     for (;;) {
       this.#failBlocked(base);
       if (this.#members.length === 0) return;
-      const refs = await this.#refsOf(base, probed, signal);
-      const plan = refs && (await this.#plan(base, refs, signal));
+      using refs = await this.#refsOf(base, probed, signal);
+      const plan = refs && (await this.#plan(base, refs.stack, signal));
       // If there is something to write, the slot write shows whether these refs are the newest, and no member gets a result before that. A
       // refusal may also depend on what another member of the group is about to write.
       if (!plan || (!probed && plan.isEmpty)) {
@@ -98,7 +98,7 @@ export class GroupCommit {
       if (outcome.outcome === "won") {
         this.#deps.metrics.commits.add(1, { outcome: "won" });
         this.#deps.metrics.groupSize.observe(this.#members.reduce((sum, { request }) => sum + (request.pushes ?? 1), 0));
-        this.#deps.refTables.put(record.generation, stack);
+        this.#deps.refTables.committed(record.generation, stack);
         this.#deps.reader.adopt(record.generation);
         this.#settleMerged(plan, record.generation);
         return;
@@ -141,9 +141,9 @@ export class GroupCommit {
   }
 
   /** Undefined if the generation was superseded so long ago that its tables were collected. */
-  async #refsOf(base: Generation, probed: boolean, signal: AbortSignal): Promise<RefStack | undefined> {
+  async #refsOf(base: Generation, probed: boolean, signal: AbortSignal): Promise<HeldRefs | undefined> {
     try {
-      return await this.#deps.refTables.of(base, signal);
+      return await this.#deps.refTables.hold(base, signal);
     } catch (error) {
       if (probed || !CodedError.is(error, "artifact_missing")) throw error;
       return undefined;
@@ -189,10 +189,9 @@ export class GroupCommit {
   async #build({ base, members, refs, merged }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
     // Each slot gets a new transaction id. It distinguishes this record from one that arrives late.
     const transaction = this.#transaction("push");
-    const next = await runInSlices(refs.updateSteps(merged.changes));
-    const { refTables, inlineRefTable, stack } = await storeRefs(base, next, this.#options.inlineRefTableBytes, (table) =>
-      uploadBytes(this.#deps.store, { ...base, txid: transaction.txid }, "refs", table, signal),
-    );
+    const stack = await runInSlices(refs.updateSteps(merged.changes));
+    const upload = (merge: TableMerge) => this.#deps.refTables.upload({ ...base, txid: transaction.txid }, merge, signal);
+    const { refTables, inlineRefTable } = await storeRefs(base, stack, this.#options.inlineRefTableBytes, upload, signal);
     const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.isObjectsOnly ? member.packs : []));
     // Computed for each slot, since the winner of a lost race may have created the first branches.
     const choosesHead = !base.headChosen && initialHead(refs) === undefined;

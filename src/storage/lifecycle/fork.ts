@@ -1,8 +1,10 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { type LocalPack, type PackedRefTable, RefStack, type SymbolicRefs } from "../../refs/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
-import { type UploadScope, uploadBytes, uploadPack } from "../artifacts/artifacts.ts";
+import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
+import type { TableMerge } from "../artifacts/table-merge.ts";
 import { uploadCommitGraph } from "../artifacts/upload-commit-graph.ts";
 import type { ChangeDeps, ChangeOptions } from "../commit/change-repository.ts";
 import { LfsObjects } from "../lfs/lfs-objects.ts";
@@ -44,7 +46,7 @@ export interface ForkOptions extends ChangeOptions {
 export async function forkRepository(
   request: ForkRequest,
   options: ForkOptions,
-  deps: ChangeDeps,
+  deps: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Generation> {
   const { path, source, actor = "", expiresAtMs = 0 } = request;
@@ -105,11 +107,12 @@ async function ownContent(
   { source, refs, packs: own = [], commitGraphFile: file }: ForkRequest,
   scope: UploadScope,
   options: ForkOptions,
-  { store }: ChangeDeps,
+  { store, refTables: tables }: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Partial<Content>> {
-  const upload = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
-  const stored = refs && (await storeRefs({ refTables: [] }, RefStack.of(refs, source.objectFormat), options.inlineRefTableBytes, upload));
+  const upload = (merge: TableMerge) => tables.upload(scope, merge, signal);
+  const stored =
+    refs && (await storeRefs({ refTables: [] }, RefStack.of(refs, source.objectFormat), options.inlineRefTableBytes, upload, signal));
   const { refTables, inlineRefTable } = stored ?? source;
   const uploads = own.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
   // In front of a shared base pack, they do not count towards a full repack.

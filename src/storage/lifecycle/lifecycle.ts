@@ -1,8 +1,10 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { isRefName, noSymbolicRefs, RefStack } from "../../refs/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
-import { type UploadScope, uploadBytes, uploadPack } from "../artifacts/artifacts.ts";
+import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
+import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
+import type { TableMerge } from "../artifacts/table-merge.ts";
 import { type ChangeDeps, type ChangeOptions, changeRepository, newTransaction } from "../commit/change-repository.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
@@ -15,16 +17,16 @@ export async function createRepository(
   path: string,
   { objectFormat, head, headChosen = false, expiresAtMs = 0, actor = "", content: initial }: CreateOptions,
   options: ChangeOptions & { readonly inlineRefTableBytes: number },
-  deps: ChangeDeps,
+  deps: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Generation> {
   checkHead(path, head);
   const content = async (scope: UploadScope, limited: AbortSignal) => {
     if (!initial) return { head, headChosen, expiresAtMs };
     await initial.attach(scope, limited);
-    const upload = (table: Uint8Array) => uploadBytes(deps.store, scope, "refs", table, limited);
+    const upload = (merge: TableMerge) => deps.refTables.upload(scope, merge, limited);
     const stack = RefStack.of(initial.refs, objectFormat);
-    const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, stack, options.inlineRefTableBytes, upload);
+    const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, stack, options.inlineRefTableBytes, upload, limited);
     const uploads = initial.packs.map((pack) => (own: AbortSignal) => uploadPack(deps.store, scope, pack, own));
     return { head, headChosen, expiresAtMs, refTables, inlineRefTable, packs: await allOrAbort(uploads, limited) };
   };

@@ -1,7 +1,7 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import type { LocalPack, RefStack } from "../../refs/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
-import { type UploadScope, uploadBytes, uploadPack } from "../artifacts/artifacts.ts";
+import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { storeRefs } from "../artifacts/store-refs.ts";
 import { readRetained } from "../collect/retained-names.ts";
@@ -52,7 +52,8 @@ export async function restoreRepository(
   // An unknown field may reference something that must be restored too.
   if (earlier.later) throw needsUpgrade(earlier);
   await checkUndamaged(earlier, deps, signal);
-  const refs = (await deps.refTables.of(earlier, signal)).compact(Number.POSITIVE_INFINITY);
+  using held = await deps.refTables.hold(earlier, signal);
+  const refs = held.stack;
   const { head, headChosen, symbolicRefs, objectFormat } = earlier;
   const kind = "restore";
   const { generation: newest, isStandIn } = await basePastDamage(path, deps, signal);
@@ -153,12 +154,11 @@ async function upload(
   scope: UploadScope,
   { copies }: RestoreRequest,
   { inlineRefTableBytes }: ForkOptions,
-  { store }: ChangeDeps,
+  { store, refTables }: ChangeDeps & { readonly refTables: RefTables },
   signal: AbortSignal,
 ): Promise<Pick<Generation, "packs" | "refTables" | "inlineRefTable">> {
-  const uploadTable = (table: Uint8Array) => uploadBytes(store, scope, "refs", table, signal);
-  const { refTables, inlineRefTable } = await storeRefs({ refTables: [] }, refs, inlineRefTableBytes, uploadTable);
+  const stored = await storeRefs({ refTables: [] }, refs, inlineRefTableBytes, (merge) => refTables.upload(scope, merge, signal), signal);
   const local = packs.length === 0 ? [] : await copies(packs, signal);
   const uploads = local.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  return { refTables, inlineRefTable, packs: await allOrAbort(uploads, signal) };
+  return { ...stored, packs: await allOrAbort(uploads, signal) };
 }

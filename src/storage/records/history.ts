@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, runInSlices } from "../../base/index.ts";
 import { emptyRefTable, type RefChange, RefStack } from "../../refs/index.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
 import { readableUpTo, type SlotReadDeps } from "../repair/stored-slot.ts";
@@ -72,15 +72,10 @@ async function refChanges(
   signal: AbortSignal,
 ): Promise<readonly RefChange[] | undefined> {
   try {
-    const refs = await refTables.resolved(after, signal);
+    using refs = await refTables.hold(after, signal);
+    using old = before?.repoId === after.repoId ? await refTables.hold(before, signal) : undefined;
     const none = RefStack.of(emptyRefTable(after.objectFormat), after.objectFormat);
-    const old = before?.repoId === after.repoId ? await refTables.resolved(before, signal) : none;
-    const changes: RefChange[] = [];
-    for (const change of refs.changesSince(old)) {
-      if (changes.length === maxChanges) break;
-      changes.push(change);
-    }
-    return changes;
+    return await runInSlices(refs.resolved.changesSince(old?.resolved ?? none, maxChanges), signal);
   } catch (error) {
     if (CodedError.is(error, "artifact_missing") || CodedError.is(error, "corrupt")) return undefined;
     throw error;

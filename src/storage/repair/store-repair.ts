@@ -32,7 +32,7 @@ export interface StoreRepair {
   /** What is wrong with the store's copy of an artifact; undefined if nothing is. Without `content`, compares only the size. */
   artifactDamage(generation: Generation, artifact: Artifact, content: boolean, signal: AbortSignal): Promise<string | undefined>;
   /** The bytes of a ref table, if this node has them in memory. */
-  refTableBytes(generation: Generation, artifact: Artifact): Uint8Array | undefined;
+  refTableBytes(artifact: Artifact): Uint8Array | undefined;
   /** Writes a generation without some artifacts for which `isOptional` holds. Returns the newest generation. */
   dropOptional(generation: Generation, artifacts: readonly Artifact[], signal: AbortSignal): Promise<Generation>;
   /** Replaces the store's copy of an artifact. The caller has compared the file with the artifact's digest. */
@@ -61,7 +61,7 @@ export function createStoreRepair(options: ChangeOptions, deps: StoreRepairDeps)
       return { ...chain, ...mergeFindings([chain, markers, await checkLfs(newest, { content, repair }, deps, signal)]) };
     },
     artifactDamage: ({ poolId }, artifact, content, signal) => artifactDamage(deps.store, poolId, artifact, content, signal),
-    refTableBytes: (generation, artifact) => deps.refTables.bytesOf(generation, artifact),
+    refTableBytes: (artifact) => deps.refTables.bytesOf(artifact),
     async dropOptional(generation, artifacts, signal) {
       deps.checkWritable();
       return await dropOptional(generation, new Set(artifacts.map(({ name }) => name)), options, deps, signal);

@@ -1,9 +1,12 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, Mutex } from "../../base/index.ts";
 import type { ArtifactDeps } from "../artifacts/artifacts.ts";
 import { RefTables } from "../artifacts/ref-tables.ts";
 import type { Generation } from "../records/generation.ts";
 import { GenerationReader } from "../records/generation-reader.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, repositoriesPrefix } from "../records/keys.ts";
+
+/** Generations whose ref tables are larger are counted one at a time, because the tables are read into memory. */
+const maxConcurrentTableBytes = 4 * 1024 * 1024;
 
 /** A repository, present or removed, as the store's keys name it. */
 export interface ScannedRepository {
@@ -22,6 +25,7 @@ export class RepositoryScan {
   readonly #store: ArtifactDeps["store"];
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
+  readonly #largeCounts = new Mutex();
 
   /** The caller owns the store. */
   constructor(deps: ArtifactDeps) {
@@ -62,6 +66,11 @@ export class RepositoryScan {
 
   /** How many refs a generation has. */
   async refCount(generation: Generation, signal: AbortSignal): Promise<number> {
-    return (await this.#refTables.resolved(generation, signal)).size;
+    const count = async () => {
+      using refs = await this.#refTables.hold(generation, signal);
+      return await refs.resolved.count();
+    };
+    const tableBytes = generation.refTables.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    return await (tableBytes > maxConcurrentTableBytes ? this.#largeCounts.run(count, signal) : count());
   }
 }

@@ -173,7 +173,7 @@ async function read(client: Client, path: string): Promise<void> {
     if (!next || next.atMs > schedule.nowMs - keepMs) ledger.break(`${path}: a reader of generation ${generation.n} misses an artifact`);
   };
   await check("read-refs", async () => {
-    const table = await node.storage.refTable(generation, client.signal());
+    const { refs: table } = await node.storage.refTable(generation, client.signal());
     const refs = new Map([...table.withPrefix("")].map(({ name, oid }) => [name, oid]));
     if ([...refs].join() !== [...entry.refs].sort(([a], [b]) => (a < b ? -1 : 1)).join())
       ledger.break(`${path}: wrong refs in ${generation.n}`);

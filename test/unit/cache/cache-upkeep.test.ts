@@ -196,7 +196,7 @@ describe("identity and damage", () => {
     await read(cache);
     storage.commit("a.git", { repoId: fakeId("second life"), keep: [], refs: [] });
     await using lease = await cache.acquire("a.git", neverAborted);
-    expect(lease.refs.size).toBe(0);
+    expect(await lease.refs.count()).toBe(0);
     const { gitDir, objectDir } = await lease.snapshot(neverAborted, { withRefs: true });
     expect(await readdir(join(objectDir, "pack"))).toEqual([]);
     expect(await readFile(join(gitDir, "packed-refs"), "utf8")).not.toContain("refs/heads/main");

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { applyUpdates, emptyRefTable, parseRefTable, type RefTable } from "../../../src/refs/index.ts";
+import { applyUpdates, emptyRefTable, parseRefTable, type RefView } from "../../../src/refs/index.ts";
 
 const header = "# pack-refs with: peeled fully-peeled sorted \n";
 const oid = (digit: string) => digit.repeat(40);
 const bytes = (...lines: string[]) => Buffer.from(header + lines.map((line) => `${line}\n`).join(""), "latin1");
-const all = (table: RefTable) => [...table.withPrefix("")];
+const all = (table: RefView) => [...table.withPrefix("")];
 const two = bytes(`${oid("a")} refs/heads/main`, `${oid("b")} refs/tags/v1`, `^${oid("c")}`);
 
 describe("a ref table", () => {

@@ -183,7 +183,7 @@ test("a push can create a ref that an earlier push of its group deletes", async 
   const [gone, again] = await Promise.all([push(storage, base, ["main 1 0"]), push(storage, base, ["main 0 2"])]);
   expect([gone.results[0]?.status, again.results[0]?.status]).toEqual(["ok", "ok"]);
   expect(gone.generation).toBe(again.generation);
-  expect((await storage.refTable(again.generation, neverAborted)).get("refs/heads/main")?.oid).toBe(oid("2"));
+  expect((await storage.refTable(again.generation, neverAborted)).refs.get("refs/heads/main")?.oid).toBe(oid("2"));
 });
 
 test("if the connectivity check of one push fails, only that push fails, and the others of its group are committed", async () => {

@@ -67,7 +67,7 @@ class World {
     let generation = base;
     for (let i = 0; i < 3; i++) {
       await this.scheduler.turn();
-      const table = await storage.refTable(generation, neverAborted).catch(() => undefined);
+      const table = (await storage.refTable(generation, neverAborted).catch(() => undefined))?.refs;
       if (!table) return;
       const newOid = (++this.#value).toString(16).padStart(40, "0");
       const attempt: Attempt = { ref: name, oldOid: table.get(ref(name))?.oid ?? oid("0"), newOid, verdict: "pending" };
@@ -143,7 +143,7 @@ async function readChain(world: World): Promise<Map<string, string>[]> {
     const generation = decodeGeneration(bytes, { n: chain.length + 1, path: "a" });
     expect(generation.parentDigest).toBe(parent?.digest ?? "");
     for (const table of generation.refTables) expect(world.objects.has(`pools/${generation.poolId}/p/${table.name}`)).toBe(true);
-    const refs = await reader.refTable(generation, neverAborted);
+    const { refs } = await reader.refTable(generation, neverAborted);
     chain.push(new Map([...refs.withPrefix("")].map((entry) => [entry.name, entry.oid])));
     parent = generation;
   }

@@ -60,12 +60,12 @@ test("the refs in memory are limited by their size in bytes", async () => {
   );
   const deps = { store, clock: systemClock, random: systemRandom };
   for (const [refTableCacheBytes, reads] of [
-    [100_000, 3],
-    [200_000, 2],
+    [200_000, 3],
+    [400_000, 2],
   ] as const) {
     const tables = new RefTables({ refTableCacheBytes }, deps);
     const before = tableReads(store);
-    for (const generation of [a, a, b, a]) await tables.of(generation as Generation, neverAborted);
+    for (const generation of [a, a, b, a]) (await tables.hold(generation as Generation, neverAborted))[Symbol.dispose]();
     expect(tableReads(store) - before).toBe(reads);
   }
 });

@@ -42,7 +42,7 @@ async function rescue(
   signal: AbortSignal,
 ): Promise<boolean> {
   const { storage, cache } = deps;
-  const file = await cache.onlyCopies.keep(newest.path, artifact, storage.repair.refTableBytes(newest, artifact), signal);
+  const file = await cache.onlyCopies.keep(newest.path, artifact, storage.repair.refTableBytes(artifact), signal);
   if (file === undefined) return false;
   if (repair) await storage.repair.upload(newest, artifact, file, signal);
   return true;

@@ -94,7 +94,6 @@ test("one branch among fifty thousand tags is found without listing the tags", a
   const counting = {
     ...filled,
     refs: {
-      size: refs.size,
       get: refs.get,
       *withPrefix(prefix: string) {
         for (const ref of refs.withPrefix(prefix)) {
