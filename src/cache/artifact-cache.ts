@@ -155,8 +155,8 @@ export class ArtifactCache {
 
   /** Removes a file in which a reader has found damage. */
   reject({ name }: Artifact): void {
-    const entry = this.#entries.get(name);
-    if (entry) this.#onDamaged(entry);
+    const entry = this.#index.get(name);
+    if (entry) this.#verifier.onDamaged(entry);
   }
 
   /** Adds a hard link to a file that is known to match the artifact. */

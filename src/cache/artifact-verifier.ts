@@ -45,7 +45,7 @@ export class ArtifactVerifier {
       return false;
     }
     if (stats.size !== artifact.sizeBytes) {
-      this.#onDamaged(entry);
+      this.onDamaged(entry);
       return false;
     }
     if (stats.mtimeMs === entry.trustedMtimeMs) {
@@ -64,6 +64,15 @@ export class ArtifactVerifier {
     this.#deps.verified.add(entry);
   }
 
+  /** Removes a file that does not match its name. */
+  onDamaged(entry: Entry): void {
+    const { index, logger, metrics } = this.#deps;
+    if (!index.has(entry)) return;
+    metrics.damaged.add();
+    logger.warn("a cached artifact failed its checksum and was removed", { artifact: entry.name });
+    index.remove(entry);
+  }
+
   /** Resolves when the background work has ended. */
   async settled(): Promise<void> {
     await this.#running.settled();
@@ -71,7 +80,7 @@ export class ArtifactVerifier {
 
   async #verify(entry: Entry, signal: AbortSignal): Promise<boolean> {
     const matches = (await digestFile(entry.path, signal)) === artifactDigest(entry.name);
-    if (!matches) this.#onDamaged(entry);
+    if (!matches) this.onDamaged(entry);
     return matches;
   }
 
@@ -92,14 +101,6 @@ export class ArtifactVerifier {
         logger.warn("cannot verify a cached artifact", { artifact: entry.name, error });
       }),
     );
-  }
-
-  #onDamaged(entry: Entry): void {
-    const { index, logger, metrics } = this.#deps;
-    if (!index.has(entry)) return;
-    metrics.damaged.add();
-    logger.warn("a cached artifact failed its checksum and was removed", { artifact: entry.name });
-    index.remove(entry);
   }
 
   /** Another program has removed the file, perhaps with the whole cache. Checks the other files too, so that the cache's size stays right. */

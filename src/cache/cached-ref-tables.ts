@@ -72,6 +72,11 @@ export class CachedRefTables implements RefTableFiles {
     return onRemoved !== undefined;
   }
 
+  /** Has the tables that these repositories opened closed as soon as no request reads them. */
+  retireAllOf(repoIds: ReadonlySet<string>): void {
+    for (const user of this.#onRemoved.keys()) if (repoIds.has(user.repoId)) this.retire(user);
+  }
+
   #fileOf(descriptor: number, artifact: Artifact, user: PinnedDir): RefTableFile {
     const { artifacts } = this.#deps;
     return {

@@ -227,7 +227,13 @@ class DiskRepositoryCache implements LocalRepositoryCache {
   }
 
   purge(purge: CachePurge, signal: AbortSignal): Promise<number> {
-    const deps = { artifacts: this.#artifacts, objectDirs: this.#objectDirs, trash: this.#trash, clock: this.#deps.clock };
+    const deps = {
+      artifacts: this.#artifacts,
+      objectDirs: this.#objectDirs,
+      refTables: this.refTables,
+      trash: this.#trash,
+      clock: this.#deps.clock,
+    };
     return purgeArtifacts(join(this.#dir, "artifacts"), purge, deps, signal);
   }
 

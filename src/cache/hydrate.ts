@@ -1,22 +1,12 @@
-import { createHash } from "node:crypto";
-import { link, mkdir, stat, writeFile } from "node:fs/promises";
+import { link, mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, errnoOf, linkSignals, onePerTurn, sharedAbortController } from "../base/index.ts";
-import type { ObjectFormat, RefTable } from "../refs/index.ts";
+import { errnoOf, linkSignals, sharedAbortController } from "../base/index.ts";
 import type { Artifact, Generation, Pack } from "../storage/index.ts";
 import { artifactDigest } from "./artifact-digest.ts";
 
 /** The artifacts of all packs of a generation, and its commit-graph. */
 export function packArtifacts({ packs, commitGraph }: Pick<Generation, "packs" | "commitGraph">): readonly Artifact[] {
   return [...packs.flatMap(filesOf).map(([, artifact]) => artifact), ...(commitGraph ? [commitGraph] : [])];
-}
-
-/** A key that two generations share if and only if they have the same refs and HEAD, so that one git directory serves both. */
-export function refsKey(generation: Generation): string {
-  const hash = createHash("sha256").update(`${generation.objectFormat}\n${generation.head}\n`, "latin1");
-  for (const [name, target] of generation.symbolicRefs) hash.update(`${name} ${target}\n`, "latin1");
-  for (const artifact of generation.refTables) hash.update(`${artifact.name}\n`);
-  return hash.update(generation.inlineRefTable).digest("hex");
 }
 
 /**
@@ -89,16 +79,6 @@ async function fetchAll(
   return paths;
 }
 
-/** Fills `into` with the files that git needs in a repository. All refs are packed. */
-export async function buildGitDir(into: string, format: ObjectFormat, head: ByteString, refs: RefTable): Promise<void> {
-  await Promise.all([
-    mkdir(join(into, "refs")),
-    writeFile(join(into, "HEAD"), `ref: ${head}\n`, "latin1"),
-    writeFile(join(into, "packed-refs"), onePerTurn(refs.packedRefs())),
-    writeFile(join(into, "config"), configOf(format)),
-  ]);
-}
-
 /** Whether the files of all packs and the commit-graph exist and have the right sizes. */
 export async function isCompleteObjectDir(dir: string, generation: Generation): Promise<boolean> {
   const links = generation.packs.flatMap((pack) =>
@@ -109,22 +89,10 @@ export async function isCompleteObjectDir(dir: string, generation: Generation): 
   return (await Promise.allSettled(links)).every((result) => result.status === "fulfilled" && result.value);
 }
 
-/** Whether the directory has everything that git needs to recognise a repository. */
-export async function isCompleteGitDir(dir: string): Promise<boolean> {
-  const parts = await Promise.allSettled(["refs", "HEAD", "packed-refs", "config"].map((name) => stat(join(dir, name))));
-  return parts.every(({ status }) => status === "fulfilled");
-}
-
 /** The path of a pack's files without their suffix, in git's naming scheme for packs. */
 export function packBaseIn(dir: string, generation: Generation, pack: Pack): string {
   const digits = generation.objectFormat === "sha1" ? 40 : 64;
   return join(dir, "pack", `pack-${artifactDigest(pack.pack.name).slice(0, digits)}`);
-}
-
-function configOf(format: ObjectFormat): string {
-  return format === "sha1"
-    ? "[core]\n\trepositoryformatversion = 0\n\tbare = true\n"
-    : "[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = sha256\n";
 }
 
 /** The files of a pack in the order in which they must appear: the pack first, the index last. */

@@ -4,4 +4,5 @@ export {
 } from "./create-repository-cache.ts";
 export { digestFile } from "./digest-file.ts";
 export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
+export { refsKey } from "./git-dir.ts";
 export type { RepositoryCache, RepositoryPin } from "./repository-cache.ts";

@@ -1,12 +1,13 @@
 import { type ByteString, CodedError, linkSignals } from "../base/index.ts";
-import type { ObjectSnapshot, RepositorySnapshot } from "../git/index.ts";
-import { emptyRefTable, type ObjectFormat, RefStack, type RefTable, type SymbolicRefs } from "../refs/index.ts";
+import type { ObjectSnapshot, RefScope, RepositorySnapshot } from "../git/index.ts";
+import { emptyRefTable, type ObjectFormat, RefStack, type SymbolicRefs } from "../refs/index.ts";
 import type { Artifact, Generation, HeldRefTable } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CacheMetrics } from "./cache-metrics.ts";
 import { errnosOf } from "./errnos.ts";
+import { buildGitDir, isCompleteGitDir, type RefRange, refsKey, writePackedRefs } from "./git-dir.ts";
 import { HeldDir } from "./held-dir.ts";
-import { buildGitDir, fillObjectDir, isCompleteGitDir, isCompleteObjectDir, refsKey } from "./hydrate.ts";
+import { fillObjectDir, isCompleteObjectDir } from "./hydrate.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
 import type { RepositoryPin } from "./repository-cache.ts";
 
@@ -30,17 +31,17 @@ export interface PinDeps {
 
 /** Maximum attempts of a snapshot while another program removes the cache. */
 const maxAttempts = 3;
+/** The HEAD of a git directory without branches. */
+const unbornHead = "refs/heads/none";
 
 /** Pins the directories of one generation. A pin needs only the ref tables, so it exists before any pack is downloaded. */
 export class Pin implements RepositoryPin {
   readonly generation: Generation;
-  readonly refs: RefTable;
+  readonly refs: RefStack;
   readonly #options: PinOptions;
   readonly #deps: PinDeps;
   readonly #objects: HeldDir;
-  /** A git directory without refs, which all repositories share. */
-  readonly #bare: HeldDir;
-  #withRefs: HeldDir | undefined;
+  readonly #gitDirs = new Map<RefScope, HeldDir>();
   #counted = false;
   #fetchedBytes = 0;
   #released = false;
@@ -52,7 +53,7 @@ export class Pin implements RepositoryPin {
     this.#deps = deps;
     const { repoId, n, packs } = options.generation;
     this.#objects = new HeldDir({ repoId, n, key: options.packsKey, size: packs.length, sentinel: "pack" }, deps.objectDirs);
-    this.#bare = this.#holdGitDir(`bare-${this.objectFormat}`, 0, "");
+    this.#holdGitDir(false);
   }
 
   get objectFormat(): ObjectFormat {
@@ -72,11 +73,11 @@ export class Pin implements RepositoryPin {
     return this.#fetchedBytes;
   }
 
-  async snapshot(signal: AbortSignal, { withRefs } = { withRefs: false }): Promise<RepositorySnapshot> {
+  async snapshot(signal: AbortSignal, { withRefs }: { readonly withRefs: RefScope } = { withRefs: false }): Promise<RepositorySnapshot> {
     return await this.#withCache(signal, async (linked, isLast) => {
-      const git = withRefs ? this.#gitDirWithRefs() : this.#bare;
+      const git = this.#holdGitDir(withRefs);
       const building = git.path === undefined || this.#objects.path === undefined;
-      const [gitDir, objectDir] = await Promise.all([this.#gitDir(git, linked), this.#objectDir(linked)]);
+      const [gitDir, objectDir] = await Promise.all([this.#gitDir(git, withRefs, linked), this.#objectDir(linked)]);
       // A download takes time, in which another program may have removed the git directory.
       const lost = building && !((await git.existsAt(gitDir)) && (await this.#objects.existsAt(objectDir)));
       return lost && !isLast ? undefined : { gitDir, objectDir };
@@ -94,8 +95,7 @@ export class Pin implements RepositoryPin {
   async retireBrokenDirs(): Promise<number> {
     const results = await Promise.all([
       this.#objects.retireUnless((path) => isCompleteObjectDir(path, this.generation)),
-      this.#bare.retireUnless(isCompleteGitDir),
-      this.#withRefs?.retireUnless(isCompleteGitDir),
+      ...Array.from(this.#gitDirs.values(), (dir) => dir.retireUnless(isCompleteGitDir)),
     ]);
     return results.filter((retired) => retired).length;
   }
@@ -104,8 +104,7 @@ export class Pin implements RepositoryPin {
     if (this.#released) return;
     this.#released = true;
     this.#objects.release();
-    this.#bare.release();
-    this.#withRefs?.release();
+    for (const dir of this.#gitDirs.values()) dir.release();
     this.#options.refTable[Symbol.dispose]();
     this.#deps.artifacts.trim();
   }
@@ -123,27 +122,46 @@ export class Pin implements RepositoryPin {
         if (CodedError.is(error, "artifact_missing")) throw await this.#deps.onMissing(error, linked.signal);
         if (isLast || !errnosOf(error).has("ENOENT")) throw error;
       }
-      this.#bare.invalidateCheck();
-      this.#withRefs?.invalidateCheck();
+      for (const dir of this.#gitDirs.values()) dir.invalidateCheck();
       this.#objects.invalidateCheck();
     }
   }
 
-  #holdGitDir(repoId: string, n: number, key: string): HeldDir {
-    return new HeldDir({ repoId, n, key, size: 1, sentinel: "HEAD" }, this.#deps.gitDirs);
-  }
-
-  #gitDirWithRefs(): HeldDir {
+  /** All repositories share the directory without refs. The others are kept per repository and scope. */
+  #holdGitDir(scope: RefScope): HeldDir {
+    let dir = this.#gitDirs.get(scope);
+    if (dir) return dir;
     const { repoId, n } = this.generation;
-    this.#withRefs ??= this.#holdGitDir(repoId, n, refsKey(this.generation));
-    return this.#withRefs;
+    const content = scope && this.#contentOf(scope);
+    const identity = content
+      ? { repoId: scope === true ? repoId : `${repoId}-${scope}`, n, key: refsKey(content, content.head) }
+      : { repoId: `bare-${this.objectFormat}`, n: 0, key: "" };
+    dir = new HeldDir({ ...identity, size: 1, sentinel: "HEAD" }, this.#deps.gitDirs);
+    this.#gitDirs.set(scope, dir);
+    return dir;
   }
 
-  async #gitDir(git: HeldDir, signal: AbortSignal): Promise<string> {
+  #contentOf(scope: RefScope): RefRange & { readonly head: ByteString } {
+    const { generation, refs, head, objectFormat } = this;
+    if (scope === true) return { generation, refs, prefix: "", head };
+    if (scope === "tags") return { generation, refs, prefix: "refs/tags/", head: unbornHead };
+    const none = RefStack.of(emptyRefTable(objectFormat), objectFormat);
+    return { generation: { objectFormat, refTables: [] }, refs: none, prefix: "", head: unbornHead };
+  }
+
+  async #gitDir(git: HeldDir, scope: RefScope, signal: AbortSignal): Promise<string> {
     await git.check();
-    const { head, refs } =
-      git === this.#bare ? { head: "refs/heads/none", refs: RefStack.of(emptyRefTable(this.objectFormat), this.objectFormat) } : this;
-    return await git.ready(signal, (into) => buildGitDir(into, this.objectFormat, head, refs));
+    return await git.ready(signal, async (into, _from, ownSignal) => {
+      const { repoId, n } = this.generation;
+      let shared: HeldDir | undefined;
+      const sharedDir = async (packed: RefRange) => {
+        const identity = { repoId: `${repoId}-packed-${scope}`, n, key: refsKey(packed) };
+        shared = new HeldDir({ ...identity, size: 1, sentinel: "packed-refs" }, this.#deps.gitDirs);
+        await shared.check();
+        return await shared.ready(ownSignal, (dir, _none, sharedSignal) => writePackedRefs(dir, packed, sharedSignal));
+      };
+      await buildGitDir(into, this.#contentOf(scope), sharedDir, ownSignal).finally(() => shared?.release());
+    });
   }
 
   async #objectDir(signal: AbortSignal): Promise<string> {

@@ -1,6 +1,7 @@
 import { abortable, type Clock, startDeadline } from "../base/index.ts";
 import { parseArtifactName } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
+import type { CachedRefTables } from "./cached-ref-tables.ts";
 import { type ArtifactFile, artifactNameOf, findArtifacts } from "./find-artifacts.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
 import type { CachePurge } from "./repository-cache.ts";
@@ -10,6 +11,7 @@ import type { Trash } from "./trash.ts";
 export interface PurgeArtifactsDeps {
   readonly artifacts: Pick<ArtifactCache, "drop" | "settled">;
   readonly objectDirs: Pick<PinnedDirs, "retireAllOf">;
+  readonly refTables: Pick<CachedRefTables, "retireAllOf">;
   readonly trash: Trash;
   readonly clock: Clock;
 }
@@ -20,7 +22,7 @@ const pollMs = 100;
 
 /** See `RepositoryCache.purge`. `dir` holds the artifacts. */
 export async function purgeArtifacts(dir: string, purge: CachePurge, deps: PurgeArtifactsDeps, signal: AbortSignal): Promise<number> {
-  const { artifacts, objectDirs, trash, clock } = deps;
+  const { artifacts, objectDirs, refTables, trash, clock } = deps;
   {
     // A download that began before its file was deleted may still complete.
     using deadline = startDeadline(clock, maxWaitMs, signal);
@@ -35,6 +37,7 @@ export async function purgeArtifacts(dir: string, purge: CachePurge, deps: Purge
   for (const untilMs = clock.monotonic() + maxWaitMs; remaining.length > 0 && clock.monotonic() < untilMs; ) {
     artifacts.drop(remaining);
     objectDirs.retireAllOf(purge.repoIds);
+    refTables.retireAllOf(purge.repoIds);
     const stats = await Promise.all(remaining.map(({ path }) => statIfExists(path)));
     remaining = remaining.filter((_, at) => stats[at] !== undefined);
     if (remaining.length > 0) await clock.sleep(pollMs, signal);

@@ -1,11 +1,11 @@
 import type { RepositoryView } from "../git/index.ts";
-import type { LocalPack, RefTable } from "../refs/index.ts";
+import type { LocalPack, RefStack } from "../refs/index.ts";
 import type { Artifact, Generation, Pack, RefTableFiles } from "../storage/index.ts";
 
 /** One generation of a repository, pinned for one call: none of its files is evicted until the pin is disposed. */
 export interface RepositoryPin extends RepositoryView, AsyncDisposable {
   readonly generation: Generation;
-  readonly refs: RefTable;
+  readonly refs: RefStack;
 }
 
 /** Cached artifacts of which the store has no intact copy. They are not evicted until they are released, even after a restart. */

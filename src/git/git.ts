@@ -15,7 +15,7 @@ import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
 import type { Remote } from "./remote/remote-address.ts";
 import type { RemoteSession } from "./remote/remote-session.ts";
-import type { RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+import type { RefScope, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 import type { ScratchBase, ScratchRepository } from "./scratch-repository.ts";
 import type { Signer } from "./signing/signer.ts";
 
@@ -164,6 +164,8 @@ export interface UploadPackOptions {
   readonly hideRefs?: readonly ByteString[] | undefined;
   /** Whether clients get only objects that the listed refs reach. As in git, those of protocol version 2 get any object. Default false. */
   readonly onlyListed?: boolean | undefined;
+  /** The refs that the response depends on, if the caller has parsed the request. Default: all. */
+  readonly withRefs?: RefScope;
   /** Called with `git_failed` if git fails, even if the response reports the failure to the client. */
   readonly onFailure?: ((error: CodedError) => void) | undefined;
 }

@@ -58,7 +58,7 @@ export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";
 export type { Remote } from "./remote/remote-address.ts";
 export type { RemoteFetch, RemoteRefs } from "./remote/remote-session.ts";
-export type { ObjectSnapshot, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
+export type { ObjectSnapshot, RefScope, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 export type { Verify } from "./signing/openpgp-keyring.ts";
 export { readSignatureClaims } from "./signing/openpgp-signature.ts";
 export type { Signer, SignerOptions } from "./signing/signer.ts";

@@ -18,13 +18,16 @@ export interface RepositorySnapshot extends ObjectSnapshot {
   readonly gitDir: string;
 }
 
+/** Which refs git looks up: none, only the tags, or all of them and HEAD. */
+export type RefScope = boolean | "tags";
+
 /** One version of a repository, as a call sees it. */
 export interface RepositoryView extends RefSnapshot {
   /**
    * The directories. The first call fills the cache. Ask for the refs only where git itself looks them up, because each version has to write its
    * own.
    */
-  snapshot(signal: AbortSignal, options?: { readonly withRefs: boolean }): Promise<RepositorySnapshot>;
+  snapshot(signal: AbortSignal, options?: { readonly withRefs: RefScope }): Promise<RepositorySnapshot>;
   /**
    * Only the objects, without checking that the files still exist: for callers that retry after git reports damage. Absent where `snapshot`
    * is as cheap.

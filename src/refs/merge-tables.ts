@@ -1,5 +1,6 @@
 import type { ByteString, Steps } from "../base/index.ts";
-import { type PackedRefTable, packedRefsHeader, type SortedRefs } from "./packed-refs.ts";
+import { isZeroOid } from "./object-format.ts";
+import { formatRef, type PackedRefTable, packedRefsHeader, type SortedRefs } from "./packed-refs.ts";
 import type { RefEntry } from "./ref-table.ts";
 
 /** A chunk of merged text ends after this many entries of the input. */
@@ -52,6 +53,19 @@ export function* mergedText(
     entries = 0;
   }
   yield Buffer.concat(parts);
+}
+
+/** As `mergedText` without tombstones, for the refs that start with `prefix`. */
+export function* textOfPrefix(tables: readonly SortedRefs[], prefix: ByteString): Generator<Uint8Array, void, undefined> {
+  let text = Buffer.from(packedRefsHeader).toString("latin1");
+  let entries = 0;
+  for (const entry of mergedEntries(tables, prefix, prefix)) {
+    if (!isZeroOid(entry.oid)) text += formatRef(entry);
+    if (++entries % entriesPerChunk !== 0) continue;
+    yield Buffer.from(text, "latin1");
+    text = "";
+  }
+  yield Buffer.from(text, "latin1");
 }
 
 /** The number of refs in `tables`, oldest first. */

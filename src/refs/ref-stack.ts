@@ -1,8 +1,8 @@
 import { type ByteString, runInSlices, runSteps, type Steps, sortSteps } from "../base/index.ts";
-import { countRefs, mergedEntries, mergedText } from "./merge-tables.ts";
+import { countRefs, mergedEntries, mergedText, textOfPrefix } from "./merge-tables.ts";
 import { isZeroOid, type ObjectFormat } from "./object-format.ts";
 import { emptyRefTable, formatRef, joinRefTable, type PackedRefTable, type SortedRefs } from "./packed-refs.ts";
-import type { RefEntry, RefTable } from "./ref-table.ts";
+import type { RefEntry, RefView } from "./ref-table.ts";
 import type { RefUpdate } from "./ref-update.ts";
 
 /** A table is counted by looking up its entries if the older ones have this many times its bytes. Otherwise all are read in order. */
@@ -19,9 +19,10 @@ export interface RefChange {
 
 /**
  * A stack of ref tables. An entry of a newer table shadows those of older ones, and an all-zero id is a tombstone. A stack is immutable. An
- * update creates a new one that shares all tables but the newest, so its cost is proportional to the newest table's size.
+ * update creates a new one that shares all tables but the newest, so its cost is proportional to the newest table's size. Reads may throw
+ * `corrupt`, because large tables are read on demand.
  */
-export class RefStack<Newest extends SortedRefs = PackedRefTable> implements RefTable {
+export class RefStack<Newest extends SortedRefs = PackedRefTable> implements RefView {
   /** Memory that the tables take. */
   readonly byteSize: number;
   readonly newest: Newest;
@@ -70,8 +71,9 @@ export class RefStack<Newest extends SortedRefs = PackedRefTable> implements Ref
     for (const entry of mergedEntries(this.tables, prefix, from)) if (!isZeroOid(entry.oid)) yield entry;
   }
 
-  packedRefs(): Iterable<Uint8Array> {
-    return mergedText(this.tables, { keepsTombstones: false });
+  /** Git's packed-refs file for the refs that start with `prefix`. Each chunk takes a bounded time to produce. */
+  packedRefs(prefix: ByteString = ""): Iterable<Uint8Array> {
+    return prefix === "" ? mergedText(this.tables, { keepsTombstones: false }) : textOfPrefix(this.tables, prefix);
   }
 
   /** The number of refs, if this stack or one that it was updated from has been counted. */
@@ -79,6 +81,7 @@ export class RefStack<Newest extends SortedRefs = PackedRefTable> implements Ref
     return this.#count;
   }
 
+  /** The number of refs. The first call may read all of them. */
   async count(): Promise<number> {
     if (this.#count !== undefined) return this.#count;
     this.#counting ??= this.#countAnew().finally(() => {

@@ -15,14 +15,6 @@ export interface RefView {
   withPrefix(prefix: ByteString, from?: ByteString): Iterable<RefEntry>;
 }
 
-/** The refs of a generation. Every method may throw `corrupt`, because large tables are read on demand. */
-export interface RefTable extends RefView {
-  /** The number of refs. The first call may read all of them. */
-  count(): Promise<number>;
-  /** Git's packed-refs file for these refs, with header and peeled lines. Each chunk takes a bounded time to produce. */
-  packedRefs(): Iterable<Uint8Array>;
-}
-
 /** Maps each symbolic ref except HEAD to its target. The target need not exist, and is not symbolic itself. */
 export type SymbolicRefs = ReadonlyMap<ByteString, ByteString>;
 

@@ -1,5 +1,5 @@
 import type { ByteString, Code } from "../base/index.ts";
-import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefTable, RefUpdate } from "../refs/index.ts";
+import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefStack, RefUpdate } from "../refs/index.ts";
 import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
 import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
@@ -14,7 +14,7 @@ import type { StoreRepair } from "./repair/store-repair.ts";
 
 /** The refs of a generation. They can be read until this is disposed. */
 export interface HeldRefTable extends Disposable {
-  readonly refs: RefTable;
+  readonly refs: RefStack;
 }
 
 export interface PublishRequest {

@@ -32,9 +32,9 @@ const maxCommandBytes = 1024 * 1024;
 const chunkOverheadBytes = 200;
 
 const clientIdentityLine = /^(agent|session-id)=/;
-const anyRef = /^(deepen-not |filter .*sparse:oid=)/;
+const anyRef = /^(deepen-not |deepen-relative$|filter .*sparse:oid=)/;
 const otherLines = [
-  /^(command=fetch|object-format=[a-z0-9]+|thin-pack|no-progress|include-tag|ofs-delta|wait-for-done|done|deepen-relative)$/,
+  /^(command=fetch|object-format=[a-z0-9]+|thin-pack|no-progress|include-tag|ofs-delta|wait-for-done|done)$/,
   /^(want|have|shallow) [0-9a-f]{40,64}$/,
   /^(deepen|deepen-since) [0-9]+$/,
   /^filter /,

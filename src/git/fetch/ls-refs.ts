@@ -1,6 +1,7 @@
 import { type ByteString, CodedError, type MemoryReservation } from "../../base/index.ts";
-import type { RefEntry, RefSnapshot, RefView } from "../../refs/index.ts";
+import type { RefEntry, RefSnapshot } from "../../refs/index.ts";
 import { joinPackets } from "../protocol/join-packets.ts";
+import { cachedListing, cacheListing } from "../protocol/listing-cache.ts";
 import { encodePktString, type PktReader } from "../protocol/pkt-line.ts";
 
 /** A client that sends more prefixes, or more bytes of them, gets all refs, as from git itself. The protocol has clients filter the response. */
@@ -10,7 +11,6 @@ const maxPrefixBytes = 4 * 1024 ** 2;
 const maxLines = 1_000_000;
 /** What a prefix takes in memory beside its bytes. */
 const prefixOverheadBytes = 64;
-const maxCachedResponses = 8;
 
 interface LsRefsRequest {
   readonly peel: boolean;
@@ -20,21 +20,14 @@ interface LsRefsRequest {
   readonly prefixes: readonly ByteString[];
 }
 
-const cache = new WeakMap<RefView, Map<string, Buffer>>();
-
 /** Serves `ls-refs` of protocol version 2. `reader` has read the `command=` packet. Errors: `protocol_error` with `clientText`, `limit_exceeded`. */
 export async function lsRefs(view: RefSnapshot, reader: PktReader, memory?: MemoryReservation): Promise<Uint8Array> {
   const request = await readRequest(view, reader, memory);
-  const responses = cache.get(view.refs) ?? new Map<string, Buffer>();
-  cache.set(view.refs, responses);
-  const key = JSON.stringify([view.head, request]);
-  let response = responses.get(key);
-  if (!response) {
-    response = await joinPackets(listing(view, request));
-    const oldest = responses.size >= maxCachedResponses ? responses.keys().next().value : undefined;
-    if (oldest !== undefined) responses.delete(oldest);
-    if (key.length < 4096) responses.set(key, response);
-  }
+  const key = JSON.stringify(["ls-refs", view.head, request]);
+  const [cached] = cachedListing(view.refs, key) ?? [];
+  if (cached) return cached;
+  const response = await joinPackets(listing(view, request));
+  if (key.length < 4096) cacheListing(view.refs, key, [response]);
   return response;
 }
 

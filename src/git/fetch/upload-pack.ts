@@ -80,10 +80,10 @@ export class UploadPack {
   async *#runChild(
     view: RepositoryView,
     request: AsyncIterable<Uint8Array>,
-    { gitProtocol, signal, startPacking, onFailure, onlyListed, hideRefs = [] }: UploadPackOptions,
+    { gitProtocol, signal, startPacking, onFailure, onlyListed, hideRefs = [], withRefs = true }: UploadPackOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     using _permit = await startPacking?.(signal);
-    const directories = await view.snapshot(signal, { withRefs: true });
+    const directories = await view.snapshot(signal, { withRefs });
     const version = protocolVersion(gitProtocol);
     const session = new FetchSession(version);
     await using child = await this.#deps.gate.start(

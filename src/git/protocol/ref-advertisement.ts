@@ -1,5 +1,6 @@
-import { type RefSnapshot, type RefView, zeroOid } from "../../refs/index.ts";
+import { type RefSnapshot, zeroOid } from "../../refs/index.ts";
 import type { AdvertiseOptions, GitService } from "../git.ts";
+import { cachedListing, cacheListing, maxListingBytes } from "./listing-cache.ts";
 import { encodePkt, encodePktString } from "./pkt-line.ts";
 
 /** The protocol version of a request. It is 0 if the client names none or an unknown one. */
@@ -13,9 +14,6 @@ const uploadPackCapabilities =
   "multi_ack_detailed allow-tip-sha1-in-want allow-reachable-sha1-in-want filter";
 const receivePackCapabilities = "report-status report-status-v2 delete-refs side-band-64k quiet atomic ofs-delta push-options";
 
-/** Bodies are cached for the lifetime of the refs that they were built from. */
-const cache = new WeakMap<RefView, Map<string, readonly Buffer[]>>();
-
 /** The refs and what the server can do, in pieces of at most 128 KiB. Each is made when it is asked for. */
 export function* advertiseRefs(
   view: RefSnapshot,
@@ -26,15 +24,14 @@ export function* advertiseRefs(
 ): Generator<Uint8Array, void, undefined> {
   const version = protocolVersion(gitProtocol);
   const key = [service, version, view.head, view.objectFormat, agent, staysOpen, ...fetchFeatures].join("\0");
-  const bodies = cache.get(view.refs) ?? new Map<string, readonly Buffer[]>();
-  cache.set(view.refs, bodies);
-  const cached = bodies.get(key);
+  const cached = cachedListing(view.refs, key);
   if (cached) return yield* cached;
-  const chunks: Buffer[] = [];
+  /** Undefined once the response is too large to cache. */
+  let chunks: Buffer[] | undefined = [];
   let text = staysOpen ? "" : `${encodePktString(`# service=${service}\n`)}0000`;
   const take = () => {
     const chunk = Buffer.from(text, "latin1");
-    chunks.push(chunk);
+    if (chunks && chunks.push(chunk) * chunkBytes > maxListingBytes) chunks = undefined;
     text = "";
     return chunk;
   };
@@ -43,7 +40,7 @@ export function* advertiseRefs(
     text += packet;
   }
   const last = take();
-  bodies.set(key, chunks);
+  if (chunks) cacheListing(view.refs, key, chunks);
   yield last;
 }
 

@@ -48,7 +48,7 @@ export { objectDates } from "./refs/object-dates.ts";
 export { compileRefPattern } from "./refs/ref-pattern.ts";
 export { refsContaining, refsMergedInto } from "./refs/refs-and-history.ts";
 export { refsByCommit } from "./refs/refs-by-commit.ts";
-export { selectRefs } from "./refs/select-refs.ts";
+export { matchingRefs, selectRefs } from "./refs/select-refs.ts";
 export { type RefOrder, sortRefs } from "./refs/sort-refs.ts";
 export { checkRevisions } from "./revisions/check-revisions.ts";
 export { cleanPath, splitRefAndPath } from "./revisions/ref-and-path.ts";

@@ -1,4 +1,4 @@
-import { type ByteString, type Clock, CodedError, displayText } from "../../../base/index.ts";
+import { type ByteString, CodedError, displayText } from "../../../base/index.ts";
 import { compileRefPattern, selectRefs } from "../../../operations/read/index.ts";
 import { type RefUpdate, zeroOid } from "../../../refs/index.ts";
 import { type PushRefOptions, pushRef, RefRefused, type RepositoryVersion, type RepositoryWrite } from "../../../repository/index.ts";
@@ -23,12 +23,12 @@ export async function targetOldOid(base: RepositoryVersion, ref: ByteString, exp
 }
 
 /** Errors: `failed_precondition` if `ref` is symbolic, `invalid_argument` if it matches another ref, as a glob or as a directory prefix. */
-export async function checkTargetRef(base: RepositoryVersion, ref: ByteString, clock: Clock, signal: AbortSignal): Promise<void> {
+export async function checkTargetRef(base: RepositoryVersion, ref: ByteString, signal: AbortSignal): Promise<void> {
   if (base.symbolicRefs.has(ref)) {
     throw new CodedError("failed_precondition", `target reference is symbolic: ${quoted(ref)}`);
   }
   const selection = { patterns: [compileRefPattern(ref)], excluded: [], ignoreCase: false };
-  const [other] = (await selectRefs(base.refs, selection, clock, signal)).filter(({ name }) => name !== ref);
+  const [other] = (await selectRefs(base.refs, selection, signal)).filter(({ name }) => name !== ref);
   if (!other) return;
   const conflict = `conflicts with ${quoted(other.name)}`;
   throw new CodedError("invalid_argument", `target reference is ambiguous: reference is ambiguous: ${conflict}`);

@@ -29,7 +29,7 @@ export function userMergeToRef(deps: Pick<ServicesDeps, "repositories" | "clock"
     const theirs = await findSource(base, request.sourceSha, problem, signal);
     const committer = signatureOf(user, request.timestamp, deps.clock);
     const oldOid = await targetOldOid(base, ref, request.expectedOldOid, signal);
-    await checkTargetRef(base, ref, deps.clock, signal);
+    await checkTargetRef(base, ref, signal);
     await using draft = await Draft.begin(base);
     const signer = request.sign ? deps.signer : undefined;
     const merge = { ours, theirs, message, author: committer, committer, signer };

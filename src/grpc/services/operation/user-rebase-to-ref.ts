@@ -28,7 +28,7 @@ export function userRebaseToRef(deps: Pick<ServicesDeps, "repositories" | "clock
     const upstream = await findSource(base, request.firstParentRef.toString("latin1"), "invalid FirstParentRef", signal);
     const branch = await findSource(base, request.sourceSha, "invalid SourceSha", signal);
     const oldOid = await targetOldOid(base, ref, request.expectedOldOid, signal);
-    await checkTargetRef(base, ref, deps.clock, signal);
+    await checkTargetRef(base, ref, signal);
     const committer = signatureOf(request.user, request.timestamp, deps.clock);
     await using draft = await Draft.begin(base);
     const commitId = await rebaseCommits(draft, { branch, upstream, committer }, signal).catch((error: unknown) => {

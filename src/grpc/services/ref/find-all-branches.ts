@@ -10,7 +10,7 @@ import { checkPatternSizes } from "./check-pattern-sizes.ts";
 import { defaultBranch } from "./default-branch.ts";
 
 /** FindAllBranches: local and remote branches with their commits; on request only those that are merged into the default branch. */
-export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
+export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: FindAllBranchesRequest__Output, call: CallContext): AsyncGenerator<FindAllBranchesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const wanted = request.mergedOnly ? request.mergedBranches.map((pattern) => pattern.toString("latin1")).filter(Boolean) : [];
@@ -18,7 +18,7 @@ export function findAllBranches(deps: Pick<ServicesDeps, "repositories" | "stora
     const patterns = (wanted.length > 0 ? wanted : ["refs/heads/", "refs/remotes/"]).map((pattern) => compileRefPattern(pattern));
 
     await using version = await openForRead(deps, name, call);
-    const refs = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false }, deps.clock, call.signal);
+    const refs = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false }, call.signal);
     const listed = request.mergedOnly ? await merged(version, refs, call.signal) : refs;
     for await (const group of branchGroups(version, listed, call.signal)) {
       yield { branches: group.map((branch) => ({ name: branch.name, target: branch.commit })) };

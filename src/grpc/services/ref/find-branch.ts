@@ -9,7 +9,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 
 /** FindBranch: a branch, by its short name, with its commit. The response is empty if there is no such branch. */
-export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
+export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: FindBranchRequest__Output, call: CallContext): Promise<FindBranchResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.name.length === 0) throw new CodedError("invalid_argument", "Branch name cannot be empty");
@@ -17,7 +17,7 @@ export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNam
     const fullName = `refs/heads/${request.name.toString("latin1")}`;
     const ref = version.refs.get(fullName);
     if (!ref) {
-      await refusePattern(version, fullName, deps, call.signal);
+      await refusePattern(version, fullName, call.signal);
       return {};
     }
     for await (const [branch] of branchGroups(version, [ref], call.signal)) {
@@ -28,15 +28,10 @@ export function findBranch(deps: Pick<ServicesDeps, "repositories" | "storageNam
 }
 
 /** This error tells clients that the name is ambiguous. Errors: `invalid_argument` if `name` is a glob that matches a branch. */
-async function refusePattern(
-  { refs }: Pick<RepositoryVersion, "refs">,
-  name: ByteString,
-  { clock }: Pick<ServicesDeps, "clock">,
-  signal: AbortSignal,
-): Promise<void> {
+async function refusePattern({ refs }: Pick<RepositoryVersion, "refs">, name: ByteString, signal: AbortSignal): Promise<void> {
   const pattern = compileRefPattern(name);
   if (!pattern.isGlob) return;
-  const [match] = await selectRefs(refs, { patterns: [pattern], excluded: [], ignoreCase: false }, clock, signal);
+  const [match] = await selectRefs(refs, { patterns: [pattern], excluded: [], ignoreCase: false }, signal);
   if (!match) return;
   throw new CodedError("invalid_argument", `target reference is ambiguous: reference is ambiguous: conflicts with ${quoted(match.name)}`);
 }

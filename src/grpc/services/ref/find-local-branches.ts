@@ -1,4 +1,4 @@
-import type { ByteString, Clock } from "../../../base/index.ts";
+import type { ByteString } from "../../../base/index.ts";
 import { compileRefPattern, selectRefs, sortRefs } from "../../../operations/read/index.ts";
 import type { FindLocalBranchesRequest__Output } from "../../../proto/gen/gitaly/FindLocalBranchesRequest.ts";
 import type { FindLocalBranchesResponse } from "../../../proto/gen/gitaly/FindLocalBranchesResponse.ts";
@@ -13,7 +13,7 @@ import { checkPatternSizes } from "./check-pattern-sizes.ts";
 import { pageTokenErrorPrefix, paginateRefs, takeRefPage } from "./ref-page.ts";
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */
-export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
+export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: FindLocalBranchesRequest__Output, call: CallContext): AsyncGenerator<FindLocalBranchesResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const excluded = request.excludePatterns.map((pattern) => pattern.toString("latin1"));
@@ -22,7 +22,7 @@ export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "sto
     const { signal } = call;
 
     await using version = await openForRead(deps, name, call);
-    const page = await pageOf(version, request, excluded, deps.clock, signal);
+    const page = await pageOf(version, request, excluded, signal);
     for await (const group of branchGroups(version, page, signal)) {
       yield { localBranches: group.map((branch) => ({ name: branch.name, targetCommit: branch.commit })) };
     }
@@ -33,7 +33,6 @@ async function pageOf(
   version: RepositoryVersion,
   { sortBy, paginationParams }: FindLocalBranchesRequest__Output,
   excluded: readonly ByteString[],
-  clock: Clock,
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {
   const isByName = sortBy === "NAME";
@@ -41,7 +40,7 @@ async function pageOf(
   if (isByName && excluded.length === 0) return take(version.refs.withPrefix("refs/heads/"));
   const branches = compileRefPattern("refs/heads/");
   const selection = { patterns: [branches], excluded: excluded.map((pattern) => compileRefPattern(pattern)), ignoreCase: false };
-  const selected = await selectRefs(version.refs, selection, clock, signal);
+  const selected = await selectRefs(version.refs, selection, signal);
   if (isByName) return take(selected);
   const byDate = { by: "committer", descending: sortBy === "UPDATED_DESC" } as const;
   const sorted = await sortRefs(selected, byDate, version, signal);

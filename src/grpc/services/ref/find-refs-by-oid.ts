@@ -19,7 +19,7 @@ const orders: ReadonlyMap<string, RefOrder["by"]> = new Map([
 ]);
 
 /** FindRefsByOID: the full names of the refs that point at an object, directly or through an annotated tag. */
-export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
+export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async (request: FindRefsByOIDRequest__Output, call: CallContext): Promise<FindRefsByOIDResponse> => {
     const name = targetRepository(request.repository, deps.storageNames);
     if (request.oid === "") throw new CodedError("invalid_argument", "empty Oid");
@@ -34,7 +34,7 @@ export function findRefsByOid(deps: Pick<ServicesDeps, "repositories" | "storage
     await using version = await openForRead(deps, name, call);
     const oid = await findOid(version, revision, call.signal);
     const wanted = (ref: RefEntry) => ref.oid === oid || ref.peeled === oid;
-    const matching = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false, wanted }, deps.clock, call.signal);
+    const matching = await selectRefs(version.refs, { patterns, excluded: [], ignoreCase: false, wanted }, call.signal);
     const sorted = await sortRefs(matching, { by, descending: request.sortField.startsWith("-") }, version, call.signal);
     const listed = request.limit === 0 ? sorted : sorted.slice(0, request.limit);
     return { refs: listed.map((ref) => displayText(ref.name)) };

@@ -1,5 +1,5 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
-import { compileRefPattern, objectDates, type RefOrder, selectRefs, sortRefs } from "../../../operations/read/index.ts";
+import { type ByteString, CodedError, onePerTurn } from "../../../base/index.ts";
+import { compileRefPattern, matchingRefs, objectDates, type RefOrder, selectRefs, sortRefs } from "../../../operations/read/index.ts";
 import type {
   ListRefsRequest__Output,
   _gitaly_ListRefsRequest_SortBy__Output as SortBy,
@@ -8,11 +8,11 @@ import type { ListRefsResponse, _gitaly_ListRefsResponse_Reference as Reference 
 import { oidLength, type RefEntry } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
-import { chunked } from "../chunked.ts";
+import { chunked, chunkedBatches } from "../chunked.ts";
 import { withErrorPrefix } from "../error-prefix.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkExcluded } from "./check-excluded.ts";
-import { pageTokenErrorPrefix, paginateRefs } from "./ref-page.ts";
+import { pageTokenErrorPrefix, pageWindow, paginateRefs } from "./ref-page.ts";
 
 const maxPatterns = 4096;
 const maxGlobs = 64;
@@ -32,7 +32,7 @@ const referenceOverheadBytes = 48;
  * ListRefs: the refs of one generation that match any pattern, in messages below 1 MiB. If the request asks for HEAD
  * and its branch exists, HEAD comes first and does not count towards a page's limit.
  */
-export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames" | "clock">) {
+export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
   return async function* (request: ListRefsRequest__Output, call: CallContext): AsyncGenerator<ListRefsResponse> {
     const name = targetRepository(request.repository, deps.storageNames);
     const { ignoreCase } = request;
@@ -43,9 +43,15 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
     const pointingAt = checkOids(request.pointingAtOids, oidLength(version.objectFormat));
     const pointsAtOid = ({ oid, peeled }: RefEntry) => pointingAt.has(oid) || (peeled !== undefined && pointingAt.has(peeled));
     const selection = { patterns, excluded, ignoreCase, wanted: pointingAt.size === 0 ? undefined : pointsAtOid };
-    const selected = await selectRefs(version.refs, selection, deps.clock, call.signal);
     const by = orders[request.sortBy?.key ?? "REFNAME"];
     const descending = request.sortBy?.direction === "DESCENDING";
+    const isInByteOrder = by === "name" && !descending && !ignoreCase;
+    if (isInByteOrder && patterns.length === 1 && !request.paginationParams && !request.includeTaggerDate) {
+      const head = request.head ? version.refs.get(version.head) : undefined;
+      return yield* streamRefs(head, matchingRefs(version.refs, selection, call.signal), request.peelTags);
+    }
+    const window = isInByteOrder ? withErrorPrefix(pageTokenErrorPrefix, () => pageWindow(request.paginationParams)) : undefined;
+    const selected = await selectRefs(version.refs, { ...selection, window }, call.signal);
     const sorted = await sortRefs(selected, { by, descending }, version, call.signal);
     const nameOrder = by === "name" ? { descending, ignoreCase } : undefined;
     const { page, nextCursor } = withErrorPrefix(pageTokenErrorPrefix, () => paginateRefs(sorted, request.paginationParams, nameOrder));
@@ -57,12 +63,26 @@ export function listRefs(deps: Pick<ServicesDeps, "repositories" | "storageNames
 
     let remaining = listed.length;
     const toReference = (ref: RefEntry) => referenceOf(ref, request.peelTags, taggedAt?.get(ref.oid));
-    for (const references of chunked(listed.map(toReference), sizeOf)) {
+    for await (const refs of onePerTurn(chunked(listed, sizeOf))) {
+      const references = refs.map(toReference);
       remaining -= references.length;
       yield { references, ...(remaining === 0 && nextCursor !== "" ? { paginationCursor: { nextCursor } } : {}) };
       call.signal.throwIfAborted();
     }
   };
+}
+
+/** Holds only one message's refs in memory. */
+async function* streamRefs(
+  head: RefEntry | undefined,
+  batches: AsyncIterable<readonly RefEntry[]>,
+  peelTags: boolean,
+): AsyncGenerator<ListRefsResponse> {
+  async function* withHead(): AsyncGenerator<readonly RefEntry[]> {
+    if (head) yield [{ ...head, name: "HEAD" }];
+    yield* batches;
+  }
+  for await (const refs of chunkedBatches(withHead(), sizeOf)) yield { references: refs.map((ref) => referenceOf(ref, peelTags)) };
 }
 
 /** Refuses an order that the .proto file does not define: the decoder keeps its number. */
@@ -116,6 +136,6 @@ function referenceOf({ name, oid, peeled }: RefEntry, peelTags: boolean, taggedA
   return reference;
 }
 
-function sizeOf(reference: Reference & { name: Buffer }): number {
-  return reference.name.length + (reference.target?.length ?? 0) + (reference.peeledTarget?.length ?? 0) + referenceOverheadBytes;
+function sizeOf({ name, oid, peeled }: RefEntry): number {
+  return name.length + oid.length + (peeled?.length ?? 0) + referenceOverheadBytes;
 }

@@ -37,6 +37,14 @@ export function paginateRefs(
   return { page: refs.slice(start, end), nextCursor: end < refs.length && last ? pageToken(last.name) : "" };
 }
 
+/** The part of a listing in ascending byte order that `paginateRefs` needs: the token's ref, the page and one more. Undefined for all. */
+export function pageWindow(
+  pagination: PaginationParameter__Output | null,
+): { readonly from: ByteString; readonly limit: number } | undefined {
+  if (!pagination || pagination.limit <= 0) return undefined;
+  return { from: pagination.pageToken === "" ? "" : pageTokenName(pagination.pageToken), limit: pagination.limit + 2 };
+}
+
 /**
  * Like `paginateRefs`, for refs in ascending name order. Stops iterating at the end of the page, so that the first pages are cheap however
  * many refs there are.

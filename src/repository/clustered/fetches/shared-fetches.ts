@@ -148,9 +148,9 @@ export class SharedFetches implements Disposable {
   }
 
   /** The first client may disconnect, so the run has its own pin. */
-  async *#compute({ generation }: RepositoryPin, { bytes }: FetchCommand, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
+  async *#compute({ generation }: RepositoryPin, { bytes, refs }: FetchCommand, options: UploadPackOptions): AsyncGenerator<Uint8Array> {
     await using pin = await this.#deps.cache.acquireGeneration(generation, options.signal);
-    yield* repairingUploadPack(this.#deps, pin, once(bytes), options);
+    yield* repairingUploadPack(this.#deps, pin, once(bytes), { ...options, withRefs: refs === "tags" ? refs : refs === "all" });
   }
 
   /** Yields another client's response. Returns false if it is unusable for this client, which must then be served separately. */
