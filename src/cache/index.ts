@@ -3,6 +3,6 @@ export {
   type RepositoryCacheDeps,
 } from "./create-repository-cache.ts";
 export { digestFile } from "./digest-file.ts";
-export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
 export { refsKey } from "./git-dir.ts";
+export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
 export type { RepositoryCache, RepositoryPin } from "./repository-cache.ts";

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { createRepositoryCache, type RepositoryCacheOptions } from "../../src/cache/index.ts";
+import { createRepositoryCache } from "../../src/cache/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { Generation } from "../../src/storage/index.ts";
 import { deferred } from "../support/deferred.ts";
@@ -33,11 +33,12 @@ async function repository(path: string, ...counts: number[]): Promise<Generation
   return generation;
 }
 
-async function startNode(options: Partial<RepositoryCacheOptions> = {}, storeOptions: MemoryObjectStoreOptions = {}) {
+async function startNode({ maxBytes = 1e9, freeBytes = 1e9 } = {}, storeOptions: MemoryObjectStoreOptions = {}) {
   const store = new MemoryObjectStore(storeOptions, shared.objects);
   const storage = provenStorage(store);
   const deps = { storage, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
-  const cache = await createRepositoryCache({ dir: dir.path, minFreeBytes: 0, ...options }, deps);
+  const diskSpace = async () => ({ freeBytes, totalBytes: 1e9 });
+  const cache = await createRepositoryCache({ dir: dir.path, minFreeBytes: 0, maxBytes }, { ...deps, diskSpace });
   storage.cacheRefTablesIn(cache.refTables);
   return {
     storage,
@@ -107,7 +108,7 @@ test("a table is evicted and closed when others need the room, but not while a r
 
 test("refs are read and written while the disk is full", async () => {
   const base = await repository("a", 1500);
-  await using node = await startNode({ minFreeBytes: 2 ** 60 });
+  await using node = await startNode({ freeBytes: 0 });
   await push(node.storage, base, creations(2000, 1500));
   expect([await node.lookUp("a", 1), await node.lookUp("a", 3499)]).toEqual([oid("1"), oid("1")]);
   expect([node.downloads(), cachedTables()]).toEqual([1, []]);
@@ -121,7 +122,7 @@ test("a node caches the tables that it writes and merges, and never merges a dam
   expect(node.downloads()).toBe(0);
 
   const [file = ""] = cachedTables();
-  writeFileSync(file, readFileSync(file, "latin1").replace(oid("1"), oid("2")), "latin1");
+  writeFileSync(file, readFileSync(file, "latin1").replace(/1(?= refs\/heads\/b\d{3}777)/, "2"), "latin1");
   await expect(node.storage.mergeRefTables("a", neverAborted)).rejects.toMatchObject({ code: "corrupt" });
   expect(await node.storage.mergeRefTables("a", neverAborted)).toBe(true);
   await using pin = await node.cache.acquire("a", neverAborted);
