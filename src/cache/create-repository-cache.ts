@@ -186,6 +186,8 @@ class DiskRepositoryCache implements LocalRepositoryCache {
   async fill(path: string, signal: AbortSignal): Promise<number> {
     await using pin = await this.acquire(path, signal);
     await pin.snapshot(signal);
+    // A node that follows each compaction would otherwise fill its cache with replaced packs.
+    this.#artifacts.drop(this.#lines.takeReplaced(pin.generation.repoId));
     return pin.fetchedBytes;
   }
 

@@ -1,5 +1,6 @@
 import { LRUCache } from "lru-cache";
-import type { Generation, Pack } from "../storage/index.ts";
+import type { Artifact, Generation, Pack } from "../storage/index.ts";
+import { packArtifacts } from "./hydrate.ts";
 
 type Content = Pick<Generation, "n" | "packs" | "commitGraph">;
 
@@ -7,6 +8,8 @@ interface Lineage {
   readonly key: string;
   /** The newest generation seen. */
   readonly newest: Content;
+  /** The last generation of the previous lineage, until it is taken. */
+  superseded: Content | undefined;
 }
 
 /** Maximum packs tracked across all repositories. */
@@ -20,7 +23,7 @@ export class PackLineages {
   readonly #lineages = new LRUCache<string, Lineage>({
     max: 10_000,
     maxSize: maxPacks,
-    sizeCalculation: ({ newest }) => 1 + newest.packs.length,
+    sizeCalculation: ({ newest, superseded }) => 1 + newest.packs.length + (superseded?.packs.length ?? 0),
   });
   /** By the generation's digest. */
   readonly #keys = new LRUCache<string, string>({ max: 10_000 });
@@ -39,8 +42,18 @@ export class PackLineages {
     // A new key was never used before, so no generation gets a directory with packs that it has lost.
     const key = sharesLineage ? lineage.key : String(this.#count++);
     this.#keys.set(digest, key);
-    if (isNewest) this.#lineages.set(repoId, { key, newest: generation });
+    if (isNewest) this.#lineages.set(repoId, { key, newest: generation, superseded: sharesLineage ? lineage.superseded : lineage?.newest });
     return key;
+  }
+
+  /** The artifacts of the repository's previous lineage that its newest generation no longer has. Returns them only once. */
+  takeReplaced(repoId: string): readonly Artifact[] {
+    const lineage = this.#lineages.peek(repoId);
+    if (!lineage?.superseded) return [];
+    const kept = new Set(packArtifacts(lineage.newest).map(({ name }) => name));
+    const replaced = packArtifacts(lineage.superseded).filter(({ name }) => !kept.has(name));
+    lineage.superseded = undefined;
+    return replaced;
   }
 }
 

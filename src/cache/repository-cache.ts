@@ -37,8 +37,8 @@ export interface RepositoryCache extends AsyncDisposable {
   /** Pins a given generation. A publisher needs that to check a push against another base. */
   acquireGeneration(generation: Generation, signal: AbortSignal): Promise<RepositoryPin>;
   /**
-   * Downloads what the newest generation needs and the cache lacks, so that the next read finds it there. Returns the number of bytes.
-   * Errors: those of `acquire`, `limit_exceeded` if the disk is full.
+   * Downloads what the newest generation needs and the cache lacks, so that the next read finds it there, and evicts the packs that it
+   * replaced. Returns the number of bytes. Errors: those of `acquire`, `limit_exceeded` if the disk is full.
    */
   fill(path: string, signal: AbortSignal): Promise<number>;
   /**

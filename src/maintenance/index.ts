@@ -5,6 +5,7 @@ export { planCompaction } from "./compaction/plan.ts";
 export { HeatWatch, type HeatWatchDeps } from "./heat/heat-watch.ts";
 export { ReadMeter } from "./heat/read-meter.ts";
 export type { HeatOptions } from "./heat/wanted-replicas.ts";
+export { StandbyNotifier, type StandbyNotifierDeps } from "./warming/standby-notifier.ts";
 export { UseLog, type UseLogDeps } from "./warming/use-log.ts";
 export { chooseWarmUp, type WantedRepository, WarmUp, type WarmUpDeps } from "./warming/warm-up.ts";
 export { type WarmedRepository, Warmer, type WarmerDeps, type WarmerOptions } from "./warming/warmer.ts";

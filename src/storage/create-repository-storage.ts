@@ -39,7 +39,7 @@ import { checksumFormat, encodeGeneration, newestRecordFormat } from "./records/
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
 import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./records/history.ts";
 import { artifactKey, poolsPrefix } from "./records/keys.ts";
-import type { RecordEncoder } from "./records/slot.ts";
+import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
 import type {
@@ -84,7 +84,7 @@ const defaultRepositoryStorageOptions: Omit<RepositoryStorageOptions, "writer"> 
   epochMs: 24 * 60 * 60_000,
 };
 
-export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered">, LostRecordsDeps {
+export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathered">, Pick<SlotDeps, "onWritten">, LostRecordsDeps {
   /** Owned by the caller, who disposes it after the storage. */
   readonly store: ObjectStore;
   readonly clock: Clock;

@@ -5,6 +5,7 @@ import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
 import { benchClones } from "./clones.ts";
+import { benchCold } from "./cold.ts";
 import { benchCommits } from "./commits.ts";
 import { benchCreates } from "./creates.ts";
 import { benchDb } from "./db.ts";
@@ -35,7 +36,7 @@ import { benchManyRepositories } from "./storage-sizes.ts";
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks --repo PATH, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks and cold --repo PATH, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
 // clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -71,6 +72,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
     return benchForge({ repo: values.repo, peer, only: values.method });
   },
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
+  cold: () => benchCold({ repo: values.repo, mb: 300, rounds: 5 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),
   api: () => benchApi({ directories: 500, rounds: 5, reads: 5000, changes: 1000 }),
   pages: () => benchPages({ rounds: 15 }),

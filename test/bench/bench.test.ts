@@ -4,6 +4,7 @@ import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
 import { benchClones } from "./clones.ts";
+import { benchCold } from "./cold.ts";
 import { benchCommits } from "./commits.ts";
 import { benchCreates } from "./creates.ts";
 import { benchDb } from "./db.ts";
@@ -68,6 +69,12 @@ test("the benchmark forge runs, agrees with git, and prints figures", async () =
 test("the benchmark clones runs and prints figures", async () => {
   const figures = await benchClones({ mib: 1, clients: 2, rounds: 1, idleMs: 10 });
   expect(figures.map(({ unit }) => unit)).toEqual(["ms", "ms", "ms"]);
+});
+
+test("the benchmark cold runs and prints figures", async () => {
+  const figures = await readAll(benchCold({ mb: 10, rounds: 1 }));
+  expect(figures.map(({ unit }) => unit)).toEqual(["ms", "ms", "ms", "MB", "MB"]);
+  for (const { unit, ratio } of figures) if (unit === "MB") expect(ratio).toBeCloseTo(1, 2);
 });
 
 test("the benchmark large runs and prints figures", async () => {

@@ -84,7 +84,8 @@ export async function* benchLargeClones({ mb, rounds, clients, untilMs }: LargeC
 }
 
 /** Makes a repository of one pack with files that do not compress. */
-async function makeLargeRepository(dir: string, mb: number): Promise<void> {
+/** Creates a repository with one commit of `mb` files of 1 MB of random bytes. */
+export async function makeLargeRepository(dir: string, mb: number): Promise<void> {
   await git("init", "--quiet", "--initial-branch=main", dir);
   for (let i = 0; i < mb; i++) writeFileSync(join(dir, `file-${i}`), randomBytes(fileBytes));
   await git("-C", dir, "add", ".");

@@ -2,8 +2,10 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
+import { setTimeout as delay } from "node:timers/promises";
 import type { ObjectStore } from "../../src/storage/index.ts";
 import { FrontParts, sendFrontAnswer } from "./s3-front-parts.ts";
+import { FrontSender } from "./s3-front-sender.ts";
 
 /**
  * The faults of an S3 server.
@@ -55,6 +57,8 @@ export interface S3FrontOptions {
   readonly checkContent?: boolean;
   /** The Retry-After header of responses with status 503. */
   readonly retryAfter?: () => string | undefined;
+  /** Delays each response, and limits the speed of each download. */
+  readonly throttle?: { readonly latencyMs: number; readonly bytesPerSecond: number };
 }
 
 export interface S3Front extends AsyncDisposable {
@@ -65,6 +69,8 @@ export interface S3Front extends AsyncDisposable {
   connections(): number;
   /** The Range headers of all downloads, "" for none. */
   readonly ranges: readonly string[];
+  /** The bytes of objects that downloads without a fault have sent. */
+  sentBytes(): number;
   /** The keys of uploads in parts that are neither complete nor abandoned. */
   unfinished(): string[];
 }
@@ -79,10 +85,11 @@ const never = new AbortController().signal;
 export async function startS3Front(options: S3FrontOptions): Promise<S3Front> {
   const sockets = new Set<Socket>();
   const parts = new FrontParts(options.store, options.now ?? Date.now);
+  const sender = new FrontSender(options.throttle?.bytesPerSecond);
   const ranges: string[] = [];
   const server = createServer((request, response) => {
     if (request.method === "GET" && !request.url?.includes("?list-type")) ranges.push(request.headers.range ?? "");
-    answer(options, parts, request, response).catch((error: unknown) => {
+    answer(options, parts, sender, request, response).catch((error: unknown) => {
       if (!response.headersSent) sendError(response, 500, "InternalError", String(error));
       else response.destroy();
     });
@@ -99,6 +106,7 @@ export async function startS3Front(options: S3FrontOptions): Promise<S3Front> {
     url: `s3://test-key:test-secret@${bucket}/some/prefix?endpoint=${encodeURIComponent(endpoint)}`,
     connections: () => sockets.size,
     ranges,
+    sentBytes: () => sender.sentBytes,
     unfinished: () => [...parts.uploads.values()].map(({ key }) => key),
     [Symbol.asyncDispose]: async () => {
       server.close();
@@ -108,7 +116,13 @@ export async function startS3Front(options: S3FrontOptions): Promise<S3Front> {
   };
 }
 
-async function answer(options: S3FrontOptions, parts: FrontParts, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function answer(
+  options: S3FrontOptions,
+  parts: FrontParts,
+  sender: FrontSender,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   const url = new URL(request.url ?? "", "http://front");
   const method = request.method ?? "";
   const [, name = "", ...rest] = url.pathname.split("/");
@@ -118,6 +132,7 @@ async function answer(options: S3FrontOptions, parts: FrontParts, request: Incom
   if (fault === "deaf") return;
   if (fault === "hang") return void request.resume();
   const body = await readBody(request);
+  if (options.throttle) await delay(options.throttle.latencyMs);
   if (fault === "reset") return void request.socket.destroy();
   const checksums = Object.keys(request.headers).filter((header) => /^x-amz-(checksum-|sdk-checksum-|trailer)/.test(header));
   const streaming = /^STREAMING/.test(String(request.headers["x-amz-content-sha256"] ?? ""));
@@ -150,7 +165,7 @@ async function answer(options: S3FrontOptions, parts: FrontParts, request: Incom
   if (answered && fault === "lostReply") return void request.socket.destroy();
   if (answered) return sendFrontAnswer(response, answered);
   if (method === "GET" && key === "") return await list(options.store, url.searchParams, fault, response);
-  if (method === "GET") return await get(options.store, key, request.headers.range, fault, response);
+  if (method === "GET") return await get(options.store, sender, key, request.headers.range, fault, response);
   const source = request.headers["x-amz-copy-source"];
   if (method === "PUT" && source !== undefined) return await copy(options.store, String(source), key, response);
   if (method === "PUT") return await put(options.store, key, body, fault, request, response);
@@ -177,6 +192,7 @@ async function copy(store: ObjectStore, source: string, key: string, response: S
 
 async function get(
   store: ObjectStore,
+  sender: FrontSender,
   key: string,
   range: string | undefined,
   fault: S3Fault | undefined,
@@ -192,7 +208,7 @@ async function get(
     response.setHeader("content-range", `bytes ${from}-${Number(from) + bytes.length - 1}/${whole.length}`);
   }
   response.writeHead(response.statusCode, { "content-length": bytes.length, "last-modified": new Date(0).toUTCString() });
-  if (fault !== "shortBody" && fault !== "stall") return void response.end(bytes);
+  if (fault !== "shortBody" && fault !== "stall") return await sender.send(response, bytes);
   response.write(bytes.subarray(0, Math.floor((bytes.length * 6) / 10)), () => fault === "shortBody" && response.destroy());
 }
 

@@ -2,7 +2,12 @@ import { afterPollPhase, CodedError } from "../../base/index.ts";
 import type { ClusterLocation } from "../../cluster/index.ts";
 import { isMarked, markDataDir, openClusterStore, verifyStore } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
-import { createRepositoryStorage, type ObjectStore, type ProbedRepositoryStorage } from "../../storage/index.ts";
+import {
+  createRepositoryStorage,
+  type ObjectStore,
+  type ProbedRepositoryStorage,
+  type RepositoryStorageDeps,
+} from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
 
@@ -12,6 +17,7 @@ export interface OpenStorageDeps {
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
   readonly lostRecords: (path: string, signal: AbortSignal) => Promise<readonly string[]>;
+  readonly onWritten: NonNullable<RepositoryStorageDeps["onWritten"]>;
 }
 
 /** A verified object store and the cluster in it. The node closes both. */
@@ -28,7 +34,7 @@ export interface OpenedStorage {
 export async function openStorage(
   config: Config,
   location: ClusterLocation,
-  { node, onWaiting, recordFormat, lostRecords }: OpenStorageDeps,
+  { node, onWaiting, recordFormat, lostRecords, onWritten }: OpenStorageDeps,
   signal: AbortSignal,
 ): Promise<OpenedStorage> {
   const { clock, random, logger, metrics, tracer, closing, dataDir, name } = node;
@@ -41,7 +47,14 @@ export async function openStorage(
   const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
   const storage = closing.use(
     "storage",
-    createRepositoryStorage(options, { ...deps, store, sharedRecordFormat: recordFormat, lostRecords, gathered: afterPollPhase }),
+    createRepositoryStorage(options, {
+      ...deps,
+      store,
+      sharedRecordFormat: recordFormat,
+      lostRecords,
+      onWritten,
+      gathered: afterPollPhase,
+    }),
     disposeAsync,
   );
   const clusterId = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);

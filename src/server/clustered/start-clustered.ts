@@ -14,6 +14,7 @@ import {
   meteredReads,
   nodesWithoutRelay,
   openHeatWatch,
+  openStandbyNotifier,
   peerCalls,
   persistPeers,
   purgeOtherCaches,
@@ -27,7 +28,7 @@ import {
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { poolLfsStores } from "../../lfs/index.ts";
-import { Compactor, ExpirySweep, GarbageSweep, ReadMeter } from "../../maintenance/index.ts";
+import { Compactor, ExpirySweep, GarbageSweep, ReadMeter, type StandbyNotifier } from "../../maintenance/index.ts";
 import {
   AuditedRepositories,
   ClusteredHousekeeping,
@@ -74,7 +75,9 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   let recordFormat = () => 1;
   const peers = () => copyHolders(node.views.current, storageName, credentials);
   const lostRecords = (path: string, limited: AbortSignal) => recordsLostToStore(path, peers(), clock, limited);
-  const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords };
+  let standbys: StandbyNotifier | undefined;
+  const onWritten: StandbyNotifier["noteWrite"] = (generation, previous) => standbys?.noteWrite(generation, previous);
+  const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords, onWritten };
   const { store, storage, clusterId } = await openStorage(config, location, storageDeps, signal);
 
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
@@ -98,6 +101,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const catalog = closing.use("catalog", await createCatalog({ startTimeoutMs: 0 }, { ...parts, database: node.database }), disposeAsync);
   const options = { storageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
   const takeover = new Takeover({ ...config, storageName }, { node, cache, catalog, store, membership });
+  const warmCalls = { ...credentials, storageName };
+  standbys = closing.use("standbys", openStandbyNotifier({ node, catalog, calls: warmCalls }), disposeAsync);
   const linkedPacks = new LinkedPacks();
   const housekeeping = new ClusteredHousekeeping({ ...parts, storage, cache, git, linkedPacks });
   const fetches = new SharedFetches({ maxDiskBytes: maxAnswerBytes }, { ...parts, cache, git });
@@ -140,7 +145,6 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const sweeps = createSweeps({ gcIntervalMs: config.storage.gcIntervalMs, storageName }, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId, liveNodes: () => liveNodes(node.views.current) };
-  const warmCalls = { ...credentials, storageName };
   const background = [
     openDatabase(databaseLocation, { ...parts, closing: servers, database: node.database, settings }, signal),
     reconcileCatalog({ node: name, clusterId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),

@@ -240,14 +240,16 @@ export class ManagedStore implements ObjectStore {
   /** The body, with a timeout for each chunk. The reader's own pauses do not count. */
   async *#withIdleTimeout(body: AsyncIterable<Uint8Array>, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
     const chunks = body[Symbol.asyncIterator]();
+    // One signal for all chunks: creating a signal is slow.
+    const idle = sharedAbortController();
+    using linked = linkSignals(signal, idle.signal);
+    const onIdle = () =>
+      idle.abort(new CodedError("store_unavailable", "the object store stopped sending", { op: "get", key, transient: true }));
     for (;;) {
-      using deadline = startDeadline(this.#clock, this.#options.idleTimeoutMs, signal);
       let next: IteratorResult<Uint8Array>;
-      try {
-        next = await abortable(chunks.next(), deadline.signal);
-      } catch (error) {
-        if (signal.aborted || !CodedError.is(error, "deadline_exceeded")) throw error;
-        throw new CodedError("store_unavailable", "the object store stopped sending", { op: "get", key, transient: true });
+      {
+        using _timer = this.#clock.timer(this.#options.idleTimeoutMs, onIdle);
+        next = await abortable(chunks.next(), linked.signal);
       }
       if (next.done) return;
       this.#requests.noteResponse();

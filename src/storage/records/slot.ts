@@ -13,6 +13,8 @@ export interface SlotDeps {
   readonly reader: GenerationReader;
   readonly clock: Clock;
   readonly random: Random;
+  /** Called with each generation that this node has written, and the newest one that it knew before. Must not throw. */
+  readonly onWritten?: (generation: Generation, previous: Generation | undefined) => void;
 }
 
 /** A record ready for its slot. */
@@ -40,6 +42,13 @@ export type SlotOutcome =
  * retries with the same bytes and slot. Never rejects.
  */
 export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: AbortSignal): Promise<SlotOutcome> {
+  const previous = deps.reader.known(record.generation.path);
+  const result = await writeUntilResolved(deps, record, signal);
+  if (result.outcome === "won") deps.onWritten?.(record.generation, previous);
+  return result;
+}
+
+async function writeUntilResolved(deps: SlotDeps, record: SlotRecord, signal: AbortSignal): Promise<SlotOutcome> {
   const { path, n } = record.generation;
   const key = slotKey(encodeRepositoryPath(path), n);
   let sent = false;

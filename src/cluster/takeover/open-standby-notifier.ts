@@ -1,0 +1,29 @@
+import { CodedError } from "../../base/index.ts";
+import type { Catalog } from "../../catalog/index.ts";
+import { StandbyNotifier, type StandbyNotifierDeps } from "../../maintenance/index.ts";
+import { ownersOf } from "../../routing/index.ts";
+import type { MemberViews } from "../membership/member-view.ts";
+import { type WarmCalls, warmOnMember } from "./warm-on-member.ts";
+
+export interface StandbyParts {
+  readonly node: Pick<StandbyNotifierDeps, "clock" | "random" | "logger" | "metrics"> & { readonly views: MemberViews };
+  readonly catalog: Pick<Catalog, "placementOf">;
+  readonly calls: WarmCalls;
+}
+
+/** Creates the notifier that keeps the other owners of a repository warm. */
+export function openStandbyNotifier({ node, catalog, calls }: StandbyParts): StandbyNotifier {
+  return new StandbyNotifier({
+    ...node,
+    standbysOf(relativePath) {
+      const { ring, self } = node.views.current;
+      const owners = ownersOf(ring, { storageName: calls.storageName, relativePath }, catalog.placementOf(relativePath));
+      return owners.length > 1 ? owners.map(({ name }) => name).filter((name) => name !== self) : [];
+    },
+    warmOn(name, paths, signal) {
+      const member = node.views.current.members.find((candidate) => candidate.name === name);
+      if (!member) throw new CodedError("node_unavailable", "the node is not a member", { member: name });
+      return warmOnMember(member, paths, calls, signal);
+    },
+  });
+}
