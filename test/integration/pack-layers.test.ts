@@ -94,12 +94,29 @@ test.each([
   expect(await scene.roles()).toBe("base");
 });
 
-test("a prune keeps every layer", async () => {
+test("a full repack keeps the base pack until its refs reach other objects", async () => {
   await using scene = await PackingScene.start();
   await forge(scene);
+  await scene.repack();
+  const basePack = async () => (await scene.newest()).packs.at(-1);
+  const first = await basePack();
+  await scene.commit("refs/keep-around/2", { from: main });
+  await scene.push();
   await scene.push(":refs/heads/squashed");
+  await scene.repack();
+  expect([await scene.roles(), await basePack()]).toEqual(["unreachable internal topics base", first]);
   await scene.node.upkeep.prune("a.git", neverAborted);
-  expect(await scene.roles()).toBe("internal topics base");
+  expect([await scene.roles(), await basePack()]).toEqual(["internal topics base", first]);
+  await expectExact(scene, "a.git");
+
+  // As many objects as before, but other ones.
+  await scene.commit("refs/tags/v1", { from: `${main}~2` });
+  await scene.push("refs/tags/v1");
+  await scene.repack();
+  const second = await basePack();
+  expect([second?.objectCount, second?.pack.name === first?.pack.name]).toEqual([first?.objectCount, false]);
+  await scene.push(":refs/tags/v1");
+  await scene.node.upkeep.prune("a.git", neverAborted);
   await expectExact(scene, "a.git");
 });
 

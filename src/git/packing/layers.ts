@@ -1,11 +1,18 @@
-import { join } from "node:path";
+import { link } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { forEachInSlices, mapInSlices } from "../../base/index.ts";
-import type { LocalPack, PackLayer, RefEntry, RefSnapshot } from "../../refs/index.ts";
+import type { LocalPack, ObjectFormat, PackLayer, RefEntry, RefSnapshot } from "../../refs/index.ts";
+import { idsInIndex } from "../objects/index-ids.ts";
 import { writeGitDir } from "../scratch-repository.ts";
-import { omitting, type PackingJob, packObjects, range, runGit } from "./pack-commands.ts";
+import { countHistory, omitting, type PackingJob, packObjects, range, runGit } from "./pack-commands.ts";
 
 /** The refs whose history is packed. */
-export type RefsToPack = Pick<RefSnapshot, "refs" | "head" | "objectFormat">;
+type RefsToPack = Pick<RefSnapshot, "refs" | "head" | "objectFormat">;
+
+/** The refs, and the base pack of the last full repack if that may stay. */
+export interface HistoryToPack extends RefsToPack {
+  readonly oldBase?: LocalPack | undefined;
+}
 
 /**
  * How many objects topic branches may keep outside the base pack, in addition to a share of the total. Each clone walks them, and a fork
@@ -18,22 +25,33 @@ const objectsPerCommit = 8;
 
 /**
  * Packs the history of the refs in up to three layers, of which each omits the objects of those before it: the base pack with a bitmap,
- * topic branches, and all other refs. Returns them in the order in which they are stored, the base pack last. `objectCount` is the size of
- * the repository, and `dir` a private directory. Errors: `git_failed`.
+ * topic branches, and all other refs. Returns them in the order in which they are stored, the base pack last. That is `source.oldBase` if its
+ * content would be the same. `objectCount` is the size of the repository, and `dir` a private directory. Errors: `git_failed`.
  */
-export async function packLayers(job: PackingJob, source: RefsToPack, objectCount: number, dir: string): Promise<readonly LocalPack[]> {
+export async function packLayers(job: PackingJob, source: HistoryToPack, objectCount: number, dir: string): Promise<readonly LocalPack[]> {
   const { base, topics, internal } = await chooseLayers(job, source, minTopicObjects + topicShare * objectCount);
-  // Git writes a bitmap only for all refs of a repository.
-  const gitDir = join(dir, "base.git");
-  await writeGitDir(gitDir, source.objectFormat, base);
   const packs: LocalPack[] = [];
   const add = (layer: PackLayer, pack: LocalPack | undefined) => pack && packs.unshift({ ...pack, layer });
-  add("base", await packObjects({ ...job, directories: { ...job.directories, gitDir } }, ["--all", "--write-bitmap-index"], []));
+  const { oldBase, objectFormat } = source;
+  if (oldBase && (await holdsHistory(job, oldBase, new Set(tipsOf(base)), objectFormat))) {
+    for (const file of [oldBase.packFile, oldBase.indexFile]) await link(file, join(job.packDir, basename(file)));
+    packs.push(oldBase);
+  } else {
+    // Git writes a bitmap only for all refs of a repository.
+    const gitDir = join(dir, "base.git");
+    await writeGitDir(gitDir, objectFormat, base);
+    add("base", await packObjects({ ...job, directories: { ...job.directories, gitDir } }, ["--all", "--write-bitmap-index"], []));
+  }
   // Excluding tips only shortens the walk: git may still list objects that they reach.
   const beyondBase = (tips: Iterable<string>) => packObjects(job, ["--revs", ...omitting(packs)], range(tips, tipsOf(base)));
   if (topics.length > 0) add("topics", await beyondBase(topics));
   if (internal.length > 0) add("internal", await beyondBase(internal));
   return packs;
+}
+
+/** Whether a pack with a bitmap holds exactly the history of `tips`. Such a pack has all that its objects reach. */
+async function holdsHistory(job: PackingJob, pack: LocalPack, tips: ReadonlySet<string>, format: ObjectFormat): Promise<boolean> {
+  return (await idsInIndex(pack.indexFile, tips, format)).length === tips.size && (await countHistory(job, tips)) === pack.objectCount;
 }
 
 /** The object ids of these refs. */

@@ -55,6 +55,11 @@ export async function packObjects(job: PackingJob, flags: readonly string[], lin
   return name === "" ? undefined : await packedFiles(`${prefix}-${name}`);
 }
 
+/** The number of objects in the history of `tips`. Costs little with a bitmap. Errors: `git_failed`. */
+export async function countHistory(job: PackingJob, tips: Iterable<string>): Promise<number> {
+  return Number(await runGit(job, "rev-list", ["--objects", "--count", "--use-bitmap-index", "--stdin"], tips));
+}
+
 /** The flags that omit the objects of these packs. Git looks for them in the job's own object directory, not in its alternates. */
 export function omitting(packs: readonly Pick<LocalPack, "packFile">[]): readonly string[] {
   return packs.map(({ packFile }) => `--keep-pack=${basename(packFile)}`);

@@ -7,7 +7,7 @@ import { commonIds } from "../objects/index-ids.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import type { RepositorySnapshot } from "../repository-view.ts";
 import { writeCommitGraph } from "./commit-graph.ts";
-import { packLayers, type RefsToPack, tipsOf } from "./layers.ts";
+import { type HistoryToPack, packLayers, tipsOf } from "./layers.ts";
 import { omitting, type Priority, packObjects, startJob } from "./pack-commands.ts";
 import { packRemainder, type Remainder, type SharingCandidates } from "./remainder.ts";
 
@@ -19,11 +19,11 @@ export interface PacksToReplace extends RepositorySnapshot {
 }
 
 /** The directories of packs, and the refs whose history they hold. The refs in the git directory are not used. */
-export type PackedHistory = PacksToReplace & RefsToPack;
+export type PackedHistory = PacksToReplace & HistoryToPack;
 
 /** The result of a full repack. */
 export interface Repacked {
-  /** What the refs reach, in layers. The base pack is last, and has a bitmap. */
+  /** What the refs reach, in layers. The base pack is last: a new one with a bitmap, or `oldBase`. */
   readonly reachable: readonly LocalPack[];
   /** Everything else. Undefined if there is nothing else. */
   readonly unreachable: LocalPack | undefined;

@@ -1,6 +1,6 @@
 import type { LocalPack, ObjectFormat } from "../../refs/index.ts";
 import { areAllIndexed, IndexIds } from "../objects/index-ids.ts";
-import { omitting, type PackingJob, packObjects, runGit } from "./pack-commands.ts";
+import { countHistory, omitting, type PackingJob, packObjects } from "./pack-commands.ts";
 
 /** The packs that a repository with the history of `tips` could take over. */
 export interface SharingCandidates {
@@ -27,7 +27,7 @@ export async function packRemainder(
   { tips, base, others }: SharingCandidates,
   format: ObjectFormat,
 ): Promise<Remainder | undefined> {
-  const objectCount = Number(await runGit(job, "rev-list", ["--objects", "--count", "--use-bitmap-index", "--stdin"], tips));
+  const objectCount = await countHistory(job, tips);
   if (objectCount < base.objectCount) return undefined;
   const packWithout = (packs: readonly LocalPack[]) => packObjects(job, ["--revs", "--use-bitmap-index", ...omitting(packs)], tips);
   const beyondBase = await packWithout([base]);

@@ -5,7 +5,16 @@ import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from 
 import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { hasRefs, type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
-import type { Artifact, Generation, Pack, PackReplacement, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
+import {
+  type Artifact,
+  type Generation,
+  layerOf,
+  type Pack,
+  type PackReplacement,
+  packsInRoles,
+  type RepositoryStorage,
+  type StorageHousekeeping,
+} from "../../storage/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../housekeeping.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { generationSizeBytes } from "./generation-size.ts";
@@ -14,7 +23,7 @@ import { HistorySteps } from "./history-steps.ts";
 import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
-import { packedHistory } from "./packed-history.ts";
+import { localPack, packedHistory } from "./packed-history.ts";
 import { storedVersion } from "./stored-version.ts";
 
 export interface ClusteredHousekeepingDeps {
@@ -177,7 +186,9 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     const { generation } = pin;
     const { packer } = this.#deps.git;
     const source = await packedHistory(pin, generation.packs, dir, signal);
-    const repacked = await packer.repack(source, dir, signal);
+    const base = packsInRoles(generation.packs, "base").find((pack) => layerOf(pack) === "base");
+    const oldBase = base && localPack(source.objectDir, generation, base);
+    const repacked = await packer.repack({ ...source, oldBase }, dir, signal);
     const { reachable, unreachable } = repacked;
     const commitGraphFile = totalObjects(reachable) < minObjectsForGraph ? undefined : await packer.writeCommitGraph(source, dir, signal);
     const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable.length > 0 ? keptObjects : undefined;
@@ -185,7 +196,12 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
       ? await chooseKept(generation, { source, repacked, dir }, this.#deps, signal)
       : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
     const packs = kept.pack ? [kept.pack, ...reachable] : reachable;
-    const written = { packs, aging: kept.aging, ...(commitGraphFile === undefined ? {} : { commitGraphFile }) };
+    const written = {
+      packs: packs.filter((pack) => pack !== oldBase),
+      unchanged: reachable.at(-1) === oldBase ? base : undefined,
+      aging: kept.aging,
+      ...(commitGraphFile === undefined ? {} : { commitGraphFile }),
+    };
     if (!unreachable || !kept.prunes) return { ...written, prunes: false };
     const isNeeded = (newest: Generation, limited: AbortSignal) => this.#needsMore(pin, packs, newest, prune !== "always", limited);
     return { ...written, prunes: true, unreachable: { pack: unreachable, isNeeded } };
@@ -220,6 +236,8 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
         // Reachable objects reference only reachable objects.
         if (written && (areLinked || made.packs[i]?.layer)) linkedPacks.add(written, pack);
       }
+      if (written && made.unchanged) linkedPacks.add(written, made.unchanged);
+      replaced = replaced.filter((old) => old !== made.unchanged);
     }
     if (!written) return undefined;
     await this.#refreshCache(written, replaced, signal);

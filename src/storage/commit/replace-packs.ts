@@ -16,6 +16,8 @@ export interface PackReplacement {
   readonly replaced: readonly Pack[];
   /** Packs with every object of the replaced ones; with `prunes`, with every object that a ref of `base` reaches. */
   readonly packs: readonly LocalPack[];
+  /** One of `replaced` that stays as it is, behind `packs`, and counts as one of them. */
+  readonly unchanged?: Pack | undefined;
   /** Whether objects that are unreachable from the refs of `base` are dropped. Then `replaced` are all packs of `base`. */
   readonly prunes: boolean;
   /** The objects to drop. */
@@ -40,7 +42,7 @@ export async function replacePacks(
   deps: ChangeDeps,
   signal: AbortSignal,
 ): Promise<Generation | undefined> {
-  const { base, replaced, prunes, unreachable, commitGraphFile } = replacement;
+  const { base, replaced, unchanged, prunes, unreachable, commitGraphFile } = replacement;
   if (prunes && replaced.length !== base.packs.length) throw new CodedError("internal", "only a replacement of all packs may prune");
   const scope = { ...base, txid: randomHex(deps.random, idByteCount) };
   const upload = (packs: readonly LocalPack[], limited: AbortSignal) =>
@@ -48,13 +50,18 @@ export async function replacePacks(
       packs.map((pack) => (each: AbortSignal) => uploadPack(deps.store, scope, pack, each)),
       limited,
     );
-  const packs = await upload(replacement.packs, signal);
+  const uploaded = await upload(replacement.packs, signal);
+  const packsIn = (generation: Generation) => [...uploaded, ...generation.packs.filter(({ pack }) => pack.name === unchanged?.pack.name)];
   const commitGraph =
-    commitGraphFile === undefined ? undefined : await uploadCommitGraph(deps.store, scope, { file: commitGraphFile, packs }, signal);
-  await replacement.onUploaded?.({ packs, commitGraph });
+    commitGraphFile === undefined
+      ? undefined
+      : await uploadCommitGraph(deps.store, scope, { file: commitGraphFile, packs: packsIn(base) }, signal);
+  await replacement.onUploaded?.({ packs: uploaded, commitGraph });
   let retained: readonly Pack[] | undefined;
   const change = async (newest: Generation, limited: AbortSignal) => {
     if (!canReplace(newest, replacement)) return undefined;
+    // A repair may have dropped auxiliary files of the unchanged pack.
+    const packs = packsIn(newest);
     // A new pack may hold a commit that reuses an object to drop, although no ref has changed.
     const hasNewPacks = unreachable !== undefined && newest.packs.length > base.packs.length;
     if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks)) return replaceIn(newest, replaced, { packs, commitGraph, prunes });

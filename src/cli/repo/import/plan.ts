@@ -60,11 +60,12 @@ export function refsDigest({ refs, symbolicRefs }: Pick<TargetRefs, "refs" | "sy
 const maxBatchUpdates = 50_000;
 const maxBatchNameBytes = 8 * 1024 * 1024;
 
-/** Splits updates into batches that a node accepts in one push. */
+/** Splits updates into batches that a node accepts in one push. Branches and tags come first, so that the first pack can stay the base pack. */
 export function* updateBatches(updates: readonly RefUpdate[]): Generator<readonly RefUpdate[]> {
   let batch: RefUpdate[] = [];
   let nameBytes = 0;
-  for (const update of updates) {
+  const isInternal = ({ ref }: RefUpdate) => !ref.startsWith("refs/heads/") && !ref.startsWith("refs/tags/");
+  for (const update of [...updates.filter((one) => !isInternal(one)), ...updates.filter(isInternal)]) {
     if (batch.length === maxBatchUpdates || nameBytes + update.ref.length > maxBatchNameBytes) {
       yield batch;
       batch = [];

@@ -38,3 +38,9 @@ test("many refs are pushed in portions below the limits of a node", () => {
   const long = Array.from({ length: 10_000 }, (_, at) => ({ ref: `refs/heads/${at}${"x".repeat(4000)}`, oldOid: zero, newOid: one }));
   expect([...updateBatches(long)].length).toBeGreaterThan(4);
 });
+
+test("branches and tags are pushed before internal refs", () => {
+  const names = ["refs/heads/a", "refs/keep-around/1", "refs/tags/v1"];
+  const [batch] = updateBatches(names.map((ref) => ({ ref, oldOid: zero, newOid: one })));
+  expect(batch?.map(({ ref }) => ref)).toEqual(["refs/heads/a", "refs/tags/v1", "refs/keep-around/1"]);
+});
