@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
-import { backgroundClock, type Clock, CodedError, SingleFlight, TaskTracker } from "../base/index.ts";
+import { backgroundClock, type Clock, CodedError, linkSignals, SingleFlight, TaskTracker } from "../base/index.ts";
 import type { Logger, Tracer } from "../observability/index.ts";
-import type { Artifact, Generation, RepositoryStorage } from "../storage/index.ts";
+import { type Artifact, artifactsOf, type Generation, type RepositoryStorage } from "../storage/index.ts";
 import { ArtifactDownloads, type ArtifactDownloadsOptions } from "./artifact-downloads.ts";
 import { type Entry, newEntry, recheckAfterMs } from "./artifact-entry.ts";
 import { ArtifactIndex, type ArtifactIndexDeps } from "./artifact-index.ts";
@@ -9,7 +9,6 @@ import { ArtifactVerifier } from "./artifact-verifier.ts";
 import type { CacheDisk } from "./cache-disk.ts";
 import { CacheSpace } from "./cache-space.ts";
 import { artifactNameOf, artifactPath, findArtifacts } from "./find-artifacts.ts";
-import { packArtifacts } from "./hydrate.ts";
 import type { PinnedDir } from "./pinned-dirs.ts";
 import { placeFile } from "./place-file.ts";
 import type { Trash } from "./trash.ts";
@@ -94,7 +93,7 @@ export class ArtifactCache {
 
   /** Call this for each use of a generation. If it is larger than the whole cache, it is kept beyond the limit while the disk has room. */
   noteGeneration(generation: Generation): void {
-    if (!this.#fitting.has(generation) && !this.#retainIfOversize(packArtifacts(generation))) this.#fitting.add(generation);
+    if (!this.#fitting.has(generation) && !this.#retainIfOversize(artifactsOf(generation))) this.#fitting.add(generation);
   }
 
   /**
@@ -202,7 +201,10 @@ export class ArtifactCache {
   #singleFlight(name: string, signal: AbortSignal, work: (signal: AbortSignal) => Promise<Outcome>): Promise<Outcome> {
     return this.#flights.run(name, signal, (ownSignal) => {
       // An aborted download may still be ending. It leaves the artifact, or a prefix to resume.
-      const start = () => work(ownSignal);
+      const start = async () => {
+        using linked = linkSignals(ownSignal, this.#deps.stopped);
+        return await work(linked.signal);
+      };
       const flight = this.#latest.get(name)?.then(start, start) ?? start();
       this.#latest.set(name, flight);
       return this.#running.track(flight).finally(() => {

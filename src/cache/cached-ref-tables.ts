@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
-import { CodedError, neverAborted } from "../base/index.ts";
+import { CodedError, neverAborted, SingleFlight } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { Artifact, Generation, RefTableFile, RefTableFiles } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
@@ -17,8 +17,10 @@ export interface CachedRefTablesDeps {
 export class CachedRefTables implements RefTableFiles {
   readonly #deps: CachedRefTablesDeps;
   readonly #onRemoved = new Map<PinnedDir, () => void>();
+  readonly #fills: SingleFlight<unknown>;
 
-  constructor(deps: CachedRefTablesDeps) {
+  constructor(options: { readonly maxDetachedFills: number }, deps: CachedRefTablesDeps) {
+    this.#fills = new SingleFlight({ maxDetached: options.maxDetachedFills });
     this.#deps = deps;
   }
 
@@ -31,7 +33,10 @@ export class CachedRefTables implements RefTableFiles {
     const { artifacts } = this.#deps;
     const user: PinnedDir = { repoId: generation.repoId, key: artifact.name, serial: 0, pins: 1, path: undefined, size: 1, retired: false };
     try {
-      user.path = (await artifacts.ensure(generation, artifact, user, signal)).path;
+      const ensure = (limited: AbortSignal) => artifacts.ensure(generation, artifact, user, limited);
+      // The download outlives its callers. It registers only the user that started it, hence the second call.
+      await this.#fills.run(artifact.name, signal, ensure);
+      user.path = (await ensure(signal)).path;
       const file = this.#fileOf(openSync(user.path, "r"), artifact, user);
       this.#onRemoved.set(user, onRemoved);
       return file;

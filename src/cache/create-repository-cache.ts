@@ -28,7 +28,7 @@ export interface RepositoryCacheOptions {
   readonly minFreeBytes: number;
   /** Downloads that run in parallel. Default 16. */
   readonly maxFills: number;
-  /** Maximum repositories that are still being filled although all their callers have left. Default 64. */
+  /** Maximum fills of packs, and likewise of ref tables, that go on although all their callers have left. Default 64. */
   readonly maxDetachedFills: number;
   /** Maximum cached git directories, and likewise object directories, of repositories that no call reads. Default 10,000. */
   readonly maxIdleDirs: number;
@@ -92,13 +92,14 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     this.#metrics = cacheMetrics(deps.metrics, () => this.sizeBytes);
     this.#trash = new Trash({ dir: join(options.dir, "tmp") }, { logger: this.#logger });
     this.#disk = new CacheDisk(options, { logger: this.#logger, trash: this.#trash, diskSpace: deps.diskSpace });
-    const dirs = (name: string, onRemoved?: (dir: Parameters<ArtifactCache["release"]>[0]) => void) =>
+    const dirs = (name: string, maxDetachedFills: number, onRemoved?: (dir: Parameters<ArtifactCache["release"]>[0]) => void) =>
       new PinnedDirs(
-        { dir: join(options.dir, name), maxIdle: options.maxIdleDirs, maxDetachedFills: options.maxDetachedFills },
+        { dir: join(options.dir, name), maxIdle: options.maxIdleDirs, maxDetachedFills },
         { trash: this.#trash, random: deps.random, stopped: this.#stop.signal, ...(onRemoved ? { onRemoved } : {}) },
       );
-    this.#objectDirs = dirs("objects", (dir) => this.#artifacts.release(dir));
-    this.#gitDirs = dirs("snapshots");
+    this.#objectDirs = dirs("objects", options.maxDetachedFills, (dir) => this.#artifacts.release(dir));
+    // Building a git directory reads ref tables that only its callers keep open.
+    this.#gitDirs = dirs("snapshots", 0);
     this.onlyCopies = new PersistedOnlyCopies(join(options.dir, "only-copies"), { artifacts: () => this.#artifacts, trash: this.#trash });
     this.#artifacts = new ArtifactCache(
       { ...options, dir: join(options.dir, "artifacts"), stampsDir: join(options.dir, "verified") },
@@ -117,7 +118,7 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         },
       },
     );
-    this.refTables = new CachedRefTables({ artifacts: this.#artifacts, trash: this.#trash, logger: this.#logger });
+    this.refTables = new CachedRefTables(options, { artifacts: this.#artifacts, trash: this.#trash, logger: this.#logger });
   }
 
   async open(): Promise<void> {

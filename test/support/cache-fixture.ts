@@ -31,7 +31,7 @@ export class CacheFixture implements AsyncDisposable {
       maxDetachedFills?: number;
     } = {},
     deps: Partial<RepositoryCacheDeps> = {},
-  ): Promise<RepositoryCache> {
+  ): ReturnType<typeof createRepositoryCache> {
     return createRepositoryCache(
       { dir: join(this.base, "cache"), minFreeBytes: 0, ...options },
       { storage: this.storage, clock: systemClock, random: simRandom(1), logger: silentLogger, metrics: createMetrics(), ...deps },

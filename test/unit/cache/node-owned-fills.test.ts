@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { abortable, CodedError, neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryCache } from "../../../src/cache/index.ts";
-import { CacheFixture, packFiles, readPacks as read } from "../../support/cache-fixture.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
 import { deferred } from "../../support/deferred.ts";
 import { RangedStore, repositoryOfSize } from "../../support/ranged-store.ts";
 import { provenStorage } from "../../support/scratch-storage.ts";
@@ -45,6 +45,22 @@ test("callers that give up cause one download, which completes without them", as
   await until("the pack is cached", async () => cache.sizeBytes > 4 * mib);
   expect(await read(cache)).toHaveLength(2);
   expect([scene.store.starts, scene.store.sentBytes]).toEqual([[0], 4 * mib]);
+});
+
+test("the download of a ref table outlives its caller too, and ends at shutdown", async () => {
+  await using scene = await setUp();
+  {
+    await using cache = await scene.open();
+    const caller = new AbortController();
+    // The cache treats any artifact alike.
+    const opened = cache.refTables.open(scene.generation, packOf(scene.generation), () => {}, caller.signal);
+    await scene.reached;
+    caller.abort(new Error("deadline"));
+    await expect(opened).rejects.toThrow("deadline");
+    await new Promise(setImmediate);
+    expect(scene.store.openStreams).toBe(1);
+  }
+  expect(scene.store.openStreams).toBe(0);
 });
 
 test("beyond the limit, a fill ends with its last caller", async () => {
