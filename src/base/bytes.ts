@@ -17,6 +17,7 @@ export function displayText(bytes: ByteString): string {
 
 /** Lowercases ASCII letters only, as git does for case-insensitive comparison. */
 export function foldCase(bytes: ByteString): ByteString {
+  if (!/[\x80-\uffff]/.test(bytes)) return bytes.toLowerCase();
   return bytes.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }
 

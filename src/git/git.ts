@@ -306,12 +306,12 @@ export interface Git extends AsyncDisposable {
   readObject(view: RepositoryView, revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined>;
 
   /**
-   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
+   * Reads many commits, trees or tags at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
    */
   readMany(
     view: RepositoryView,
     revisions: readonly ByteString[],
-    as: "commit" | "tree",
+    as: "commit" | "tree" | "tag",
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]>;
 

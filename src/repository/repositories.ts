@@ -61,9 +61,13 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
   readObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<GitObject | undefined>;
 
   /**
-   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
+   * Reads many commits, trees or tags at once. Undefined for a revision that names none, and for very large objects: use `readObject` for those.
    */
-  readMany(revisions: readonly ByteString[], as: "commit" | "tree", signal: AbortSignal): Promise<readonly (GitObject | undefined)[]>;
+  readMany(
+    revisions: readonly ByteString[],
+    as: "commit" | "tree" | "tag",
+    signal: AbortSignal,
+  ): Promise<readonly (GitObject | undefined)[]>;
 
   /** Like `readObject`, but without the content or a size limit. */
   describeObject(revision: ByteString, options: ReadObjectOptions, signal: AbortSignal): Promise<ObjectInfo | undefined>;

@@ -94,7 +94,7 @@ export class Catfile implements AsyncDisposable {
     return (await this.#request("contents", [oid], signal))[0] as GitObject | undefined;
   }
 
-  /** Reads many commits or trees at once, most of which are small. Undefined for missing objects and for large ones. */
+  /** Reads many commits, trees or tags at once, most of which are small. Undefined for missing objects and for large ones. */
   async smallContents(names: readonly string[], signal: AbortSignal): Promise<readonly (GitObject | undefined)[]> {
     return (await this.#request("contents", names, signal, maxSmallBytes)) as readonly (GitObject | undefined)[];
   }

@@ -51,13 +51,13 @@ export class ObjectReader {
   }
 
   /**
-   * Reads many commits or trees at once. Undefined for a revision that names none, and for very large objects: use `read` for those.
+   * Reads many commits, trees or tags at once. Undefined for a revision that names none, and for very large objects: use `read` for those.
    * Errors: `invalid_argument`, `git_failed`.
    */
   async readMany(
     view: RepositoryView,
     revisions: readonly ByteString[],
-    as: "commit" | "tree",
+    as: "commit" | "tree" | "tag",
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]> {
     if (this.#slices.isOver(revisions.length)) await nextSlice();

@@ -93,7 +93,7 @@ export class ClusteredVersion implements RepositoryVersion {
 
   async readMany(
     revisions: readonly ByteString[],
-    as: "commit" | "tree",
+    as: "commit" | "tree" | "tag",
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]> {
     return await this.read((view) => this.#deps.git.readMany(view, revisions, as, signal), signal);

@@ -76,7 +76,7 @@ export class StandaloneVersion implements RepositoryVersion {
 
   async readMany(
     revisions: readonly ByteString[],
-    as: "commit" | "tree",
+    as: "commit" | "tree" | "tag",
     signal: AbortSignal,
   ): Promise<readonly (GitObject | undefined)[]> {
     return await this.#git.readMany(this.#view, revisions, as, signal);

@@ -1,11 +1,11 @@
-import { mapAhead, readMailmap } from "../../../operations/read/index.ts";
+import { readMailmap } from "../../../operations/read/index.ts";
 import type { GitCommit } from "../../../proto/gen/gitaly/GitCommit.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { chunkedAsync } from "../chunked.ts";
+import { chunkedBatches } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import { parseCommit } from "../commit/parse-commit.ts";
-import { readTarget } from "./read-target.ts";
+import { readTargets } from "./read-targets.ts";
 
 /** A branch with its commit. */
 interface BranchWithCommit {
@@ -21,11 +21,12 @@ export async function* branchGroups(
 ): AsyncGenerator<BranchWithCommit[]> {
   if (refs.length === 0) return;
   const mailmap = await readMailmap(version, signal);
-  const commits = mapAhead(refs, async (ref) => ({ ref, commit: await readTarget(version, ref, signal) }));
-  const branches = (async function* (): AsyncGenerator<BranchWithCommit> {
-    for await (const { ref, commit } of commits) {
-      if (commit) yield { name: Buffer.from(ref.name, "latin1"), commit: parseCommit(commit.oid, commit.content, { mailmap }) };
+  async function* branches(): AsyncGenerator<readonly BranchWithCommit[]> {
+    for await (const targets of readTargets(version, refs, { withTags: false }, signal)) {
+      yield targets.flatMap(({ ref, commit }) =>
+        commit ? [{ name: Buffer.from(ref.name, "latin1"), commit: parseCommit(commit.oid, commit.content, { mailmap }) }] : [],
+      );
     }
-  })();
-  yield* chunkedAsync(branches, ({ name, commit }) => name.length + 8 + commitBytes(commit));
+  }
+  yield* chunkedBatches(branches(), ({ name, commit }) => name.length + 8 + commitBytes(commit));
 }

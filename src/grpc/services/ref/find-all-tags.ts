@@ -6,7 +6,7 @@ import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
-import { chunkedAsync } from "../chunked.ts";
+import { chunkedBatches } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
@@ -23,7 +23,7 @@ export function findAllTags(deps: Pick<ServicesDeps, "repositories" | "storageNa
     checkSort(request.sortBy);
     await using version = await openForRead(deps, name, call);
     const page = await pageOf(version, request, call.signal);
-    for await (const tags of chunkedAsync(readTags(version, page, call.signal), sizeOf)) yield { tags };
+    for await (const tags of chunkedBatches(readTags(version, page, call.signal), sizeOf)) yield { tags };
   };
 }
 

@@ -14,7 +14,7 @@ export function findTag(deps: Pick<ServicesDeps, "repositories" | "storageNames"
     const refName = `refs/tags/${request.tagName.toString("latin1")}`;
     await using version = await openForRead(deps, name, call);
     const ref = version.refs.get(refName);
-    for await (const tag of readTags(version, ref ? [ref] : [], call.signal)) return { tag };
+    for await (const [tag] of readTags(version, ref ? [ref] : [], call.signal)) if (tag) return { tag };
     throw new DetailedError("not_found", "tag does not exist", {
       type: "gitaly.FindTagError",
       message: { tagNotFound: { referenceName: Buffer.from(refName, "latin1") } },

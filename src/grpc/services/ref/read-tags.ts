@@ -1,28 +1,27 @@
 import { trimTrailing } from "../../../base/index.ts";
-import { type Mailmap, mapAhead, mappedPerson, objectHeaders, readMailmap } from "../../../operations/read/index.ts";
+import { type Mailmap, mappedPerson, objectHeaders, readMailmap } from "../../../operations/read/index.ts";
 import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
 import type { RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { commitAuthor, parseCommit, signatureTypeOf } from "../commit/parse-commit.ts";
-import { readTarget } from "./read-target.ts";
+import { type RefTarget, readTargets } from "./read-targets.ts";
 
 /** Tag messages in responses are truncated to this size. */
 const maxMessageBytes = 10 * 1024;
 const prefix = "refs/tags/";
 
-/** Reads tags as Gitaly's messages, in the order of `refs`. Errors: `corrupt` if a tag's object is missing. */
-export async function* readTags(version: RepositoryVersion, refs: readonly RefEntry[], signal: AbortSignal): AsyncGenerator<Tag> {
+/** Reads tags as Gitaly's messages, in the order of `refs`, in batches. Errors: `corrupt` if a tag's object is missing. */
+export async function* readTags(
+  version: RepositoryVersion,
+  refs: readonly RefEntry[],
+  signal: AbortSignal,
+): AsyncGenerator<readonly Tag[]> {
   if (refs.length === 0) return;
   const mailmap = await readMailmap(version, signal);
-  yield* mapAhead(refs, (ref) => readTag(version, ref, mailmap, signal));
+  for await (const targets of readTargets(version, refs, { withTags: true }, signal)) yield targets.map((target) => tagOf(target, mailmap));
 }
 
-async function readTag(version: RepositoryVersion, ref: RefEntry, mailmap: Mailmap | undefined, signal: AbortSignal): Promise<Tag> {
-  // A tag can point at a blob of any size, which is not read.
-  const [commit, tag] = await Promise.all([
-    readTarget(version, ref, signal),
-    ref.peeled === undefined ? undefined : version.readObject(ref.oid, {}, signal),
-  ]);
+function tagOf({ ref, commit, tag }: RefTarget, mailmap: Mailmap | undefined): Tag {
   return {
     name: Buffer.from(ref.name.startsWith(prefix) ? ref.name.slice(prefix.length) : ref.name, "latin1"),
     id: ref.oid,

@@ -43,23 +43,28 @@ export function* bestCommonAncestors(graph: CommitGraph, left: number, right: nu
   const flags = new Uint8Array(graph.size);
   /** The commits to visit. Going down level by level, each is visited after all its children. */
   const byLevel = new Map<number, number[]>();
-  /** How many of them are not below a base. */
-  let open = 0;
-  const isOpen = (value: number) => (value !== 0 && (value & belowBase) === 0 ? 1 : 0);
+  /** How many of them each side reaches, unless they are below a base. A further base needs one of each. */
+  let [openLeft, openRight] = [0, 0];
+  const count = (value: number, sign: number) => {
+    if ((value & belowBase) !== 0) return;
+    if ((value & fromLeft) !== 0) openLeft += sign;
+    if ((value & fromRight) !== 0) openRight += sign;
+  };
   const paint = (commit: number, added: number) => {
     const before = flags[commit] as number;
     flags[commit] = before | added;
-    open += isOpen(before | added) - isOpen(before);
+    count(before, -1);
+    count(before | added, 1);
     if (before === 0 && !byLevel.get(graph.level(commit))?.push(commit)) byLevel.set(graph.level(commit), [commit]);
   };
   paint(left, fromLeft);
   paint(right, fromRight);
   const bases: number[] = [];
-  for (let level = Math.max(graph.level(left), graph.level(right)), steps = 0; open > 0; level--) {
+  for (let level = Math.max(graph.level(left), graph.level(right)), steps = 0; openLeft > 0 && openRight > 0; level--) {
     if (++steps % commitsPerStep === 0) yield itemsPerStep;
     for (const commit of byLevel.get(level) ?? []) {
       const value = flags[commit] as number;
-      open -= isOpen(value);
+      count(value, -1);
       const isBase = value === (fromLeft | fromRight);
       if (isBase) bases.push(commit);
       for (const parent of graph.parents(commit)) paint(parent, isBase ? value | belowBase : value);
