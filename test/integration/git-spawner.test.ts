@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { constants, existsSync, readFileSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -118,6 +118,67 @@ describe.each<[string, () => Spawner]>([
     const numbers = Array.from({ length: 40 }, (_, i) => String(i));
     const texts = await Promise.all(numbers.map(async (n) => (await textOf(await spawner.spawn(shell(`echo ${n}`)))).trim()));
     expect(texts).toEqual(numbers);
+  });
+});
+
+describe("a spare shell", () => {
+  const plain = (script: string, ...args: string[]) => ({ ...shell(script), file: "/bin/sh", args: ["-c", script, "sh", ...args] });
+
+  /** Has the helper start its spare shell, and returns that process's id. */
+  async function spareOf(spawner: Spawner): Promise<number> {
+    const first = await spawner.spawn(plain("echo $PPID"));
+    const helperPid = Number(await textOf(first));
+    await first.exited;
+    // The helper starts children and reports them in order.
+    await (await spawner.spawn(shell("exit 0"))).exited;
+    return Number(readFileSync(`/proc/${helperPid}/task/${helperPid}/children`, "latin1"));
+  }
+
+  test("becomes the next child, with exactly its arguments, environment, directory and streams", async () => {
+    await using spawner = helperSpawner();
+    await using dir = await tempDir();
+    const sparePid = await spareOf(spawner);
+    const odd = `it's "$HOME" \`id\` \\n\n} é\x81 *`;
+    const script = 'echo $$; pwd; printf "<%s>" "$@" "$ODD"; cat; echo oh >&2; (true >&3) 2>/dev/null && echo 3 is open >&2; exec env';
+    let stderr = "";
+    const child = await spawner.spawn({ ...plain(script, odd, ""), env: { ...env, ODD: odd }, cwd: dir.path }, (chunk) => {
+      stderr += chunk;
+    });
+    child.stdin.end("input\n");
+    const [head, variables = ""] = (await textOf(child)).split("input\n");
+    expect(head).toBe(`${sparePid}\n${dir.path}\n<${odd}><><${odd}>`);
+    expect(
+      variables
+        .match(/^[A-Z]+(?==)/gm)
+        ?.filter((name) => name !== "SHLVL")
+        .sort(),
+    ).toEqual(["ODD", "PATH", "PWD"]);
+    expect(await child.exited).toMatchObject({ code: 0 });
+    expect(stderr).toBe("oh\n");
+  });
+
+  test("has streams that block", async () => {
+    await using spawner = helperSpawner();
+    await spareOf(spawner);
+    const child = await spawner.spawn(plain("cd /proc/self/fdinfo; grep -h flags 0 1 2"));
+    const flags = (await textOf(child)).match(/\d+/g) ?? [];
+    expect(flags.map((octal) => Number.parseInt(octal, 8) & constants.O_NONBLOCK)).toEqual([0, 0, 0]);
+  });
+
+  test("runs nothing if the directory is missing", async () => {
+    await using spawner = helperSpawner();
+    await spareOf(spawner);
+    const child = await spawner.spawn({ ...plain("echo ran"), cwd: "/nonexistent" });
+    expect([await textOf(child), (await child.exited).code]).toEqual(["", 127]);
+  });
+
+  test("that was killed is not used", async () => {
+    await using spawner = helperSpawner();
+    const sparePid = await spareOf(spawner);
+    process.kill(sparePid, "SIGKILL");
+    expect(await eventually(() => !existsSync(`/proc/${sparePid}`))).toBe(true);
+    await (await spawner.spawn(shell("exit 0"))).exited;
+    expect(await textOf(await spawner.spawn(plain("echo ran")))).toBe("ran\n");
   });
 });
 

@@ -20,10 +20,11 @@ export class ChildRun {
   #exited = false;
   #reported = false;
 
+  /** The last entry of `stdio` is the pipe for stderr. */
   constructor(request: SpawnRequest, stdio: StdioOptions, handlers: ChildRunHandlers) {
     this.process = spawn(request.file, [...request.args], { env: { ...request.env }, cwd: request.cwd, stdio, detached: true });
     if (request.background && this.process.pid !== undefined) lowerPriority(this.process.pid);
-    this.process.stderr?.on("data", (chunk: Buffer) => {
+    this.process.stdio?.at(-1)?.on("data", (chunk: Buffer) => {
       this.#tail = Buffer.concat([this.#tail, chunk]).subarray(-stderrTailBytes);
       const live = chunk.subarray(0, stderrLiveBytes - this.#liveBytes);
       this.#liveBytes += live.length;

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
 import { searchPath } from "./git-program.ts";
+import { spareShellScript } from "./spare-shell.ts";
 import type { ChildExit, SpawnedChild, SpawnRequest } from "./spawner.ts";
 import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
 
@@ -12,6 +13,15 @@ interface Job {
   readonly onStderr: (chunk: Uint8Array) => void;
   readonly onExit: (exit: ChildExit) => void;
   pid: number | undefined;
+}
+
+type Streams = readonly [stdin: Socket, stdout: Socket];
+
+/** A shell that waits for a request. It is ready once it has its streams and its pid, which come in any order. */
+interface Spare {
+  readonly id: number;
+  streams?: Streams;
+  pid?: number;
 }
 
 /** The path of a Unix socket may have about 100 bytes, and the helper adds some of them. */
@@ -23,6 +33,8 @@ export class HelperProcess {
   readonly #dir: string;
   readonly #jobs = new Map<number, Job>();
   readonly #connecting = new Mutex();
+  /** It is no job, so it keeps neither this process nor the helper running. */
+  #spare: Spare | undefined;
   #nextId = 1;
   #alive = true;
   #reachable = true;
@@ -78,28 +90,23 @@ export class HelperProcess {
 
   /** Errors: `git_failed` if the helper has ended or cannot be reached. */
   async spawn(request: SpawnRequest, onStderr: ((chunk: Uint8Array) => void) | undefined): Promise<SpawnedChild> {
-    const id = this.#nextId++;
+    const script = spareShellScript(request);
+    const spare = script === undefined ? undefined : this.#takeSpare();
+    const id = spare?.id ?? this.#nextId++;
     let onExit: (exit: ChildExit) => void = () => {};
     const exited = new Promise<ChildExit>((resolve) => {
       onExit = resolve;
     });
-    // The helper matches connections to requests by their order, so one pair must be complete before the next begins.
-    const [stdin, stdout] = await this.#connecting.run(async () => {
-      // Two sockets, because a failed write destroys a socket: the output of a child that stops reading would be lost.
-      const connecting = this.#connectPair();
-      this.#jobs.set(id, { onStderr: onStderr ?? (() => {}), onExit, pid: undefined });
+    const wantsStderr = onStderr !== undefined;
+    const begin = () => {
+      this.#jobs.set(id, { onStderr: onStderr ?? (() => {}), onExit, pid: spare?.pid });
       if (this.#jobs.size === 1) this.#process.channel?.ref();
-      this.#send({ type: "spawn", id, request, wantsStderr: onStderr !== undefined });
-      try {
-        return await connecting;
-      } catch (error) {
-        // Without its connections, the helper does not start the child.
-        this.#forget(id);
-        this.#abandon();
-        throw error;
-      }
-    }, neverAborted);
-    return { stdin, stdout, exited, end: (stage) => this.#send({ type: "end", id, stage }) };
+      this.#send(spare && script !== undefined ? { type: "run", id, script, wantsStderr } : { type: "spawn", id, request, wantsStderr });
+    };
+    if (spare) begin();
+    const [stdin, stdout] = spare?.streams ?? (await this.#connectChild(id, begin));
+    if (script !== undefined) this.#prepareSpare();
+    return { stdin: stdin.ref(), stdout: stdout.ref(), exited, end: (stage) => this.#send({ type: "end", id, stage }) };
   }
 
   /** Ends the helper and everything it runs. */
@@ -110,7 +117,52 @@ export class HelperProcess {
     await this.gone;
   }
 
-  async #connectPair(): Promise<readonly [Socket, Socket]> {
+  /** `announce` sends the request that the connections belong to. */
+  #connectChild(id: number, announce: () => void): Promise<Streams> {
+    // The helper matches connections to requests by their order, so one pair must be complete before the next begins.
+    return this.#connecting.run(async () => {
+      // Two sockets, because a failed write destroys a socket: the output of a child that stops reading would be lost.
+      const connecting = this.#connectPair();
+      announce();
+      try {
+        return await connecting;
+      } catch (error) {
+        // Without its connections, the helper does not start the child.
+        this.#forget(id);
+        this.#abandon();
+        throw error;
+      }
+    }, neverAborted);
+  }
+
+  #prepareSpare(): void {
+    if (this.#spare || !this.usable) return;
+    const spare: Spare = { id: this.#nextId++ };
+    this.#spare = spare;
+    const keep = (streams: Streams) => {
+      spare.streams = streams;
+      for (const stream of streams) {
+        if (this.#spare === spare) stream.unref();
+        else stream.destroy();
+      }
+    };
+    // After a failure this helper is abandoned, and the next child gets another.
+    this.#connectChild(spare.id, () => this.#send({ type: "prepare", id: spare.id })).then(keep, () => {});
+  }
+
+  #takeSpare(): Spare | undefined {
+    const spare = this.#spare;
+    if (!spare?.streams || spare.pid === undefined || !this.usable) return undefined;
+    this.#spare = undefined;
+    return spare;
+  }
+
+  #dropSpare(): void {
+    for (const stream of this.#spare?.streams ?? []) stream.destroy();
+    this.#spare = undefined;
+  }
+
+  async #connectPair(): Promise<Streams> {
     const [stdin, stdout] = await Promise.allSettled([this.#connect(), this.#connect()]);
     if (stdin.status === "fulfilled" && stdout.status === "fulfilled") return [stdin.value, stdout.value];
     for (const end of [stdin, stdout]) if (end.status === "fulfilled") end.value.destroy();
@@ -149,6 +201,10 @@ export class HelperProcess {
 
   #onReport(report: HelperReport): void {
     if (report.type === "ready") return;
+    if (this.#spare?.id === report.id) {
+      if (report.type === "started") this.#spare.pid = report.pid;
+      else this.#dropSpare();
+    }
     const job = this.#jobs.get(report.id);
     if (!job) return;
     if (report.type === "started") job.pid = report.pid;
@@ -173,6 +229,7 @@ export class HelperProcess {
 
   #onGone(): void {
     this.#alive = false;
+    this.#dropSpare();
     for (const [id, job] of this.#jobs) {
       if (job.pid !== undefined) killGroup(job.pid);
       this.#finish(id, job, { code: undefined, signal: undefined, stderr: "", problem: "spawn helper is gone" });

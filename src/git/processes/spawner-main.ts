@@ -3,12 +3,16 @@ import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import { ChildRun } from "./child-run.ts";
+import { spareShell } from "./spare-shell.ts";
 import type { HelperReport, HelperRequest } from "./spawner-protocol.ts";
 
 const socketPath = process.argv[2] ?? "";
 const runs = new Map<number, ChildRun>();
 const sockets: Socket[] = [];
-const spawns: Extract<HelperRequest, { type: "spawn" }>[] = [];
+type StartRequest = Extract<HelperRequest, { type: "spawn" | "prepare" }>;
+const spawns: StartRequest[] = [];
+/** The children whose stderr the node wants while they run. */
+const watched = new Set<number>();
 
 function send(report: HelperReport): void {
   if (process.connected) process.send?.(report, undefined, undefined, () => {});
@@ -26,18 +30,22 @@ function startPairs(): void {
   }
 }
 
-function start(stdin: Socket, stdout: Socket, { id, request, wantsStderr }: Extract<HelperRequest, { type: "spawn" }>): void {
+function start(stdin: Socket, stdout: Socket, message: StartRequest): void {
+  const { id } = message;
+  const isSpare = message.type === "prepare";
   try {
-    const run = new ChildRun(request, [stdin, stdout, "pipe"], {
-      onStderr: (chunk) => wantsStderr && send({ type: "stderr", id, chunk: chunk.toString("latin1") }),
+    const run = new ChildRun(isSpare ? spareShell : message.request, isSpare ? ["pipe", stdout, stdin, "pipe"] : [stdin, stdout, "pipe"], {
+      onStderr: (chunk) => watched.has(id) && send({ type: "stderr", id, chunk: chunk.toString("latin1") }),
       onExit: (exit) => {
         runs.delete(id);
+        watched.delete(id);
         exitWhenDone();
         send({ type: "exited", id, exit });
       },
     });
     if (run.process.pid !== undefined) {
       runs.set(id, run);
+      if (!isSpare && message.wantsStderr) watched.add(id);
       send({ type: "started", id, pid: run.process.pid });
     }
   } catch (error) {
@@ -50,6 +58,13 @@ function start(stdin: Socket, stdout: Socket, { id, request, wantsStderr }: Extr
   }
 }
 
+/** If the spare shell has ended, the report of that is on its way. */
+function runScript({ id, script, wantsStderr }: Extract<HelperRequest, { type: "run" }>): void {
+  const control = runs.get(id)?.process.stdin;
+  if (control && wantsStderr) watched.add(id);
+  control?.on("error", () => {}).end(script);
+}
+
 const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (socket) => {
   socket.on("error", () => {});
   sockets.push(socket);
@@ -58,6 +73,7 @@ const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (sock
 
 process.on("message", (message: HelperRequest) => {
   if (message.type === "end") runs.get(message.id)?.end(message.stage);
+  else if (message.type === "run") runScript(message);
   else {
     spawns.push(message);
     startPairs();
