@@ -1,78 +1,42 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { GitalyClient } from "../../src/client/index.ts";
 import { packedFiles } from "../../src/git/packing/packed-files.ts";
 import { applyUpdates, emptyRefTable, type RefUpdate, zeroOid } from "../../src/refs/index.ts";
 import { openFilesystemStore } from "../../src/storage/index.ts";
-import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
 import { provenStorage } from "../support/scratch-storage.ts";
 import { git } from "../support/stock-git.ts";
+import { type Scene, startScene } from "./storage-scene.ts";
 
 /** The number of refs in the repositories that the large ones are compared with. */
 export const fewRefs = 100;
 
 /** One node, with as many repositories of `fewRefs` refs (`few0.git`…) as of many (`many0.git`…). All have the same objects. */
-export interface RefsScene extends AsyncDisposable {
-  /** A local repository with these objects. */
-  readonly source: string;
-  /** The ids of all commits. The last one is the tip of `main`. */
+export interface RefsScene extends Scene {
+  /** The ids of all commits, which `source` has too. The last one is the tip of `main`. */
   readonly commits: readonly string[];
-  readonly client: GitalyClient;
-  url(path: string): string;
-  restart(): Promise<void>;
-  /** The node's peak resident memory since its start. */
-  peakMb(): number;
   /** The most CPU time that the node's main thread took between two timer ticks, since the last call. */
   longestStallMs(): number;
 }
 
 /** Creates the repositories through the storage library, and starts the node. */
 export async function startRefsScene(options: { readonly repositories: number; readonly refs: number }): Promise<RefsScene> {
-  const root = mkdtempSync(join(tmpdir(), "bench-"));
-  const [source, store, stalls] = ["source.git", "objects", "stalls"].map((name) => join(root, name)) as [string, string, string];
-  const commits = await makeCommits(source, Math.max(options.refs, fewRefs) / 2);
-  await fillStore(store, source, commits, options);
-  const env = { NODE_OPTIONS: `${process.env["NODE_OPTIONS"] ?? ""} --import=${stallProbe(stalls)}` };
-  const start = async (addresses: readonly string[] = []) => {
-    const process = startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...addresses], env);
-    const facts = await process.ready();
-    writeFileSync(stalls, "");
-    return { process, facts };
+  let commits: readonly string[] = [];
+  const scene = await startScene(0, {
+    async prepare(store, source) {
+      commits = await makeCommits(source, Math.max(options.refs, fewRefs) / 2);
+      await fillStore(store, source, commits, options);
+    },
+    env: (root) => ({ NODE_OPTIONS: `--import=${stallProbe(join(root, "stalls"))}` }),
+  });
+  const longestStallMs = () => {
+    const file = join(scene.root, "stalls");
+    const longest = Math.max(...readFileSync(file, "latin1").split("\n").map(Number));
+    writeFileSync(file, "");
+    return longest;
   };
-  const first = await start();
-  const { grpc, http } = first.facts;
-  let node: GitalyProcess = first.process;
-  let client = new GitalyClient({ addresses: [`http://${grpc}`] });
-  return {
-    source,
-    commits,
-    get client() {
-      return client;
-    },
-    url: (path) => `http://${http}/${path}`,
-    async restart() {
-      await client.close();
-      await node.stop();
-      node = (await start(["--listen-addr", grpc, "--http-addr", http])).process;
-      client = new GitalyClient({ addresses: [`http://${grpc}`] });
-    },
-    peakMb: () => Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${node.child.pid}/status`, "latin1"))?.[1]) / 1000,
-    longestStallMs() {
-      const longest = Math.max(...readFileSync(stalls, "latin1").split("\n").map(Number));
-      writeFileSync(stalls, "");
-      return longest;
-    },
-    async [Symbol.asyncDispose]() {
-      await client.close();
-      await node[Symbol.asyncDispose]();
-      rmSync(store, { recursive: true });
-      await removeDataDirs(root);
-    },
-  };
+  return { ...scene, commits, longestStallMs };
 }
 
 /** A module for the node to preload. It measures CPU time, which other processes on the machine do not inflate. */
@@ -114,7 +78,6 @@ async function fillStore(
   commits: readonly string[],
   { repositories, refs }: { readonly repositories: number; readonly refs: number },
 ): Promise<void> {
-  mkdirSync(dir, { mode: 0o700 });
   await using store = await openFilesystemStore({ directory: dir }, { clock: systemClock, random: systemRandom });
   await using storage = provenStorage(store);
   const base = join(

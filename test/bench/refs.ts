@@ -37,6 +37,8 @@ export async function* benchRefs(options: Options): AsyncGenerator<Figure> {
     };
   const eachOnce = Math.max(1, options.repositories - 1);
 
+  // Loading the modules at startup does not count.
+  scene.longestStallMs();
   yield await compare(`first FindCommit, ${options.refs} refs`, "", operations.findCommit, eachOnce);
   yield await compare("FindCommit", "<= 2", operations.findCommit);
   yield await compare("FindCommit after a write", "<= 2", afterWrite(operations.findCommit));
@@ -58,9 +60,10 @@ export async function* benchRefs(options: Options): AsyncGenerator<Figure> {
   yield stallOf("pushes of many refs");
   yield await compare("OptimizeRepository, eager", "", operations.optimize, 1);
   yield stallOf("compaction");
-  yield limit("peak resident memory", "MB", scene.peakMb(), 600);
+  yield limit("peak resident memory", "MB", scene.peakResidentMb(), 600);
 
   await scene.restart();
+  scene.longestStallMs();
   yield await compare("first FindCommit after a restart", "", operations.findCommit, eachOnce);
   yield await compare("first push after a restart", "", operations.push, eachOnce);
   yield stallOf("after a restart");

@@ -20,6 +20,7 @@ export interface Scene extends AsyncDisposable {
   url(path: string): string;
   storedBytes(): number;
   residentMb(): number;
+  peakResidentMb(): number;
   /** Resolves when the node's catalog has every repository of the store. */
   catalogFilled(): Promise<void>;
   /** Resolves when no compaction is running or queued. */
@@ -28,24 +29,35 @@ export interface Scene extends AsyncDisposable {
   restart(): Promise<void>;
 }
 
+export interface SceneOptions {
+  /** Called before the node starts, with the directory of the store and the path of `Scene.source`. */
+  readonly prepare?: (store: string, source: string) => Promise<void>;
+  /** The node's environment, given `Scene.root`. */
+  readonly env?: (root: string) => Readonly<Record<string, string>>;
+}
+
 /** A node on a directory store that has `repositories` already. */
-export async function startScene(repositories = 0): Promise<Scene> {
+export async function startScene(repositories = 0, { prepare, env }: SceneOptions = {}): Promise<Scene> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
-  const store = join(root, "objects");
+  const [store, source] = [join(root, "objects"), join(root, "source")];
   mkdirSync(store, { mode: 0o700 });
   await fillStore(store, repositories);
-  const start = () => startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href]);
+  await prepare?.(store, source);
+  const start = (...args: string[]) => startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...args], env?.(root));
   let node: GitalyProcess = start();
   const facts = await node.ready();
   const client = new GitalyClient({ addresses: [`http://${facts.grpc}`] });
+  const memoryMb = (field: string) =>
+    Number(new RegExp(`${field}:\\s+(\\d+)`).exec(readFileSync(`/proc/${node.child.pid}/status`, "latin1"))?.[1]) / 1000;
   const metrics = async () => await (await fetch(`http://${facts.http}/metrics`)).text();
   return {
     root,
-    source: join(root, "source"),
+    source,
     client,
     url: (path) => `http://${facts.http}/${path}`,
     storedBytes: () => sizeOf(store),
-    residentMb: () => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${node.child.pid}/status`, "latin1"))?.[1]) / 1000,
+    residentMb: () => memoryMb("VmRSS"),
+    peakResidentMb: () => memoryMb("VmHWM"),
     catalogFilled: async () => {
       // A gauge without a number means that no comparison with the store has ended yet.
       while (!/^gitaly_cluster_catalog_reconcile_age_seconds \d/m.test(await metrics())) await delay(200);
@@ -55,7 +67,7 @@ export async function startScene(repositories = 0): Promise<Scene> {
     },
     restart: async () => {
       await node.stop();
-      node = start();
+      node = start("--listen-addr", facts.grpc, "--http-addr", facts.http);
       await node.ready();
     },
     [Symbol.asyncDispose]: async () => {
