@@ -48,6 +48,8 @@ export class BlockRefTable implements SortedRefs {
   readonly #starts = new Map<number, BlockStart>();
   /** Oldest first. */
   readonly #cached = new Map<number, PackedRefTable>();
+  /** The block of the last lookup, and its range of names. Consecutive lookups are often for neighbouring names. */
+  #lastFound: { readonly index: number; readonly from: ByteString; readonly to: ByteString | undefined } | undefined;
 
   constructor(source: RefTableSource, format: ObjectFormat) {
     this.#source = source;
@@ -91,6 +93,8 @@ export class BlockRefTable implements SortedRefs {
 
   /** The last block whose first name is not greater than `name`, or the first block. */
   #blockOf(name: ByteString): number {
+    const last = this.#lastFound;
+    if (last && last.from <= name && (last.to === undefined || name < last.to)) return last.index;
     let low = 0;
     for (let high = this.#blockCount - 1; low < high; ) {
       const middle = (low + high + 1) >>> 1;
@@ -98,6 +102,7 @@ export class BlockRefTable implements SortedRefs {
       if (first !== undefined && first <= name) low = middle;
       else high = middle - 1;
     }
+    this.#lastFound = { index: low, from: low === 0 ? "" : (this.#start(low).name ?? ""), to: this.#start(low + 1).name };
     return low;
   }
 

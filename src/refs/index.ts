@@ -3,7 +3,7 @@ export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack, PackLayer } from "./local-pack.ts";
 export { mergedText } from "./merge-tables.ts";
-export { mergeUpdates, type UpdatesToMerge } from "./merge-updates.ts";
+export { mergeUpdates, repeatedRefs, type UpdatesToMerge } from "./merge-updates.ts";
 export { isZeroOid, type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
 export {
   checkTableSize,

@@ -1,5 +1,5 @@
 import type { ByteString, Steps } from "../base/index.ts";
-import { type ObjectFormat, oidLength, zeroOid } from "./object-format.ts";
+import { type ObjectFormat, zeroOid } from "./object-format.ts";
 import { isRefName } from "./ref-name.ts";
 import type { RefOverlay } from "./ref-overlay.ts";
 import { atomicFailure, badName, missingObjects, otherRejection, type Rejection } from "./ref-problem.ts";
@@ -27,19 +27,15 @@ export function* mergeUpdates(
   const { symbolicRefs } = overlay;
   const { updates, report } = followSymbolicRefs(push.updates, symbolicRefs);
   const disconnected = new Set([...push.disconnected].map((ref) => symbolicRefs.get(ref) ?? ref));
-  const updateCounts = new Map<ByteString, number>();
-  for (const { ref } of updates) {
-    updateCounts.set(ref, (updateCounts.get(ref) ?? 0) + 1);
-    yield 1;
-  }
+  const repeated = yield* repeatedRefs(updates);
   const reasons = new Map<RefUpdate, Rejection>();
   const undo: (() => void)[] = [];
   /** Returns the work that it took, which grows with the name. */
   const tryApply = (update: RefUpdate) => {
     const reason =
-      (updateCounts.get(update.ref) ?? 0) > 1
+      repeated.has(update.ref)
         ? otherRejection("multiple updates for this ref in one push")
-        : rejectionReason(overlay, format, update, disconnected);
+        : rejectionReason(overlay, zero, update, disconnected);
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
     return 2 + (update.ref.length >> 3);
@@ -64,6 +60,18 @@ export function* mergeUpdates(
   return { results: report(results), applied: undo.length };
 }
 
+/** The refs that more than one update names. */
+export function* repeatedRefs(updates: readonly Pick<RefUpdate, "ref">[]): Steps<ReadonlySet<ByteString>> {
+  const seen = new Set<ByteString>();
+  const repeated = new Set<ByteString>();
+  for (const { ref } of updates) {
+    const { size } = seen;
+    if (seen.add(ref).size === size) repeated.add(ref);
+    yield 1;
+  }
+  return repeated;
+}
+
 /**
  * Returns the reason why an update is refused, or undefined if it is valid. The ref must have the old value that the
  * client names, even if it has the new value already. Otherwise two clients that create the same ref would both get
@@ -71,13 +79,12 @@ export function* mergeUpdates(
  */
 function rejectionReason(
   overlay: RefOverlay,
-  format: ObjectFormat,
+  zero: string,
   update: RefUpdate,
   disconnected: ReadonlySet<ByteString>,
 ): Rejection | undefined {
   const { ref, oldOid, newOid, peeledOid } = update;
-  const zero = zeroOid(format);
-  const isOid = (oid: string) => oid.length === oidLength(format) && /^[0-9a-f]+$/.test(oid);
+  const isOid = (oid: string) => oid === zero || (oid.length === zero.length && /^[0-9a-f]+$/.test(oid));
   if (!isOid(oldOid) || !isOid(newOid) || (peeledOid !== undefined && !isOid(peeledOid))) return otherRejection("malformed object id");
   if (newOid !== zero && !isRefName(ref)) return badName;
   const current = overlay.oid(ref);

@@ -13,5 +13,5 @@ export function zeroOid(format: ObjectFormat): string {
 
 /** Whether `oid` is the all-zero id, in either format. */
 export function isZeroOid(oid: string): boolean {
-  return /^0+$/.test(oid);
+  return oid[0] === "0" && /^0+$/.test(oid);
 }

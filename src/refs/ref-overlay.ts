@@ -3,14 +3,24 @@ import type { RefView, SymbolicRefs } from "./ref-table.ts";
 import type { RefUpdate } from "./ref-update.ts";
 import { SortedNames } from "./sorted-names.ts";
 
+interface Change {
+  readonly update: RefUpdate;
+  /** The ref's value in the table. */
+  readonly tableOid: string;
+}
+
 /** A ref table with changes that are not written yet. */
 export class RefOverlay {
   readonly #table: RefView;
   readonly #zero: string;
-  readonly #changes = new Map<ByteString, RefUpdate>();
+  readonly #changes = new Map<ByteString, Change>();
   /** The changed refs that exist, each with a slash at its end. Then two that conflict are neighbours, however deep they are. */
   readonly #existing = new SortedNames();
   #symbolicRefs: SymbolicRefs;
+  /** The last lookup in the table: an update reads its ref several times. */
+  #lastRead = { ref: "", oid: "" };
+  /** A directory, with its slash, such that the table has no ref with its name or that of a parent. Updates often share one. */
+  #freeDirectory: ByteString = "refs/";
 
   constructor(table: RefView, zero: string, symbolicRefs: SymbolicRefs) {
     this.#table = table;
@@ -26,7 +36,7 @@ export class RefOverlay {
   /** The value of a ref, or of the target of a symbolic ref; all zeros if that does not exist. */
   oid(name: ByteString): string {
     const ref = this.#symbolicRefs.get(name) ?? name;
-    return this.#changes.get(ref)?.newOid ?? this.#table.get(ref)?.oid ?? this.#zero;
+    return this.#changes.get(ref)?.update.newOid ?? this.#tableOid(ref);
   }
 
   /**
@@ -36,9 +46,10 @@ export class RefOverlay {
     const symbolicRefs = this.#symbolicRefs;
     if (symbolicRefs.has(update.ref)) this.#symbolicRefs = new Map([...symbolicRefs].filter(([name]) => name !== update.ref));
     const before = this.#changes.get(update.ref);
-    this.#replace(update.ref, before, update);
+    const after = { update, tableOid: before?.tableOid ?? this.#tableOid(update.ref) };
+    this.#replace(update.ref, before, after);
     return () => {
-      this.#replace(update.ref, update, before);
+      this.#replace(update.ref, after, before);
       this.#symbolicRefs = symbolicRefs;
     };
   }
@@ -48,10 +59,8 @@ export class RefOverlay {
     const below = `${ref}/`;
     for (const name of this.#symbolicRefs.keys())
       if (name.startsWith(below) || (ref[name.length] === "/" && ref.startsWith(name))) return name;
-    for (let at = ref.indexOf("/", "refs/".length); at !== -1; at = ref.indexOf("/", at + 1)) {
-      const name = ref.slice(0, at);
-      if (this.#table.get(name) && this.oid(name) !== this.#zero) return name;
-    }
+    const parent = this.#parentInTable(ref);
+    if (parent !== undefined) return parent;
     const [before, after] = this.#existing.around(below);
     if (before !== undefined && below.startsWith(before)) return before.slice(0, -1);
     for (const entry of this.#table.withPrefix(below)) {
@@ -60,18 +69,38 @@ export class RefOverlay {
     return after !== below && after?.startsWith(below) ? after.slice(0, -1) : undefined;
   }
 
-  /** The net changes against the table. */
+  /** The net changes against the table, with the table's values as their old values. */
   *changes(): Steps<RefUpdate[]> {
     const changes: RefUpdate[] = [];
-    for (const change of this.#changes.values()) {
-      if (change.newOid !== (this.#table.get(change.ref)?.oid ?? this.#zero)) changes.push(change);
+    for (const { update, tableOid } of this.#changes.values()) {
+      if (update.newOid !== tableOid) changes.push(update.oldOid === tableOid ? update : { ...update, oldOid: tableOid });
       yield 1;
     }
     return changes;
   }
 
-  #replace(ref: ByteString, before: RefUpdate | undefined, after: RefUpdate | undefined): void {
-    const exists = (update: RefUpdate | undefined) => (update !== undefined && update.newOid !== this.#zero ? 1 : 0);
+  #tableOid(ref: ByteString): string {
+    if (this.#lastRead.ref !== ref) this.#lastRead = { ref, oid: this.#table.get(ref)?.oid ?? this.#zero };
+    return this.#lastRead.oid;
+  }
+
+  /** A ref of the table that is not deleted, and whose name is that of a directory of `ref`. */
+  #parentInTable(ref: ByteString): ByteString | undefined {
+    let shared = 0;
+    while (shared < ref.length && ref[shared] === this.#freeDirectory[shared]) shared++;
+    let isFree = true;
+    for (let at = ref.indexOf("/", Math.max(shared, "refs/".length)); at !== -1; at = ref.indexOf("/", at + 1)) {
+      const name = ref.slice(0, at);
+      if (!this.#table.get(name)) continue;
+      if (this.oid(name) !== this.#zero) return name;
+      isFree = false;
+    }
+    if (isFree) this.#freeDirectory = ref.slice(0, ref.lastIndexOf("/") + 1);
+    return undefined;
+  }
+
+  #replace(ref: ByteString, before: Change | undefined, after: Change | undefined): void {
+    const exists = (change: Change | undefined) => (change !== undefined && change.update.newOid !== this.#zero ? 1 : 0);
     const delta = exists(after) - exists(before);
     if (delta > 0) this.#existing.add(`${ref}/`);
     else if (delta < 0) this.#existing.delete(`${ref}/`);

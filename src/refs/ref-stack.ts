@@ -107,14 +107,15 @@ export class RefStack<Newest extends SortedRefs = PackedRefTable> implements Ref
     return runSteps(this.updateSteps(updates));
   }
 
-  /** As `update`, for any number of updates. */
-  *updateSteps(this: RefStack, updates: readonly RefUpdate[]): Steps<RefStack> {
+  /** As `update`, for any number of updates. If their old values are this stack's (`areCurrent`), keeping the count needs no lookups. */
+  *updateSteps(this: RefStack, updates: readonly RefUpdate[], { areCurrent } = { areCurrent: false }): Steps<RefStack> {
     if (updates.length === 0) return this;
     const entries = yield* toEntries(updates);
     const older = this.older;
     // A ref that only the newest table has needs no tombstone.
     const text = yield* splice(this.newest, entries, (name) => older?.get(name) !== undefined);
-    const count = this.#count === undefined ? undefined : this.#count + (yield* this.#growth(entries));
+    let count = this.#count;
+    if (count !== undefined) count += areCurrent ? growthOf(updates) : yield* this.#growth(entries);
     return new RefStack(joinRefTable(text, this.format), older, this.format, count);
   }
 
@@ -161,6 +162,10 @@ function* toEntries(updates: readonly RefUpdate[]): Steps<RefEntry[]> {
     ({ ref: name, newOid: oid, peeledOid: peeled }): RefEntry => (peeled === undefined ? { name, oid } : { name, oid, peeled }),
   );
   return yield* sortSteps(entries, (a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function growthOf(updates: readonly RefUpdate[]): number {
+  return updates.reduce((growth, { oldOid, newOid }) => growth + Number(isZeroOid(oldOid)) - Number(isZeroOid(newOid)), 0);
 }
 
 /** Of a lookup, in ordinary items. */

@@ -79,6 +79,11 @@ export class Catfile implements AsyncDisposable {
     return (await this.#request("info", [name], signal))[0];
   }
 
+  /** Like `info`, for many names in one round trip. */
+  async infos(names: readonly string[], signal: AbortSignal): Promise<readonly (ObjectInfo | undefined)[]> {
+    return await this.#request("info", names, signal);
+  }
+
   /** Like `info`, for a name that begins with a full object id. The result is cached, so the object may have been pruned since. */
   async cachedInfo(name: string, signal: AbortSignal): Promise<ObjectInfo | undefined> {
     const known = this.#infoCache.get(name);

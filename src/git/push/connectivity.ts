@@ -1,7 +1,8 @@
-import type { ByteString } from "../../base/index.ts";
+import { type ByteString, forEachInSlices } from "../../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../../refs/index.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { type GitChild, gitFailed, type ProcessGate } from "../processes/process-gate.ts";
+import { joinPackets } from "../protocol/join-packets.ts";
 import type { RepositoryView } from "../repository-view.ts";
 
 /** A walk stops at this many known tips. More tips cost more than they save. */
@@ -43,7 +44,7 @@ export class Connectivity implements AsyncDisposable {
   ): Promise<readonly ByteString[]> {
     const wanted = commands.filter((command) => !isZeroOid(command.newOid));
     if (wanted.length === 0) return [];
-    const known = knownTips(view, wanted);
+    const known = await knownTips(view, wanted);
     const bad: ByteString[] = [];
     const groups = [wanted];
     let checks = 0;
@@ -67,8 +68,9 @@ export class Connectivity implements AsyncDisposable {
     this.#early = undefined;
     await using child = await starting;
     child.stdout.resume();
-    const tips = new Set(commands.map((command) => command.newOid));
-    child.stdin.end(`${[...tips, ...[...known].map((oid) => `^${oid}`)].join("\n")}\n`);
+    const tips = new Set<string>();
+    await forEachInSlices(commands, ({ newOid }) => void tips.add(newOid));
+    child.stdin.end(await joinPackets(walkInput(tips, known)));
     const exit = await child.exited;
     signal.throwIfAborted();
     if (exit.code === undefined) throw gitFailed("rev-list", exit);
@@ -81,14 +83,19 @@ export class Connectivity implements AsyncDisposable {
   }
 }
 
+function* walkInput(tips: Iterable<string>, known: Iterable<string>): Generator<string> {
+  for (const oid of tips) yield `${oid}\n`;
+  for (const oid of known) yield `^${oid}\n`;
+}
+
 /** Starts with HEAD and the refs that change, because most pushes build on them. A walk that knows fewer tips only takes longer. */
-function knownTips(view: RepositoryView, commands: readonly Pick<RefUpdate, "ref">[]): ReadonlySet<string> {
+async function knownTips(view: RepositoryView, commands: readonly Pick<RefUpdate, "ref">[]): Promise<ReadonlySet<string>> {
   const known = new Set<string>();
   const add = (oid: string | undefined) => {
     if (oid !== undefined && known.size < maxKnownTips) known.add(oid);
   };
   add(view.refs.get(view.head)?.oid);
-  for (const command of commands.slice(0, maxKnownRefs)) add(view.refs.get(command.ref)?.oid);
+  await forEachInSlices(commands.slice(0, maxKnownRefs), ({ ref }) => add(view.refs.get(ref)?.oid));
   let scannedRefs = 0;
   for (const prefix of ["refs/heads/", ""]) {
     for (const ref of view.refs.withPrefix(prefix)) {

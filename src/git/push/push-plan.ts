@@ -1,4 +1,4 @@
-import { type ByteString, forEachInSlices, mapInSlices } from "../../base/index.ts";
+import { mapInSlices, runInSlices } from "../../base/index.ts";
 import {
   atomicFailure,
   badName,
@@ -9,6 +9,7 @@ import {
   type RefUpdate,
   type Rejection,
   refNameExcess,
+  repeatedRefs,
 } from "../../refs/index.ts";
 import type { ReceivePackOptions } from "../git.ts";
 import type { RepositoryView } from "../repository-view.ts";
@@ -29,8 +30,7 @@ export async function planPush(
   { hideRefs = [], isPush = true, isImport = false }: Pick<ReceivePackOptions, "hideRefs" | "isPush" | "isImport">,
 ): Promise<PlannedChange[]> {
   const isHidden = hiddenRefMatcher(hideRefs);
-  const seen = new Map<ByteString, number>();
-  await forEachInSlices(request.changes, ({ ref }) => void seen.set(ref, (seen.get(ref) ?? 0) + 1));
+  const repeated = await runInSlices(repeatedRefs(request.changes));
   return await mapInSlices(request.changes, (change) => {
     const isDelete = isZeroOid(change.newOid);
     // Refs that exist, here or in imported history, keep their names.
@@ -38,7 +38,7 @@ export async function planPush(
     let refusal: Rejection | undefined;
     if (excess !== undefined && !view.refs.get(change.ref)) refusal = { ...badName, reason: `${badName.reason}: ${excess}` };
     else if (!isRefName(change.ref, isDelete)) refusal = badName;
-    else if ((seen.get(change.ref) ?? 0) > 1) refusal = otherRejection("multiple updates for ref not allowed");
+    else if (repeated.has(change.ref)) refusal = otherRejection("multiple updates for ref not allowed");
     else if (isHidden?.(change.ref) || (!isDelete && isHidden?.(view.symbolicRefs.get(change.ref) ?? change.ref)))
       refusal = otherRejection(isDelete ? "deny deleting a hidden ref" : "deny updating a hidden ref");
     else if (isDelete && isPush && change.ref === view.head && view.refs.get(change.ref))

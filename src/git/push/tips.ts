@@ -1,4 +1,3 @@
-import { nextSlice, Slices } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { GitObject } from "../git.ts";
 import { Catfile } from "../objects/catfile.ts";
@@ -7,6 +6,10 @@ import { PackIndex } from "../objects/pack-index.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import type { ProcessGate } from "../processes/process-gate.ts";
 import type { RepositoryView } from "../repository-view.ts";
+
+/** Each lookup in a pushed pack reads the disk several times. With more tips than this, a child is cheaper. */
+const maxTipsInProcess = 256;
+const tipsPerRequest = 1024;
 
 /** The object that a ref is to point at. */
 export interface Tip {
@@ -26,7 +29,7 @@ export interface PushedObjects {
   readonly pack: LocalPack | undefined;
 }
 
-/** Looks up the objects that refs are to point at. Missing objects are not in the result. Only new annotated tags need a child. */
+/** Looks up the objects that refs are to point at. Missing objects are not in the result. Only new tags or many tips need a child. */
 export async function inspectTips(
   view: RepositoryView,
   pushed: PushedObjects,
@@ -35,33 +38,35 @@ export async function inspectTips(
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, Tip>> {
   const tips = new Map<string, Tip>();
-  const newTags: string[] = [];
+  const inQuarantine: string[] = pushed.pack && oids.size > maxTipsInProcess ? [...oids] : [];
   const elsewhere: string[] = pushed.pack ? [] : [...oids];
-  if (pushed.pack) {
+  if (pushed.pack && inQuarantine.length === 0) {
     await using index = await PackIndex.open(pushed.pack, view.objectFormat);
-    const slices = new Slices();
     for (const oid of oids) {
-      if (slices.isOver(8)) await nextSlice();
       const type = await index.typeOf(oid);
-      if (type === "tag") newTags.push(oid);
+      if (type === "tag") inQuarantine.push(oid);
       else if (type) tips.set(oid, { type, peeledOid: undefined });
       else elsewhere.push(oid);
     }
   }
   if (elsewhere.length > 0) await pool.with(view, signal, (catfile) => lookUpTips(catfile, elsewhere, tips, signal));
-  if (newTags.length > 0) {
+  if (inQuarantine.length > 0) {
     // Must not wait for a permit: the connectivity check's child may hold one already.
     await using catfile = await Catfile.start(gate, pushed.directories, signal, { longLived: true });
-    await lookUpTips(catfile, newTags, tips, signal);
+    await lookUpTips(catfile, inQuarantine, tips, signal);
   }
   return tips;
 }
 
 async function lookUpTips(catfile: Catfile, oids: readonly string[], tips: Map<string, Tip>, signal: AbortSignal): Promise<void> {
-  for (const oid of oids) {
-    const info = await catfile.info(oid, signal);
-    if (!info) continue;
-    const peeled = info.type === "tag" ? await catfile.info(`${oid}^{}`, signal) : undefined;
-    tips.set(oid, { type: info.type, peeledOid: peeled?.oid });
+  for (let from = 0; from < oids.length; from += tipsPerRequest) {
+    const found = (await catfile.infos(oids.slice(from, from + tipsPerRequest), signal)).filter((info) => info !== undefined);
+    for (const { oid, type } of found) tips.set(oid, { type, peeledOid: undefined });
+    const tags = found.filter(({ type }) => type === "tag");
+    const peeled = await catfile.infos(
+      tags.map(({ oid }) => `${oid}^{}`),
+      signal,
+    );
+    for (const [at, { oid, type }] of tags.entries()) tips.set(oid, { type, peeledOid: peeled[at]?.oid });
   }
 }

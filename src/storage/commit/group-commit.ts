@@ -189,7 +189,7 @@ export class GroupCommit {
   async #build({ base, members, refs, merged }: Plan, signal: AbortSignal): Promise<{ record: SlotRecord; stack: RefStack }> {
     // Each slot gets a new transaction id. It distinguishes this record from one that arrives late.
     const transaction = this.#transaction("push");
-    const stack = await runInSlices(refs.updateSteps(merged.changes));
+    const stack = await runInSlices(refs.updateSteps(merged.changes, { areCurrent: true }));
     const upload = (merge: TableMerge) => this.#deps.refTables.upload({ ...base, txid: transaction.txid }, merge, signal);
     const { refTables, inlineRefTable } = await storeRefs(base, stack, this.#options.inlineRefTableBytes, upload, signal);
     const packs = members.flatMap((member, i) => (merged.pushes[i]?.changes || member.isObjectsOnly ? member.packs : []));

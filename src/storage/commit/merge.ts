@@ -12,7 +12,7 @@ import {
 
 export interface MergedGroup {
   readonly pushes: readonly { readonly results: readonly RefResult[]; readonly changes: boolean }[];
-  /** The combined changes of all pushes. */
+  /** The combined changes of all pushes, with the old values that `refs` has. */
   readonly changes: readonly RefUpdate[];
   /** Those that no push has deleted. */
   readonly symbolicRefs: SymbolicRefs;
