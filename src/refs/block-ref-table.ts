@@ -65,7 +65,7 @@ export class BlockRefTable implements SortedRefs {
   }
 
   *withPrefix(prefix: ByteString, from: ByteString = prefix): Generator<RefEntry> {
-    for (const block of this.#scan(this.#blockOf(from))) {
+    for (const block of "refs/".startsWith(from) ? this.blocks() : this.#scan(this.#blockOf(from))) {
       for (let at = block.lowerBound(from); at < block.size; at++) {
         const entry = block.entry(at);
         if (!entry.name.startsWith(prefix)) return;

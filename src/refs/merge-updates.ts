@@ -32,10 +32,9 @@ export function* mergeUpdates(
   const undo: (() => void)[] = [];
   /** Returns the work that it took, which grows with the name. */
   const tryApply = (update: RefUpdate) => {
-    const reason =
-      repeated.has(update.ref)
-        ? otherRejection("multiple updates for this ref in one push")
-        : rejectionReason(overlay, zero, update, disconnected);
+    const reason = repeated.has(update.ref)
+      ? otherRejection("multiple updates for this ref in one push")
+      : rejectionReason(overlay, zero, update, disconnected);
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
     return 2 + (update.ref.length >> 3);

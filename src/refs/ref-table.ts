@@ -1,4 +1,4 @@
-import type { ByteString } from "../base/index.ts";
+import { type ByteString, forEachInSlices } from "../base/index.ts";
 import type { ObjectFormat } from "./object-format.ts";
 
 export interface RefEntry {
@@ -32,4 +32,11 @@ export interface RefSnapshot {
 export function hasRefs(refs: RefView, prefix: ByteString = ""): boolean {
   const [first] = refs.withPrefix(prefix);
   return first !== undefined;
+}
+
+/** The objects that the refs point at. */
+export async function distinctTips(refs: RefView): Promise<ReadonlySet<string>> {
+  const tips = new Set<string>();
+  await forEachInSlices(refs.withPrefix(""), ({ oid }) => void tips.add(oid));
+  return tips;
 }

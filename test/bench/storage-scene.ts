@@ -43,7 +43,8 @@ export async function startScene(repositories = 0, { prepare, env }: SceneOption
   mkdirSync(store, { mode: 0o700 });
   await fillStore(store, repositories);
   await prepare?.(store, source);
-  const start = (...args: string[]) => startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...args], env?.(root));
+  const start = (...args: string[]) =>
+    startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...args], env?.(root));
   let node: GitalyProcess = start();
   const facts = await node.ready();
   const client = new GitalyClient({ addresses: [`http://${facts.grpc}`] });

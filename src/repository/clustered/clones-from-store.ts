@@ -4,6 +4,7 @@ import { type Clock, SingleFlight } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import { distinctTips } from "../../refs/index.ts";
 import type { Generation, PublicObjects } from "../../storage/index.ts";
 import { type ClonePacks, noClonePacks, planClonePacks } from "./clone-packs.ts";
 import { canShare, packsOfBranches, packsToShare } from "./packs-to-share.ts";
@@ -140,7 +141,7 @@ export class ClonesFromStore {
 
   async #plan(generation: Generation, shared: Generation, wants: ReadonlySet<string>, signal: AbortSignal): Promise<ClonePacks> {
     await using pin = await this.#deps.cache.acquireGeneration(generation, signal);
-    const tips = new Set([...pin.refs.withPrefix("")].map(({ oid }) => oid));
+    const tips = await distinctTips(pin.refs);
     if ([...wants].some((want) => !tips.has(want))) return noClonePacks;
     if (wants.size < tips.size) {
       const ofBranches = packsOfBranches(generation);

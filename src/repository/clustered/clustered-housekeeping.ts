@@ -1,10 +1,10 @@
 import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { CodedError } from "../../base/index.ts";
+import { CodedError, runInSlices } from "../../base/index.ts";
 import { linkPacks, packBaseIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
 import { type Git, minObjectsForGraph, totalObjects } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { hasRefs, type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
+import { distinctTips, hasRefs, type LocalPack, type RefUpdate, zeroOid } from "../../refs/index.ts";
 import {
   type Artifact,
   type Generation,
@@ -178,7 +178,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
 
   async #isPruned(relativePath: string, signal: AbortSignal): Promise<boolean> {
     await using pin = await this.#deps.cache.acquire(relativePath, signal);
-    const tips = new Set([...pin.refs.withPrefix("")].map(({ oid }) => oid));
+    const tips = await distinctTips(pin.refs);
     return await this.#withRepair(pin, signal, () => holdExactly(pin.generation, pin, tips, this.#deps, signal));
   }
 
@@ -291,9 +291,8 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     const { gitDir } = await base.snapshot(signal);
     const { refs, symbolicRefs, head, objectFormat } = base;
     const none = zeroOid(objectFormat);
-    const changed = [...pin.refs.withPrefix("")]
-      .map(({ name, oid }) => ({ ref: name, oldOid: refs.get(name)?.oid ?? none, newOid: oid }))
-      .filter(({ oldOid, newOid }) => oldOid !== newOid);
+    const changes = await runInSlices(pin.refs.changesSince(refs, Number.POSITIVE_INFINITY), signal);
+    const changed = changes.map(({ name, before, after }) => ({ ref: name, oldOid: before?.oid ?? none, newOid: after?.oid ?? none }));
     const view = { refs, symbolicRefs, head, objectFormat, snapshot: async () => ({ gitDir, objectDir }) };
     const wanted: (readonly RefUpdate[])[] = [changed];
     for (const pack of hasGrace ? added : [])

@@ -1,4 +1,4 @@
-import { type Clock, CodedError } from "../../base/index.ts";
+import { type Clock, CodedError, nextSlice, Slices } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import { type Git, isReportedToClient, type UploadPackOptions } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -38,7 +38,7 @@ export async function* repairingUploadPack(
       } catch (error) {
         failure = error;
       }
-      const suspicion = failure ?? missingTarget(pin, heldBack);
+      const suspicion = failure ?? (await missingTarget(pin, heldBack));
       if (attempt === 1 && suspicion !== undefined && (await damage.afterError(suspicion, options.signal))) {
         if (!hasSent && replayable.replayable) continue;
         throw new CodedError(
@@ -58,10 +58,12 @@ export async function* repairingUploadPack(
 }
 
 /** Detects git's "not our ref" response for an object that a ref points at. That means git cannot read its own files. */
-function missingTarget(pin: RepositoryPin, response: readonly Uint8Array[]): CodedError | undefined {
+async function missingTarget(pin: RepositoryPin, response: readonly Uint8Array[]): Promise<CodedError | undefined> {
   const oid = /^[0-9a-f]{4}ERR [^\n]*not our ref ([0-9a-f]{40,64})/.exec(Buffer.concat(response).toString("latin1"))?.[1];
   if (oid === undefined) return undefined;
+  const slices = new Slices();
   for (const ref of pin.refs.withPrefix("refs/")) {
+    if (slices.isOver()) await nextSlice();
     if (ref.oid === oid || ref.peeled === oid) return new CodedError("corrupt", "git does not find an object that a ref names", { oid });
   }
   return undefined;

@@ -100,7 +100,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a read joins a request that was sent before it",
     theme: "pushes",
-    seed: 114,
+    seed: 133,
     shows: /a read returned generation|the store lost generations/,
     edits: [edit("coalescer.ts", "return this.#wait(lane.next, signal);", "return this.#wait(lane.running, signal);")],
   },

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { CodedError } from "../../../base/index.ts";
+import { CodedError, forEachInSlices } from "../../../base/index.ts";
 import type { CalculateChecksumRequest__Output } from "../../../proto/gen/gitaly/CalculateChecksumRequest.ts";
 import type { CalculateChecksumResponse } from "../../../proto/gen/gitaly/CalculateChecksumResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
@@ -25,7 +25,7 @@ export function calculateChecksum(deps: Pick<ServicesDeps, "repositories" | "sto
     };
     const head = version.refs.get(version.head);
     if (head) add(head.oid, "HEAD");
-    for (const { oid, name: ref } of version.refs.withPrefix("refs/")) add(oid, ref);
+    await forEachInSlices(version.refs.withPrefix("refs/"), ({ oid, name: ref }) => add(oid, ref));
     if (sum === 0n) return { checksum: "0".repeat(40) };
     // Gitaly drops leading zero bytes.
     const hex = sum.toString(16);
