@@ -1,8 +1,9 @@
 import { zeroOid } from "../../src/refs/index.ts";
 import { pushBody, sendPush } from "../support/raw-push.ts";
 import { git } from "../support/stock-git.ts";
-import { type Figure, median, pairwise, timed } from "./figures.ts";
+import { type Figure, pairwise, timed } from "./figures.ts";
 import { fewRefs, type RefsScene, startRefsScene } from "./refs-scene.ts";
+import { named as plainlyNamed } from "./storage-scene.ts";
 
 interface Options {
   readonly repositories: number;
@@ -16,7 +17,7 @@ interface Options {
 type Measure = (path: string, round: number) => Promise<number>;
 
 /** `glRepository` makes the node hide GitLab's internal refs. */
-const named = (relativePath: string) => ({ storageName: "default", relativePath, glRepository: "project-1" });
+const named = (relativePath: string) => ({ ...plainlyNamed(relativePath), glRepository: "project-1" });
 const main = Buffer.from("main");
 const peerName = `${fewRefs} refs`;
 
@@ -50,15 +51,15 @@ export async function* benchRefs(options: Options): AsyncGenerator<Figure> {
   yield await compare("FindCommits after a write", "", afterWrite(operations.findCommits));
   yield await compare("CountCommits after a write", "", afterWrite(operations.countCommits));
   yield stallOf("these");
-  yield await compare("v0 fetch advertisement after a write", "", afterWrite(operations.fetchAdvertisement), eachOnce);
-  yield await compare("ListRefs, all", "", operations.listRefs, Math.min(3, eachOnce));
+  yield await compare("v0 fetch advertisement after a write", "", afterWrite(operations.fetchAdvertisement), Math.min(3, eachOnce));
+  yield await compare("ListRefs, all", "", operations.listRefs, 1);
   yield stallOf("listings");
 
-  const pushMany = async (count: number) => median([await operations.pushRefs(count), await operations.pushRefs(count)]);
-  const [peer, ours] = [await pushMany(options.pushedRefs / 10), await pushMany(options.pushedRefs)];
+  await operations.pushRefs(options.pushedRefs / 10);
+  const [peer, ours] = [await operations.pushRefs(options.pushedRefs / 10), await operations.pushRefs(options.pushedRefs)];
   yield { name: `push of ${options.pushedRefs} refs`, unit: "ms", ours, peer, peerName: "a tenth", ratio: ours / peer, aim: "<= 10" };
   yield stallOf("pushes of many refs");
-  yield await compare("OptimizeRepository, eager", "", operations.optimize, 1);
+  await operations.optimize();
   yield stallOf("compaction");
   yield limit("peak resident memory", "MB", scene.peakResidentMb(), 600);
 
@@ -73,7 +74,7 @@ function limit(name: string, unit: string, ours: number, peer: number): Figure {
   return { name, unit, ours, peer, peerName: "limit", ratio: undefined, aim: `<= ${peer} ${unit}` };
 }
 
-/** Each operation returns its time, without that of preparing the request. */
+/** The measured operations. Their times leave out the preparation of the request. */
 class Operations {
   readonly #scene: RefsScene;
   readonly #tips = new Map<string, string>();
@@ -113,8 +114,11 @@ class Operations {
     return timed(() => this.#scene.client.ref.deleteRefs({ repository: named(path), refs }));
   };
 
-  readonly optimize: Measure = (path) =>
-    timed(() => this.#scene.client.repository.optimizeRepository({ repository: named(path), strategy: "STRATEGY_EAGER" }));
+  /** Repacks a large repository, and merges its ref tables. */
+  async optimize(): Promise<void> {
+    const request = { repository: named("many0.git"), strategy: "STRATEGY_EAGER" } as const;
+    await this.#scene.client.repository.optimizeRepository(request, { deadlineMs: 600_000 });
+  }
 
   readonly push = async (path: string): Promise<number> => {
     const { source, url } = this.#scene;

@@ -10,6 +10,7 @@ import type { RefResult } from "../../src/refs/index.ts";
 import { GitFixture } from "../support/git-fixture.ts";
 import { packOf, pushBench, rawPush, writeObject } from "../support/git-fixture-push.ts";
 import { startGit } from "../support/git-fixture-start.ts";
+import { runGit } from "../support/stock-git.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 
 let git: Git;
@@ -32,6 +33,20 @@ test("simultaneous pushes to different refs all succeed; of those to one ref, ex
   const answers = (await Promise.all(same)).map((lines) => lines[1]);
   expect(answers.filter((line) => line === "ok refs/heads/same")).toHaveLength(1);
   expect(answers.filter((line) => line === "ng refs/heads/same stale info")).toHaveLength(7);
+});
+
+test("a push with hundreds of different tips finds new, old, tagged and missing ones", async () => {
+  await using b = await pushBench(git);
+  const commit = (at: number) => `commit refs/heads/many\ncommitter A <a@example.com> ${at} +0000\ndata 0\n\n`;
+  const input = Buffer.from(Array.from({ length: 1100 }, (_, at) => commit(at)).join(""));
+  await runGit(["-C", b.work.dir, "fast-import", "--quiet"], { input });
+  await b.work.git("tag", "-m", "x", "v1", "many");
+  const commits = (await b.work.git("rev-list", "many")).split("\n");
+  const [tag = "", tree = ""] = (await b.work.git("rev-parse", "v1", "many^{tree}")).split("\n");
+  const commands = [...commits, b.tip, tag, "1".repeat(40)].map((oid, at) => `${zero} ${oid} refs/tags/${at}`);
+  const lines = await rawPush(git, b.fixture, { commands, pack: await packOf(b.work, ...commits, tag, tree) });
+  expect(lines.filter((line) => !line.startsWith("ok "))).toEqual(["unpack ok", "ng refs/tags/1102 missing necessary objects"]);
+  expect(b.fixture.refs.get("refs/tags/1101")).toMatchObject({ oid: tag, peeled: commits[0] });
 });
 
 test("ref names that are not UTF-8 keep their bytes", async () => {

@@ -103,6 +103,23 @@ test("a single-branch clone gets an annotated tag that was moved since the last 
   }
 });
 
+test("git sees the refs that a fetch depends on: the tags to include them, and the branches to deepen a history", async () => {
+  await git("-C", work, "tag", "-m", "release", "v1");
+  await git("-C", work, "push", "-q", `${node.url}/a.git`, "v1");
+  const packed = async (...options: string[]) => {
+    await clone("--single-branch", ...options);
+    return await git("-C", join(dir.path, `clone-${clones - 1}`), "cat-file", "--batch-all-objects", "--batch-check=%(objecttype)");
+  };
+  expect(await packed()).toContain("tag");
+  // Without the tag in the first pack, the client would have fetched again.
+  expect(await count("computed")).toBe(1);
+  await git("-C", work, "push", "-q", `${node.url}/a.git`, ":v1");
+  await packed("--depth=1");
+  const shallow = join(dir.path, `clone-${clones - 1}`);
+  await git("-C", shallow, "fetch", "-q", "--deepen=1", "origin", "main");
+  expect(await git("-C", shallow, "log", "--format=%s")).toBe("second\nfirst\n");
+});
+
 /** The answer to a clone of everything, as a client reads it piece by piece. */
 async function ask(signal = neverAborted): Promise<AsyncIterator<Uint8Array>> {
   const oid = (await git("-C", work, "rev-parse", "HEAD")).trim();

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyUpdates, emptyRefTable, RefOverlay } from "../../../src/refs/index.ts";
+import { runSteps } from "../../../src/base/index.ts";
+import { applyUpdates, emptyRefTable, mergeUpdates, RefOverlay, type RefView } from "../../../src/refs/index.ts";
 import { SortedNames } from "../../../src/refs/sorted-names.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import { sized, testSeed } from "../../support/soak.ts";
@@ -35,6 +36,25 @@ test("a conflict is found exactly if one name is a directory of the other", () =
     }),
     { seed: testSeed(), numRuns: sized({ ci: 100, soak: 2000 }) },
   );
+});
+
+test("creating refs in one directory costs one lookup for each, and one for each parent", () => {
+  const looked: string[] = [];
+  const table: RefView = { get: (name) => void looked.push(name), withPrefix: () => [] };
+  const updates = Array.from({ length: 100 }, (_, at) => ({ ref: `refs/heads/a/b/${at}`, oldOid: zero, newOid: oid }));
+  const overlay = new RefOverlay(table, zero, new Map());
+  runSteps(mergeUpdates(overlay, "sha1", { updates, atomic: true, disconnected: new Set() }));
+  expect(runSteps(overlay.changes())).toEqual(updates);
+  expect(looked).toHaveLength(100 + ["heads", "a", "b"].length);
+});
+
+test("a parent whose deletion is undone conflicts again", () => {
+  const table = applyUpdates(emptyRefTable("sha1"), [{ ref: "refs/heads/a", oldOid: zero, newOid: oid }], "sha1");
+  const overlay = new RefOverlay(table, zero, new Map());
+  const undo = overlay.set({ ref: "refs/heads/a", oldOid: oid, newOid: zero });
+  expect(overlay.conflictWith("refs/heads/a/b")).toBeUndefined();
+  undo();
+  expect(overlay.conflictWith("refs/heads/a/c")).toBe("refs/heads/a");
 });
 
 test("sorted names know their neighbours while runs are split and emptied", () => {

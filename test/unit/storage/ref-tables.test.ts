@@ -36,6 +36,24 @@ test("a push to a repository of many refs uploads only what it changes, and anot
   expect(tableReads(store)).toBe(0);
 });
 
+test("a commit adjusts the known number of refs, also when it stores a table", async () => {
+  await using storage = provenStorage(new MemoryObjectStore());
+  const counts: (number | undefined)[] = [];
+  let generation = await create(storage);
+  for (const updates of [
+    branches(0, 1000),
+    branches(1000, 1000),
+    ["b000001 1 0", "b000002 1 2", "b000003 9 0"],
+    branches(0, 1, "1", "0"),
+  ]) {
+    ({ generation } = await push(storage, generation, updates));
+    using held = await storage.refTable(generation, neverAborted);
+    counts.push(held.refs.knownCount);
+    await held.refs.count();
+  }
+  expect(counts).toEqual([undefined, 2000, 1999, 1998]);
+});
+
 test("when the table in the record is full it becomes a stored one, and maintenance keeps these few", async () => {
   const store = new MemoryObjectStore();
   await using storage = provenStorage(store, { inlineRefTableBytes: 1000 });

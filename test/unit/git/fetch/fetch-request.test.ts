@@ -40,6 +40,7 @@ test.each([
   [[want, "done"], "none", true],
   [[want, "include-tag", have], "tags", false],
   [[want, "include-tag", "deepen-not refs/tags/v1"], "all", true],
+  [[want, "deepen 1", "deepen-relative"], "all", true],
   [["deepen-not refs/tags/v1", "include-tag", want], "all", true],
   [[want, "filter sparse:oid=main:paths"], "all", true],
 ] as const)("a command with %j depends on these refs: %s", async (lines, refs, isClone) => {

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { listRefs } from "../../../../../src/grpc/services/ref/list-refs.ts";
 import type { ListRefsRequest__Output } from "../../../../../src/proto/gen/gitaly/ListRefsRequest.ts";
 import { messageCodec } from "../../../../../src/proto/index.ts";
+import { PackedRefTable } from "../../../../../src/refs/packed-refs.ts";
 import { failureOf } from "../../../../support/failure-of.ts";
 import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
 
@@ -184,4 +185,17 @@ test("60,000 refs come in messages of at most 1 MiB", async () => {
   expect(count).toBe(60_000);
   expect(sizes.length).toBeGreaterThan(4);
   expect(Math.max(...sizes)).toBeLessThanOrEqual(1024 * 1024);
+});
+
+test("a page in name order visits only its own refs, and an unpaged listing sends its first message before it has read all", async () => {
+  const fixture = new ServicesFixture();
+  const nameAt = (at: number) => `refs/heads/${String(at).padStart(5, "0")}-${"x".repeat(200)}`;
+  fixture.add("a.git", Object.fromEntries(Array.from({ length: 8000 }, (_, at) => [nameAt(at), a])));
+  using entry = vi.spyOn(PackedRefTable.prototype, "entry");
+  const page = await list(fixture, { paginationParams: { pageToken: nameAt(4000), limit: 2 } });
+  expect(page.names).toEqual([nameAt(4001), nameAt(4002)]);
+  expect(page.cursor).toBeDefined();
+  expect(entry.mock.calls.length).toBeLessThan(10);
+  for await (const _first of listRefs(fixture.deps)(request({}), fixture.call())) break;
+  expect(entry.mock.calls.length).toBeLessThan(5000);
 });
