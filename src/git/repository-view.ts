@@ -10,6 +10,8 @@ export interface ObjectSnapshot {
   readonly objectsVersion?: string;
   /** The commits where a shallow history ends. Their parents are missing on purpose. */
   readonly shallowOids?: ReadonlySet<string>;
+  /** Whether `info/grafts` exists, which gives commits other parents. */
+  readonly hasGrafts?: boolean;
 }
 
 /** Directories that git children may read. Nothing is evicted from them while the pin behind them is held. */

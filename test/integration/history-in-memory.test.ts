@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { chmod, readFile, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
@@ -145,11 +145,44 @@ test("git's filters contain each changed path, and few others", async () => {
   expect(tally.falsePositives).toBeLessThan(tally.unchanged / 20);
 });
 
-test("a shallow history is git's to walk", async () => {
+test.each([
+  ["shallow", (oid: string) => ({ shallowOids: new Set([oid]) })],
+  ["info/grafts", () => ({ hasGrafts: true })],
+])("the parents that %s hides are hidden in that repository only", async (file, facts) => {
   await using repo = await TempRepo.create();
-  const tip = await repo.commit("a", "1");
+  await repo.commit("a", file);
+  const tip = await repo.commit("a", "2");
   const { view } = plainVersion(git, repo);
-  const shallow = { ...view, objects: async () => ({ ...(await view.snapshot(neverAborted)), shallowOids: new Set([tip]) }) };
-  expect(await git.commitGraph(shallow, { tips: [tip], maxNewer: 10 }, neverAborted)).toBeUndefined();
-  expect((await git.commitGraph(view, { tips: [tip], maxNewer: 10 }, neverAborted))?.size).toBe(1);
+  const sizeIn = async (each: typeof view) => (await git.commitGraph(each, { tips: [tip], maxNewer: 10 }, neverAborted))?.size;
+  const cutOff = { ...view, objects: async () => ({ ...(await view.snapshot(neverAborted)), ...facts(tip) }) };
+  await mkdir(join(repo.dir, ".git/info"), { recursive: true });
+  await writeFile(join(repo.dir, ".git", file), `${tip}\n`);
+  expect(await sizeIn(cutOff)).toBe(1);
+  await rm(join(repo.dir, ".git", file));
+  expect([await sizeIn(view), await sizeIn(cutOff)]).toEqual([2, 2]);
+});
+
+test("a pool's member uses the pool's layers, with or without one of its own", async () => {
+  await using pool = await TempRepo.create();
+  await using member = await TempRepo.create();
+  const base = await pool.commit("a", "1");
+  writeGraph(pool, [base], "--split");
+  await writeFile(join(member.dir, ".git/objects/info/alternates"), `${join(pool.dir, ".git/objects")}\n`);
+  await member.git("reset", "--quiet", "--hard", base);
+  const stored = async (tip: string) => (await plainVersion(git, member).commitGraph({ tips: [tip], maxNewer: 0 }, neverAborted))?.size;
+  const tip = await member.commit("a", "2");
+  expect([await stored(base), await stored(tip)]).toEqual([1, undefined]);
+  writeGraph(member, [tip], "--split=no-merge");
+  expect(await stored(tip)).toBe(2);
+});
+
+test("a directory that replaced a file is followed without reading the file", async () => {
+  await using smallObjects = await startGit({ maxObjectBytes: 1000 });
+  await using repo = await TempRepo.create();
+  await repo.commit("data", "x".repeat(2000));
+  await repo.git("rm", "--quiet", "data");
+  await mkdir(join(repo.dir, "data"));
+  const commitOid = await repo.commit("data/x", "1");
+  const found = await lastCommitOfPath(plainVersion(smallObjects, repo), { commitOid, path: "data/x", isLiteral: true }, neverAborted);
+  expect(found).toBe(commitOid);
 });

@@ -28,7 +28,7 @@ test("languages follow from the diff to the last counted tree, and equal those o
   await write("lib/.gitattributes", "*.txt linguist-language=Haskell\n");
   await write("old.rb", "puts 1\n");
   await write("run", "#!/bin/sh\n");
-  expect(await count()).toMatchObject({ commands: ["ls-tree"], names: ["C", "Shell", "Ruby"] });
+  expect(await count()).toMatchObject({ commands: ["ls-tree", "ls-tree"], names: ["C", "Shell", "Ruby"] });
 
   await write("lib/0.c", "int longer_than_before;\n");
   await write("lib/new.txt", "main = 1\n");
@@ -40,7 +40,7 @@ test("languages follow from the diff to the last counted tree, and equal those o
 
   await write("lib/.gitattributes", "*.c linguist-vendored\n");
   const { tree, ...afterAttributes } = await count();
-  expect(afterAttributes).toEqual({ commands: ["diff-tree", "ls-tree"], names: ["Python"] });
+  expect(afterAttributes).toEqual({ commands: ["diff-tree", "ls-tree", "ls-tree"], names: ["Python"] });
 
   const subtree = (await repo.git("rev-parse", `${tree}:lib`)).trim();
   await rm(join(repo.dir, ".git/objects", subtree.slice(0, 2), subtree.slice(2)));

@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { errnoOf, SingleFlight } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import { allAlternates } from "../objects/alternates.ts";
+import type { ObjectSnapshot } from "../repository-view.ts";
 import { CommitGraph } from "./commit-graph.ts";
 import { GraphFile } from "./graph-file.ts";
 
@@ -18,15 +20,33 @@ export class GraphFiles {
   });
   readonly #reading = new SingleFlight<GraphFile | undefined>();
 
-  /** The graph is empty if the directory has none, and ends below the first layer that cannot be used. Errors: those of the platform. */
-  async read(objectDir: string, format: ObjectFormat, signal: AbortSignal): Promise<CommitGraph> {
+  /**
+   * The graph of the first object directory that has one. It is empty if none has, and ends below the first layer that cannot be used.
+   * Errors: those of the platform.
+   */
+  async read({ objectDir, alternates = [] }: ObjectSnapshot, format: ObjectFormat, signal: AbortSignal): Promise<CommitGraph> {
+    const empty = new CommitGraph();
+    const single = (dir: string) => this.#layer(join(dir, "info", "commit-graph"), format, empty, signal);
+    const own = await single(objectDir);
+    if (own) return new CommitGraph(empty, own);
+    const named = [objectDir, ...alternates];
+    const dirs = [...named, ...(await Promise.all(named.map((dir) => allAlternates(dir)))).flat()];
+    for (const dir of dirs) {
+      const file = dir === objectDir ? undefined : await single(dir);
+      const graph = file ? new CommitGraph(empty, file) : await this.#chain(dir, dirs, format, signal);
+      if (graph.size > 0) return graph;
+    }
+    return empty;
+  }
+
+  /** The chain of a pool's member begins with the pool's layers, so each layer may be in any of `dirs`. */
+  async #chain(dir: string, dirs: readonly string[], format: ObjectFormat, signal: AbortSignal): Promise<CommitGraph> {
+    const chain = await readFile(join(dir, "info", "commit-graphs", "commit-graph-chain"), "latin1").catch(ignoreMissing);
     let graph = new CommitGraph();
-    const single = await this.#layer(join(objectDir, "info", "commit-graph"), format, graph, signal);
-    if (single) return new CommitGraph(graph, single);
-    const dir = join(objectDir, "info", "commit-graphs");
-    const chain = await readFile(join(dir, "commit-graph-chain"), "latin1").catch(ignoreMissing);
     for (const hash of chain?.match(/^[0-9a-f]+$/gm) ?? []) {
-      const layer = await this.#layer(join(dir, `graph-${hash}.graph`), format, graph, signal);
+      let layer: GraphFile | undefined;
+      for (const each of dirs)
+        layer ??= await this.#layer(join(each, "info", "commit-graphs", `graph-${hash}.graph`), format, graph, signal);
       if (!layer) break;
       graph = new CommitGraph(graph, layer);
     }

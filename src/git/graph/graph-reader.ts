@@ -18,13 +18,14 @@ export class GraphReader {
     this.#runGit = runGit;
   }
 
-  /** Undefined if too many commits are newer, a tip is no full commit id, or the repository is shallow. Errors: `git_failed`. */
+  /** Undefined if too many commits are newer, or a tip is no full commit id. Errors: `git_failed`. */
   async read(view: RepositoryView, { tips, maxNewer }: GraphRequest, signal: AbortSignal): Promise<CommitGraph | undefined> {
     if (!tips.every((oid) => /^[0-9a-f]{40,64}$/.test(oid))) return undefined;
-    const { objectDir, shallowOids } = await objectsOf(view, signal);
-    if (shallowOids?.size) return undefined;
-    const stored = await this.#files.read(objectDir, view.objectFormat, signal);
-    const search: Search = { stored, maxNewer, found: new Map(), missing: new Set() };
+    const objects = await objectsOf(view, signal);
+    // Git shows other parents than the commits have there, and ignores the files too.
+    const isRewritten = objects.hasGrafts || (objects.shallowOids?.size ?? 0) > 0;
+    const stored = isRewritten ? new CommitGraph() : await this.#files.read(objects, view.objectFormat, signal);
+    const search: Search = { stored, maxNewer, links: isRewritten ? new Map() : this.#links, found: new Map(), missing: new Set() };
     await runInSlices(this.#follow(search, tips), signal);
     if (search.missing.size > 0 && search.found.size <= maxNewer) await this.#readMissing(view, search, signal);
     if (search.missing.size > 0 || search.found.size > maxNewer) return undefined;
@@ -32,12 +33,12 @@ export class GraphReader {
   }
 
   /** Adds the history of `oids` to the search, as far as its links are known. */
-  *#follow({ stored, maxNewer, found, missing }: Search, oids: readonly string[]): Steps<void> {
+  *#follow({ stored, maxNewer, links: known, found, missing }: Search, oids: readonly string[]): Steps<void> {
     const stack = [...oids];
     for (let oid = stack.pop(); oid !== undefined && found.size <= maxNewer; oid = stack.pop()) {
       yield 1;
       if (found.has(oid) || stored.positionOf(oid) !== undefined) continue;
-      const links = this.#links.get(oid);
+      const links = known.get(oid);
       if (links) {
         found.set(oid, links);
         missing.delete(oid);
@@ -61,7 +62,7 @@ export class GraphReader {
       // A slice of a string would keep git's whole output in memory.
       const [oid = "", treeOid = "", ...parents] = Buffer.from(line.trimEnd(), "latin1").toString("latin1").split(" ");
       if (!search.missing.has(oid)) continue;
-      this.#links.set(oid, { treeOid, parents });
+      search.links.set(oid, { treeOid, parents });
       yield* this.#follow(search, [oid]);
     }
   }
@@ -70,6 +71,7 @@ export class GraphReader {
 interface Search {
   readonly stored: CommitGraph;
   readonly maxNewer: number;
+  readonly links: { get(oid: string): CommitLinks | undefined; set(oid: string, links: CommitLinks): void };
   /** The commits that `stored` lacks. */
   readonly found: Map<string, CommitLinks>;
   /** Those whose links are not known yet. */

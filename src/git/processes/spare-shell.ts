@@ -6,10 +6,11 @@ import type { SpawnRequest } from "./spawner.ts";
  */
 export const spareShell: SpawnRequest = { file: "/bin/sh", args: [], env: {}, cwd: "/" };
 
-/** The script with which a spare shell does what `request` asks for. Undefined unless that is a plain `/bin/sh -c SCRIPT NAME ARGS…`. */
+/** The script with which a spare shell does what `request` asks for. Undefined unless that is a plain `/bin/sh -c SCRIPT sh ARGS…`. */
 export function spareShellScript({ file, args, env, cwd, background, mayLeavePrograms }: SpawnRequest): string | undefined {
-  const [option, script, , ...operands] = args;
-  if (file !== spareShell.file || option !== "-c" || script === undefined || background || mayLeavePrograms) return undefined;
+  const [option, script, name, ...operands] = args;
+  if (file !== spareShell.file || option !== "-c" || script === undefined || name !== "sh" || background || mayLeavePrograms)
+    return undefined;
   const variables = Object.entries(env).map(([name, value]) => quote(`${name}=${value}`));
   const setup = `cd -P ${quote(cwd)} || exit 127; unset OLDPWD; ${variables.length > 0 ? `export ${variables.join(" ")}; ` : ""}`;
   // The shell reads the whole group before it runs any of it, so a script that is cut off does nothing.

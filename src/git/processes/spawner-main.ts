@@ -23,7 +23,8 @@ function startPairs(): void {
   for (;;) {
     const [stdin, stdout] = sockets;
     const [spawn] = spawns;
-    if (!stdin || !stdout || !spawn) return;
+    // Nobody would end a child that starts after the node has gone.
+    if (!stdin || !stdout || !spawn || !process.connected) return;
     sockets.splice(0, 2);
     spawns.shift();
     start(stdin, stdout, spawn);

@@ -76,8 +76,8 @@ export class DiskRepository {
 
   async #snapshot(scan: FileScan): Promise<RepositorySnapshot> {
     const gitDir = toByteString(this.gitDir);
-    const [objects, refs, alternates, shallow] = await Promise.all(
-      ["objects", "refs", "objects/info/alternates", "shallow"].map((name) => scan.stamp(`${gitDir}/${name}`)),
+    const [objects, refs, alternates, shallow, grafts] = await Promise.all(
+      ["objects", "refs", "objects/info/alternates", "shallow", "info/grafts"].map((name) => scan.stamp(`${gitDir}/${name}`)),
     );
     if (!objects || !refs) return await this.#explainMissing();
     // If the repository was replaced, a `cat-file` process that reads the old directory must not be used.
@@ -87,6 +87,7 @@ export class DiskRepository {
       objectDir: join(this.gitDir, "objects"),
       objectsVersion: `${objects.identity} ${alternates?.key} ${shallow?.key}${young}`,
       ...(shallow ? { shallowOids: await readShallow(`${gitDir}/shallow`) } : {}),
+      ...(grafts ? { hasGrafts: true } : {}),
     };
   }
 

@@ -27,9 +27,10 @@ export function serverBaseline(server: ApiServer): Baseline {
 export function gitBaseline(dir: string): Baseline {
   return {
     name: "git",
-    run: async ({ git, asGit, compared }) => {
+    run: async ({ git, isConcurrent, asGit, compared }) => {
       let output = "";
-      for (const run of git) output += await runIn(dir, run, asGit !== undefined);
+      if (isConcurrent) await Promise.all(git.map((run) => runIn(dir, run, false)));
+      else for (const run of git) output += await runIn(dir, run, asGit !== undefined);
       return (ours) => (asGit ? equal(asGit(ours), output) : compared?.(ours));
     },
   };
@@ -37,6 +38,7 @@ export function gitBaseline(dir: string): Baseline {
 
 /** Yields a figure for each row, then their geometric mean. Both sides get the same arguments, in alternating order. Errors: if they disagree. */
 export async function* compareRows(rows: readonly Row[], ours: ApiServer, baseline: Baseline): AsyncGenerator<Figure> {
+  if (rows.length === 0) throw new Error("no row has this name");
   const ratios: number[] = [];
   for (const row of rows) {
     const pairs: Pair[] = [];

@@ -9,8 +9,10 @@ export interface GitRun {
 /** One request with its arguments. */
 export interface Trial {
   send(server: ApiServer): Promise<LazyResponse>;
-  /** The same work by stock git, one run after the other. */
+  /** The same work by stock git. */
   readonly git: readonly GitRun[];
+  /** Default: one run after the other. */
+  readonly isConcurrent?: boolean;
   /** What these runs print for this response. Absent if their output has another structure; only servers are compared then. */
   readonly asGit?: (response: Response) => string;
   /** The part of a response that two servers must agree on. Default: all of it. */

@@ -64,6 +64,7 @@ function pushOf(samples: Samples, git: (args: readonly string[], input?: string)
 function atOnce(trials: readonly Trial[]): Trial {
   return {
     git: trials.flatMap(({ git }) => git),
+    isConcurrent: true,
     send: async (server) => {
       const responses = await Promise.all(trials.map(({ send }) => send(server)));
       return () => ({ all: responses.map((decode, at) => trials[at]?.compared?.(decode())) });

@@ -1,6 +1,18 @@
 import { type ByteString, forEachInSlices, runInSlices, type Steps } from "../../../base/index.ts";
-import { type CommitGraph, findTreeEntry, type GitObject, PathKey, parseTree, type TreeEntry, typeOfMode } from "../../../git/index.ts";
+import {
+  type CommitGraph,
+  findTreeEntry,
+  type GitObject,
+  type ObjectInfo,
+  PathKey,
+  parseTree,
+  type TreeEntry,
+  typeOfMode,
+} from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+import { mapAhead } from "../map-ahead.ts";
+
+type TreeReader = Pick<RepositoryVersion, "readObject" | "describeObject">;
 
 /** The trees that are read at once. */
 const [maxBatchTrees, maxBatchBytes] = [64, 2 * 1024 * 1024];
@@ -31,7 +43,7 @@ interface Candidate {
  * none. Bloom filters clear most commits. Trees are read only for the others, once for all entries.
  */
 export class LastCommitSearch {
-  readonly #version: Pick<RepositoryVersion, "readObject">;
+  readonly #version: TreeReader;
   readonly #graph: CommitGraph;
   readonly #directory: ByteString;
   readonly #directoryKey: PathKey | undefined;
@@ -39,9 +51,8 @@ export class LastCommitSearch {
   readonly #found = new Map<ByteString, string>();
   /** The commits from which entries have yet to be followed. */
   readonly #starts = new Map<number, Tracked[]>();
-  #largestTreeBytes = 1;
 
-  constructor(version: Pick<RepositoryVersion, "readObject">, graph: CommitGraph, directory: ByteString, signal: AbortSignal) {
+  constructor(version: TreeReader, graph: CommitGraph, directory: ByteString, signal: AbortSignal) {
     this.#version = version;
     this.#graph = graph;
     this.#directory = directory;
@@ -65,17 +76,21 @@ export class LastCommitSearch {
 
   async #followFirstParents(start: number, remaining: Set<Tracked>): Promise<void> {
     let next: number | undefined = start;
-    let previous: GitObject | undefined;
+    let previousOid: string | undefined;
     // Most entries stop at their first candidate, so the batches begin small.
-    for (let size = 1; next !== undefined && remaining.size > 0; size *= 2) {
-      size = Math.min(size, maxBatchTrees, Math.ceil(maxBatchBytes / this.#largestTreeBytes));
+    for (let size = 1; next !== undefined && remaining.size > 0; size = Math.min(2 * size, maxBatchTrees)) {
       const candidates: readonly Candidate[] = await runInSlices(this.#candidates(next, [...remaining], size), this.#signal);
       const parents = candidates.map(({ commit }) => this.#graph.parent(commit, 0));
-      const trees = await Promise.all(parents.map((parent) => this.#readDirectory(parent)));
-      for (const [at, { commit, entries }] of candidates.entries()) {
-        const tree = trees[at];
-        if (tree && tree.oid === previous?.oid) continue;
-        previous = tree;
+      const directories = await Promise.all(parents.map((parent) => this.#findDirectory(parent)));
+      const steps = candidates.flatMap((candidate, at) => {
+        const directory = directories[at];
+        const isUnchanged = directory !== undefined && directory.oid === previousOid;
+        previousOid = directory?.oid;
+        return isUnchanged ? [] : [{ ...candidate, directory }];
+      });
+      const largestBytes = Math.max(1, ...directories.map((directory) => directory?.sizeBytes ?? 0));
+      const read = async (step: (typeof steps)[number]) => ({ ...step, tree: await this.#read(step.directory) });
+      for await (const { commit, entries, tree } of mapAhead(steps, read, Math.ceil(maxBatchBytes / largestBytes))) {
         const suspects = entries.filter((entry) => remaining.has(entry));
         const before = await contentsOf(tree, namesOf(suspects));
         const changed = suspects.filter(({ name, content }) => before.get(name) !== content);
@@ -127,11 +142,19 @@ export class LastCommitSearch {
     if (!this.#starts.get(commit)?.push(entry)) this.#starts.set(commit, [entry]);
   }
 
-  async #readDirectory(commit: number | undefined): Promise<GitObject | undefined> {
+  /** Undefined if the commit has no directory at the path. It may have a file of any size there. */
+  async #findDirectory(commit: number | undefined): Promise<ObjectInfo | undefined> {
     if (commit === undefined) return undefined;
-    const tree = await this.#version.readObject(this.#graph.treeOid(commit), { as: "tree", path: this.#directory }, this.#signal);
-    this.#largestTreeBytes = Math.max(this.#largestTreeBytes, tree?.sizeBytes ?? 0);
-    return tree?.type === "tree" ? tree : undefined;
+    const found = await this.#version.describeObject(this.#graph.treeOid(commit), { as: "tree", path: this.#directory }, this.#signal);
+    return found?.type === "tree" ? found : undefined;
+  }
+
+  async #read(directory: ObjectInfo | undefined): Promise<GitObject | undefined> {
+    return directory && (await this.#version.readObject(directory.oid, { as: "tree" }, this.#signal));
+  }
+
+  async #readDirectory(commit: number): Promise<GitObject | undefined> {
+    return await this.#read(await this.#findDirectory(commit));
   }
 }
 

@@ -5,7 +5,7 @@ import { LastCommitSearch, pathOf } from "./last-commit-search.ts";
 import { walkCommits } from "./walk-commits.ts";
 
 /** What the search for last commits reads. */
-export type HistoryReader = Pick<RepositoryVersion, "output" | "readObject" | "commitGraph">;
+export type HistoryReader = Pick<RepositoryVersion, "output" | "readObject" | "describeObject" | "commitGraph">;
 
 /** Entries of a directory whose last commits are wanted. */
 export interface EntriesAt {

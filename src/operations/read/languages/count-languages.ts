@@ -28,17 +28,19 @@ const maxPooledSizes = 100;
 /** The bytes of some files by language. Errors: those of `RepositoryVersion.output` and `readObject`. */
 export async function countLanguages(
   version: Version,
-  entries: readonly PathEntry[],
+  batches: Iterable<readonly PathEntry[]> | AsyncIterable<readonly PathEntry[]>,
   attributes: Attributes,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<Language, number>> {
   const table = await languageTable();
   const files: SourceFile[] = [];
   const slices = new Slices();
-  for (const entry of entries) {
-    if (slices.isOver(2)) await nextSlice();
-    const file = sourceFile(table, entry, await attributes.of(entry.path, signal));
-    if (file) files.push(file);
+  for await (const entries of batches) {
+    for (const entry of entries) {
+      if (slices.isOver(2)) await nextSlice();
+      const file = sourceFile(table, entry, await attributes.of(entry.path, signal));
+      if (file) files.push(file);
+    }
   }
   const sizeOf = await blobSizes(version, files, signal);
   const totals = new Map<Language, number>();

@@ -17,6 +17,9 @@ export interface LanguageSize {
   readonly sizeBytes: number;
 }
 
+/** The changed files are held in memory. */
+const maxChanges = 100_000;
+
 interface CountedTree {
   readonly oid: string;
   readonly fileCount: number;
@@ -46,25 +49,24 @@ export class TreeLanguages {
 }
 
 async function countTree(version: Version, oid: string, signal: AbortSignal): Promise<CountedTree> {
-  const entries: PathEntry[] = [];
+  let fileCount = 0;
   const attributeFiles = new Set<ByteString>();
-  for await (const batch of walkTree(version, oid, {}, signal)) {
-    for (const entry of batch) {
-      entries.push(entry);
-      if (isAttributeFile(entry.path)) attributeFiles.add(entry.path);
-    }
+  // A walk of its own costs less than looking for this file in each directory.
+  for await (const entries of walkTree(version, oid, {}, signal)) {
+    fileCount += entries.length;
+    for (const { path } of entries) if (isAttributeFile(path)) attributeFiles.add(path);
   }
-  const totals = await countLanguages(version, entries, new Attributes(version, oid, attributeFiles), signal);
-  return { oid, fileCount: entries.length, totals };
+  const totals = await countLanguages(version, walkTree(version, oid, {}, signal), new Attributes(version, oid, attributeFiles), signal);
+  return { oid, fileCount, totals };
 }
 
-/** Undefined if the old tree is gone, the attributes have changed, or the diff is as large as the tree. */
+/** Undefined if the old tree is gone, the attributes have changed, or the diff is large. */
 async function countDiff(version: Version, old: CountedTree, oid: string, signal: AbortSignal): Promise<CountedTree | undefined> {
   if (!(await version.describeObject(old.oid, {}, signal))) return undefined;
   const [removed, added]: [PathEntry[], PathEntry[]] = [[], []];
   for await (const file of changedFiles(version, [{ oldTree: old.oid, newTree: oid }], {}, signal)) {
     const { path, oldMode, mode } = file;
-    if (isAttributeFile(path) || removed.length + added.length > old.fileCount) return undefined;
+    if (isAttributeFile(path) || removed.length + added.length > Math.min(old.fileCount, maxChanges)) return undefined;
     if (oldMode !== 0) removed.push({ path, mode: oldMode, type: typeOfMode(oldMode), oid: file.oldOid });
     if (mode !== 0) added.push({ path, mode, type: typeOfMode(mode), oid: file.oid });
   }
@@ -74,7 +76,7 @@ async function countDiff(version: Version, old: CountedTree, oid: string, signal
     [added, 1],
     [removed, -1],
   ] as const) {
-    for (const [language, sizeBytes] of await countLanguages(version, entries, attributes, signal)) {
+    for (const [language, sizeBytes] of await countLanguages(version, [entries], attributes, signal)) {
       totals.set(language, (totals.get(language) ?? 0) + sign * sizeBytes);
       if (totals.get(language) === 0) totals.delete(language);
     }
