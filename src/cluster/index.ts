@@ -58,5 +58,5 @@ export {
 } from "./state/persisted-addresses.ts";
 export { persistPeers, readPersistedPeers } from "./state/persisted-peers.ts";
 export { persistRing, readPersistedRing } from "./state/persisted-ring.ts";
-export { openStandbyNotifier } from "./takeover/open-standby-notifier.ts";
+export { openStandbyNotifier, reportWrite } from "./takeover/open-standby-notifier.ts";
 export { Takeover } from "./takeover/takeover.ts";

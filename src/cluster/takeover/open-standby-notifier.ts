@@ -2,6 +2,7 @@ import { CodedError } from "../../base/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
 import { StandbyNotifier, type StandbyNotifierDeps } from "../../maintenance/index.ts";
 import { ownersOf } from "../../routing/index.ts";
+import { artifactsOf, type Generation } from "../../storage/index.ts";
 import type { MemberViews } from "../membership/member-view.ts";
 import { type WarmCalls, warmOnMember } from "./warm-on-member.ts";
 
@@ -26,4 +27,11 @@ export function openStandbyNotifier({ node, catalog, calls }: StandbyParts): Sta
       return warmOnMember(member, paths, calls, signal);
     },
   });
+}
+
+/** Reports a generation that this node has written. A change of the record alone, such as most ref updates, leaves nothing to prefetch. */
+export function reportWrite(notifier: StandbyNotifier, generation: Generation, previous: Generation | undefined): void {
+  const known = new Set(previous && artifactsOf(previous).map(({ name }) => name));
+  if (generation.state !== "live") notifier.noteRemoval(generation.path);
+  else if (artifactsOf(generation).some(({ name }) => !known.has(name))) notifier.noteChange(generation.path);
 }

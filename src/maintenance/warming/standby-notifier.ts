@@ -1,6 +1,5 @@
 import { Backoff, type Clock, CodedError, type Random, sharedAbortController, startDeadline, TaskTracker } from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
-import { artifactsOf, type Generation } from "../../storage/index.ts";
 
 export interface StandbyNotifierDeps {
   /** The names of the other nodes that should have a repository cached. */
@@ -46,20 +45,19 @@ export class StandbyNotifier implements AsyncDisposable {
     );
   }
 
-  /** Call this with each generation that this node writes, and the one before it, if that is known. */
-  noteWrite(generation: Generation, previous: Generation | undefined): void {
-    const { path } = generation;
-    if (generation.state !== "live") {
-      for (const queue of this.#queues.values()) queue.delete(path);
-      return;
-    }
-    const standbys = this.#stop.signal.aborted ? [] : this.#deps.standbysOf(path);
-    if (standbys.length === 0 || !addsFiles(generation, previous)) return;
-    for (const node of standbys) {
+  /** Call this when this node has added files to a repository. */
+  noteChange(path: string): void {
+    if (this.#stop.signal.aborted) return;
+    for (const node of this.#deps.standbysOf(path)) {
       const queue = this.#queues.get(node) ?? this.#startSender(node);
       if (queue.size < maxQueued || queue.has(path)) queue.add(path);
       else this.#notifications.add(1, { result: "dropped" });
     }
+  }
+
+  /** Call this when this node has removed a repository. */
+  noteRemoval(path: string): void {
+    for (const queue of this.#queues.values()) queue.delete(path);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -110,10 +108,4 @@ export class StandbyNotifier implements AsyncDisposable {
       await backoff.wait(this.#stop.signal);
     }
   }
-}
-
-/** A change of the record alone, such as most ref updates, leaves nothing to prefetch. */
-function addsFiles(generation: Generation, previous: Generation | undefined): boolean {
-  const known = new Set(previous && artifactsOf(previous).map(({ name }) => name));
-  return artifactsOf(generation).some(({ name }) => !known.has(name));
 }

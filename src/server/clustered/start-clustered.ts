@@ -20,6 +20,7 @@ import {
   purgeOtherCaches,
   queryOnce,
   readPersistedPeers,
+  reportWrite,
   StoreWatch,
   settleRing,
   Takeover,
@@ -53,7 +54,7 @@ import { openLfsService } from "../open-lfs.ts";
 import { ClusteredPresence } from "./clustered-presence.ts";
 import { type EnteredGossip, enterGossip } from "./enter-gossip.ts";
 import { maintainStore } from "./maintain-store.ts";
-import { openStorage } from "./open-storage.ts";
+import { type OpenStorageDeps, openStorage } from "./open-storage.ts";
 import { watchLoad } from "./watch-load.ts";
 
 /**
@@ -76,7 +77,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const peers = () => copyHolders(node.views.current, storageName, credentials);
   const lostRecords = (path: string, limited: AbortSignal) => recordsLostToStore(path, peers(), clock, limited);
   let standbys: StandbyNotifier | undefined;
-  const onWritten: StandbyNotifier["noteWrite"] = (generation, previous) => standbys?.noteWrite(generation, previous);
+  const onWritten: OpenStorageDeps["onWritten"] = (generation, previous) => standbys && reportWrite(standbys, generation, previous);
   const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords, onWritten };
   const { store, storage, clusterId } = await openStorage(config, location, storageDeps, signal);
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { abortable, CodedError } from "../../../src/base/index.ts";
+import { reportWrite } from "../../../src/cluster/index.ts";
 import { StandbyNotifier } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { packFiles } from "../../support/cache-fixture.ts";
@@ -24,7 +25,7 @@ function setUp(respond: (node: string, signal: AbortSignal) => Promise<void> = a
   const write = async (path: string, packs = [packFiles(path)]) => {
     const previous = await storage.newest(path);
     const generation = storage.commit(path, { packs });
-    notifier.noteWrite(generation, previous);
+    reportWrite(notifier, generation, previous);
     return generation;
   };
   return {
@@ -46,7 +47,7 @@ test("the pushes of one second cost one request for each standby, and idle repos
 test("nothing is sent for a write that adds no file, or for a repository that was removed since", async () => {
   await using scene = setUp();
   const pushed = await scene.write("a.git");
-  scene.notifier.noteWrite({ ...pushed, state: "deleted", packs: [] }, pushed);
+  reportWrite(scene.notifier, { ...pushed, state: "deleted", packs: [] }, pushed);
   await scene.write("a.git", []);
   await scene.clock.advance(60_000);
   expect(scene.sentTo("n2")).toEqual([]);
@@ -69,8 +70,7 @@ test("a slow standby gets one request at a time, delays no other, and then hears
 test("requests and queues are bounded", async () => {
   await using scene = setUp();
   scene.standbys.pop();
-  const generation = await scene.write("a.git");
-  for (let i = 0; i < 10_004; i++) scene.notifier.noteWrite({ ...generation, path: `${i}.git` }, undefined);
+  for (let i = 0; i < 10_005; i++) scene.notifier.noteChange(`${i}.git`);
   await scene.clock.advance(60_000);
   expect(scene.sentTo("n2").map((paths) => paths.length)).toEqual(Array(100).fill(100));
   expect(await scene.dropped()).toBe(5);
