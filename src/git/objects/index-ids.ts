@@ -85,20 +85,18 @@ export async function commonIds(indexFile: string, otherFiles: readonly string[]
 /** Whether each of `ids` is in one of the pack indexes, which are searched in their order. */
 export async function areAllIndexed(ids: IndexIds, indexFiles: readonly string[], format: ObjectFormat): Promise<boolean> {
   const width = oidLength(format) / 2;
-  let missing = await Promise.all(Array.from({ length: 256 }, (_, first) => ids.bucket(first)));
-  for (const indexFile of indexFiles) {
-    await using index = await IndexIds.open(indexFile, format);
-    const left: Buffer[] = [];
-    for (const [first, own] of missing.entries()) left.push(own.length === 0 ? own : idsNotIn(await index.bucket(first), own, width));
-    missing = left;
+  const indexes: IndexIds[] = [];
+  try {
+    for (const file of indexFiles) indexes.push(await IndexIds.open(file, format));
+    for (let first = 0; first < 256; first++) {
+      const own = await ids.bucket(first);
+      const buckets = own.length === 0 ? [] : await Promise.all(indexes.map((index) => index.bucket(first)));
+      for (let from = 0; from < own.length; from += width) if (!buckets.some((bucket) => hasId(bucket, own, from, width))) return false;
+    }
+    return true;
+  } finally {
+    await Promise.all(indexes.map((index) => index[Symbol.asyncDispose]()));
   }
-  return missing.every(({ length }) => length === 0);
-}
-
-function idsNotIn(bucket: Buffer, ids: Buffer, width: number): Buffer {
-  const left: Buffer[] = [];
-  for (let from = 0; from < ids.length; from += width) if (!hasId(bucket, ids, from, width)) left.push(ids.subarray(from, from + width));
-  return Buffer.concat(left);
 }
 
 /** Whether each commit of a commit-graph is in one of the pack indexes. False if the file is no commit-graph. */
