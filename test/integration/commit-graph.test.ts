@@ -29,6 +29,9 @@ async function largeHistory(scene: PackingScene): Promise<void> {
   await scene.push();
 }
 
+/** Older versions of git consult no filter for the root commit. */
+const all = (commits: number) => expect.toBeOneOf([commits - 1, commits]);
+
 const update = (scene: PackingScene) => scene.node.upkeep.updateCommitGraph("a.git", neverAborted);
 const computedFilters = async (scene: PackingScene, work: () => Promise<unknown>) => counted(await scene.trace(work), "filter-computed");
 
@@ -38,7 +41,7 @@ test("the commit-graph follows pushes, and no filter is computed twice", async (
   await scene.packAsEarlierVersion();
   expect(await scene.plan()).toBe("graph");
   expect(await computedFilters(scene, () => update(scene))).toBe(21);
-  expect(await history(scene, "a.git", "d1")).toEqual({ commits: 4, filtered: 20 });
+  expect(await history(scene, "a.git", "d1")).toEqual({ commits: 4, filtered: all(21) });
 
   await scene.commit(main, { from: main, count: 30, path: "new" });
   await scene.push();
@@ -49,7 +52,7 @@ test("the commit-graph follows pushes, and no filter is computed twice", async (
   const { packs } = await scene.newest();
   expect(await computedFilters(scene, () => update(scene))).toBe(35);
   expect([await scene.plan(), (await scene.newest()).packs]).toEqual([undefined, packs]);
-  expect(await history(scene, "a.git", "new")).toEqual({ commits: 35, filtered: 55 });
+  expect(await history(scene, "a.git", "new")).toEqual({ commits: 35, filtered: all(56) });
 
   await scene.commit(main, { from: main });
   await scene.push();
@@ -71,7 +74,7 @@ test("a fork shares the commit-graph only if it has all its commits, and otherwi
   const fork = await scene.newest("after.git");
   expect(fork.commitGraph?.name).toContain(fork.repoId);
   await scene.inspect("after.git", ["commit-graph", "verify"]);
-  expect([await history(scene, "after.git", "d1"), await scene.plan("after.git")]).toEqual([{ commits: 4, filtered: 20 }, undefined]);
+  expect([await history(scene, "after.git", "d1"), await scene.plan("after.git")]).toEqual([{ commits: 4, filtered: all(21) }, undefined]);
 });
 
 test("a commit-graph is discarded if a prune has dropped one of its commits meanwhile", async () => {
