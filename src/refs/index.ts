@@ -1,4 +1,4 @@
-export { BlockRefTable, type RefTableSource } from "./block-ref-table.ts";
+export { BlockRefTable } from "./block-ref-table.ts";
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack, PackLayer } from "./local-pack.ts";

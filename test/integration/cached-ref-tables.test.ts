@@ -60,6 +60,8 @@ const cachedTables = () =>
     .filter((name) => name.endsWith(".refs"))
     .map((name) => join(dir.path, "artifacts", name));
 
+const bytesRead = () => Number(/rchar: (\d+)/.exec(readFileSync("/proc/self/io", "latin1"))?.[1]);
+
 /** How many files of the cache this process has open, deleted ones included. */
 function openFiles(): number {
   const targets = readdirSync("/proc/self/fd", { withFileTypes: true }).map(({ name }) =>
@@ -87,8 +89,11 @@ test("tables are fetched in parallel, counted by the cache, not held in memory, 
   }
   expect(openFiles()).toBe(0);
   await using restarted = await startNode();
+  const before = bytesRead();
   for (const at of [5999, 10_000, 20_299]) expect(await restarted.lookUp("a", at)).toBe(oid("1"));
   expect(restarted.downloads()).toBe(0);
+  // Only tables below 1 MiB are hashed again.
+  expect(bytesRead() - before).toBeLessThan((refTables[0]?.sizeBytes ?? 0) / 2);
 });
 
 test("a table is evicted and closed when others need the room, but not while a request reads it", async () => {
