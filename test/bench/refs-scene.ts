@@ -16,7 +16,7 @@ export const fewRefs = 100;
 export interface RefsScene extends Scene {
   /** The ids of all commits, which `source` has too. The last one is the tip of `main`. */
   readonly commits: readonly string[];
-  /** The most CPU time that the node's main thread took between two timer ticks, since the last call. */
+  /** The most CPU time that the node's main thread took between two timer ticks, since the last call. At least 1 ms. */
   longestStallMs(): number;
 }
 
@@ -32,7 +32,7 @@ export async function startRefsScene(options: { readonly repositories: number; r
   });
   const longestStallMs = () => {
     const file = join(scene.root, "stalls");
-    const longest = Math.max(...readFileSync(file, "latin1").split("\n").map(Number));
+    const longest = Math.max(1, ...readFileSync(file, "latin1").split("\n").map(Number));
     writeFileSync(file, "");
     return longest;
   };
