@@ -10,7 +10,7 @@ export interface LimitOptions {
 }
 
 /** Waits until a call may run. Errors: `limit_exceeded`, the signal's reason. */
-export type AcquireCallPermit = (call: ServerCall) => Promise<Disposable> | undefined;
+export type AcquireCallPermit = (call: ServerCall) => Disposable | Promise<Disposable> | undefined;
 
 /** Limits the calls about repositories that run at once. Calls about the node itself have no limit. */
 export function callPermits(options: LimitOptions, limits: CallLimits): (method: RpcMethod) => AcquireCallPermit {
@@ -20,14 +20,7 @@ export function callPermits(options: LimitOptions, limits: CallLimits): (method:
   return ({ route, name }) => {
     if (route.target === undefined) return () => undefined;
     const { counts, onDropped } = limits.count("node", name);
-    return async (call) => {
-      const permits = call.isCallback ? forCallbacks : forCalls;
-      const permit =
-        permits.tryAcquire() ??
-        (await permits.acquire(call.signal).catch((error: unknown) => {
-          if (CodedError.is(error, "limit_exceeded")) onDropped("max_size");
-          throw error;
-        }));
+    const counted = (permit: Disposable): Disposable => {
       counts.running++;
       return {
         [Symbol.dispose]: () => {
@@ -35,6 +28,15 @@ export function callPermits(options: LimitOptions, limits: CallLimits): (method:
           permit[Symbol.dispose]();
         },
       };
+    };
+    const onRefused = (error: unknown): never => {
+      if (CodedError.is(error, "limit_exceeded")) onDropped("max_size");
+      throw error;
+    };
+    return (call) => {
+      const permits = call.isCallback ? forCallbacks : forCalls;
+      const permit = permits.tryAcquire();
+      return permit ? counted(permit) : permits.acquire(call.signal).then(counted, onRefused);
     };
   };
 }
