@@ -24,6 +24,7 @@ import { benchLargeClones } from "./large-clones.ts";
 import { type LoadOptions, runLoad, scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
+import { benchLongLists } from "./long-lists.ts";
 import { benchPacks } from "./packs.ts";
 import { benchPages } from "./pages.ts";
 import { benchReads } from "./reads.ts";
@@ -54,6 +55,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   hot: () => benchHot({ mb: 20, clients: 16, limitMs: 60_000 }, progress),
   floods: () => benchFloods({ commits: 3000, rounds: 9, requestsPerSecond: 1000 }),
   abuse: () => benchAbuse({ ms: 6000, connections: 4, scale: 1 }),
+  lists: () => benchLongLists({ fields: 199_000, ms: 1000 }),
   import: () => benchImport({ small: 200, bigMiB: 100 }),
   storage: () => benchGrowth({ pushes: Number(values.pushes), samples: 12, clones: 5, collects: true }),
   transfers: () => benchTransfers({ commits: 1000, rounds: 21 }),

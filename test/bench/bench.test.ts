@@ -20,6 +20,7 @@ import { benchLargeClones } from "./large-clones.ts";
 import { scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
+import { benchLongLists } from "./long-lists.ts";
 import { benchPacks } from "./packs.ts";
 import { benchReads } from "./reads.ts";
 import { benchRefs } from "./refs.ts";
@@ -142,3 +143,8 @@ test("the benchmark abuse runs and prints figures", async () => {
   expect(figures).toHaveLength(30);
   for (const { name, unit, ours } of figures) if (unit === "ms") expect(ours, name).toBeGreaterThan(0);
 }, 600_000);
+
+test("the benchmark lists runs and prints figures", async () => {
+  const figures = await readAll(benchLongLists({ fields: 5000, ms: 200 }));
+  expect(figures.map(({ ours }) => ours > 0)).toEqual(Array(6).fill(true));
+});

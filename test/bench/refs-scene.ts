@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { packedFiles } from "../../src/git/packing/packed-files.ts";
@@ -7,6 +7,7 @@ import { applyUpdates, emptyRefTable, type RefUpdate, zeroOid } from "../../src/
 import { openFilesystemStore } from "../../src/storage/index.ts";
 import { provenStorage } from "../support/scratch-storage.ts";
 import { git } from "../support/stock-git.ts";
+import { stallProbe, takeLongestStallMs } from "./stall-probe.ts";
 import { type Scene, startScene } from "./storage-scene.ts";
 
 /** The number of refs in the repositories that the large ones are compared with. */
@@ -28,30 +29,9 @@ export async function startRefsScene(options: { readonly repositories: number; r
       commits = await makeCommits(source, Math.max(options.refs, fewRefs) / 2);
       await fillStore(store, source, commits, options);
     },
-    env: (root) => ({ NODE_OPTIONS: `--import=${stallProbe(join(root, "stalls"))}` }),
+    env: stallProbe,
   });
-  const longestStallMs = () => {
-    const file = join(scene.root, "stalls");
-    const longest = Math.max(1, ...readFileSync(file, "latin1").split("\n").map(Number));
-    writeFileSync(file, "");
-    return longest;
-  };
-  return { ...scene, commits, longestStallMs };
-}
-
-/** A module for the node to preload. It measures CPU time, which other processes on the machine do not inflate. */
-function stallProbe(file: string): string {
-  const code = `
-    import { appendFileSync, readFileSync } from "node:fs";
-    delete process.env.NODE_OPTIONS;
-    const cpuMs = () => parseInt(readFileSync("/proc/thread-self/schedstat", "latin1")) / 1e6;
-    let last = cpuMs();
-    setInterval(() => {
-      const now = cpuMs();
-      if (now - last > 1) appendFileSync(${JSON.stringify(file)}, now - last + "\\n");
-      last = now;
-    }, 5).unref();`;
-  return `data:text/javascript;base64,${Buffer.from(code).toString("base64")}`;
+  return { ...scene, commits, longestStallMs: () => takeLongestStallMs(scene.root) };
 }
 
 /** A packed repository in which every 50th commit is on `main`. The others branch off it, as those of merge requests do. */
