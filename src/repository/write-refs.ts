@@ -18,13 +18,13 @@ const maxRaces = 10;
 
 /**
  * Moves all the refs that `choose` wants, or none, without a push: no hooks run, and the rules for pushes do not count. `choose` is asked again if
- * others were faster. Errors: those of `choose` and `Repositories.write`, `RefRefused`, `limit_exceeded`, `failed_precondition` if an object lacks a part of its
+ * others were faster. It yields undefined for a ref that it skips, so that a long search can pause. Errors: those of `choose` and `Repositories.write`, `RefRefused`, `limit_exceeded`, `failed_precondition` if an object lacks a part of its
  * history, `outcome_unknown`.
  */
 export async function writeRefs(
   repositories: Repositories,
   name: RepositoryName,
-  choose: (base: RepositoryVersion) => Iterable<WantedRef>,
+  choose: (base: RepositoryVersion) => Iterable<WantedRef | undefined>,
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
@@ -44,10 +44,12 @@ export async function writeRefs(
 }
 
 /** The updates that change something. */
-async function updatesFor(base: RepositoryVersion, wanted: Iterable<WantedRef>, signal: AbortSignal): Promise<RefUpdate[]> {
+async function updatesFor(base: RepositoryVersion, wanted: Iterable<WantedRef | undefined>, signal: AbortSignal): Promise<RefUpdate[]> {
   const zero = zeroOid(base.objectFormat);
   const updates: RefUpdate[] = [];
-  await forEachInSlices(wanted, ({ ref, newOid, oldOid }) => {
+  await forEachInSlices(wanted, (one) => {
+    if (!one) return;
+    const { ref, newOid, oldOid } = one;
     const actualOid = base.refs.get(ref)?.oid ?? zero;
     const update = { ref, oldOid: actualOid, newOid };
     if (oldOid !== undefined && oldOid !== actualOid) {

@@ -62,7 +62,7 @@ export async function* benchForge({ repo, peer, only = "", maxTrials = Number.PO
 }
 
 /** Creates the repository on a server, and optimizes it. */
-export async function load(server: ApiServer, bundle: string): Promise<void> {
+async function load(server: ApiServer, bundle: string): Promise<void> {
   async function* requests(): AsyncGenerator<object> {
     yield { repository: server.repository };
     for await (const data of createReadStream(bundle, { highWaterMark: 1024 * 1024 })) yield { data };

@@ -68,16 +68,22 @@ function isRevision(ref: ByteString): boolean {
   }
 }
 
-function* deletionsOf({ refs, objectFormat }: RepositoryVersion, names: readonly ByteString[]): Generator<WantedRef> {
-  for (const ref of new Set(names)) {
+function* deletionsOf({ refs, objectFormat }: RepositoryVersion, names: readonly ByteString[]): Generator<WantedRef | undefined> {
+  const seen = new Set<ByteString>();
+  for (const ref of names) {
     // HEAD cannot be deleted.
-    if (ref.startsWith("refs/") && refs.get(ref)) yield { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
+    const isNew = ref.startsWith("refs/") && refs.get(ref) && !seen.has(ref);
+    if (isNew) seen.add(ref);
+    yield isNew ? { ref, newOid: zeroOid(objectFormat), oldOid: undefined } : undefined;
   }
 }
 
-function* deletionsExcept({ refs, objectFormat }: RepositoryVersion, exceptPrefixes: readonly ByteString[]): Generator<WantedRef> {
+function* deletionsExcept(
+  { refs, objectFormat }: RepositoryVersion,
+  exceptPrefixes: readonly ByteString[],
+): Generator<WantedRef | undefined> {
   for (const { name: ref } of refs.withPrefix("refs/")) {
-    if (!exceptPrefixes.some((prefix) => ref.startsWith(prefix))) yield { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
+    yield exceptPrefixes.some((prefix) => ref.startsWith(prefix)) ? undefined : { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
   }
 }
 

@@ -2,6 +2,7 @@ import { CodedError } from "../../../base/index.ts";
 import type { CreateBundleFromRefListRequest__Output } from "../../../proto/gen/gitaly/CreateBundleFromRefListRequest.ts";
 import type { CreateBundleFromRefListResponse } from "../../../proto/gen/gitaly/CreateBundleFromRefListResponse.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
+import { byteStrings } from "../byte-strings.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { bundleMessages } from "./bundle-messages.ts";
 
@@ -24,6 +25,7 @@ async function* linesOf(
   messages: AsyncIterator<CreateBundleFromRefListRequest__Output>,
 ): AsyncGenerator<Uint8Array> {
   for (let item: typeof first | undefined = first; item; item = (await messages.next()).value) {
-    yield Buffer.concat(item.patterns.flatMap((pattern) => [pattern, Buffer.from("\n")]));
+    const lines = await byteStrings(item.patterns);
+    if (lines.length > 0) yield Buffer.from(`${lines.join("\n")}\n`, "latin1");
   }
 }

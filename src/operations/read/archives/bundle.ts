@@ -1,6 +1,8 @@
-import { CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, mapInSlices } from "../../../base/index.ts";
 import { readRequestLines } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
+
+const linesPerWrite = 4096;
 
 /**
  * Creates a git bundle of all refs, or of what `patterns` select: lines as `git rev-list --stdin` takes them. Patterns that match no ref
@@ -25,8 +27,19 @@ export async function* bundle(
 
 /** Expands `--all`, which gitaly-backup sends for incremental backups, to the ref names. Git accepts it on stdin only since 2.42. */
 async function* expandAll({ refs }: Pick<RepositoryVersion, "refs">, patterns: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const all = () => `${Array.from(refs.withPrefix("refs/"), ({ name }) => `${name}\n`).join("")}HEAD`;
+  let hasAll = false;
   for await (const lines of readRequestLines(patterns)) {
-    for (const line of lines) yield Buffer.from(`${line === "--all" ? all() : line}\n`, "latin1");
+    const own = lines.filter((line) => line !== "--all");
+    if (own.length < lines.length && !hasAll) {
+      hasAll = true;
+      const names = await mapInSlices(refs.withPrefix("refs/"), ({ name }) => name);
+      for (let at = 0; at < names.length; at += linesPerWrite) yield linesOf(names.slice(at, at + linesPerWrite));
+      yield linesOf(["HEAD"]);
+    }
+    if (own.length > 0) yield linesOf(own);
   }
+}
+
+function linesOf(lines: readonly ByteString[]): Uint8Array {
+  return Buffer.from(`${lines.join("\n")}\n`, "latin1");
 }
