@@ -39,6 +39,7 @@ export { treeContent, treeOid } from "./objects/own-trees.ts";
 export { findTreeEntry, isSymbolicLink, parseTree, type TreeEntry, typeOfMode } from "./objects/parse-tree.ts";
 export { minObjectsForGraph } from "./packing/commit-graph.ts";
 export type { GcOptions } from "./packing/gc.ts";
+export { maxTopicObjects } from "./packing/layers.ts";
 export { type PackedHistory, type PacksToReplace, type Repacked, totalObjects } from "./packing/packer.ts";
 export type { CgroupsOptions } from "./processes/cgroups.ts";
 export { outOfMemory } from "./processes/gated-child.ts";

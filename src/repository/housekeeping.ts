@@ -17,7 +17,13 @@ export interface StoredVersion {
   /** Whether the pack with the bitmap may also hold what only topic branches and internal refs reach, so that forks cannot share it. */
   readonly lacksLayers?: boolean;
   /** Undefined if the repository is to have no commit-graph. A missing graph, or one of an earlier version, has size 0 and covers nothing. */
-  readonly commitGraph?: { readonly sizeBytes: number /** Objects written since the graph. */; readonly objectsBehind: number };
+  readonly commitGraph?: {
+    readonly sizeBytes: number;
+    /** Objects written since the graph. */
+    readonly objectsBehind: number;
+    /** Set if the graph is inherited, and may name commits that the repository lacks. An update checks it, and rewrites it if so. */
+    readonly isUnverified?: boolean;
+  };
   /** Set by a repack or a commit-graph update that did nothing, because no ref reaches a commit and nothing can be dropped yet. */
   readonly isRepackPostponed?: boolean;
 }

@@ -90,10 +90,42 @@ test("a commit-graph is discarded if a prune has dropped one of its commits mean
   expect((await scene.newest()).commitGraph).toBeUndefined();
 });
 
-test("the commit-graph of a repository without refs is postponed", async () => {
+test("an inherited commit-graph with foreign commits is not passed on and is rewritten, and a sound one stays shared", async () => {
   await using scene = await PackingScene.start();
-  await scene.commit("refs/tags/gone");
+  const { storage, upkeep, deps } = scene.node;
+  await largeHistory(scene);
+  await scene.repack();
+  const sound = (await scene.fork("sound.git")).fork;
+  await scene.commit("refs/keep-around/1", { from: main });
   await scene.push();
+  await scene.repack();
+  await scene.push(":refs/keep-around/1");
+  // As an earlier version forks: the packs from the bitmap on, and the graph unchecked.
+  const source = await scene.newest();
+  await storage.fork({ path: "old.git", source: { ...source, packs: source.packs.slice(-1) } }, neverAborted);
+  const named = (relativePath: string) => ({ storageName: "default", relativePath });
+  await deps.repositories.value.fork(named("old.git"), named("next.git"), {}, neverAborted);
+  await scene.inspect("next.git", ["commit-graph", "verify"]);
+
+  for (const path of ["old.git", "sound.git"]) {
+    expect(await scene.plan(path)).toBe("graph");
+    await upkeep.updateCommitGraph(path, neverAborted);
+    expect(await scene.plan(path)).toBeUndefined();
+    await scene.inspect(path, ["commit-graph", "verify"]);
+  }
+  expect((await scene.newest("sound.git")).commitGraph).toEqual(sound.commitGraph);
+});
+
+test("no commit-graph is planned for a repository without refs until its next generation", async () => {
+  await using scene = await PackingScene.start();
+  await scene.commit("refs/tags/gone", { files: 2000 });
+  await scene.push();
+  await scene.packAsEarlierVersion();
   await scene.push(":refs/tags/gone");
+  expect(await scene.plan()).toBe("graph");
   expect(await update(scene)).toMatchObject({ isRepackPostponed: true });
+  expect(await scene.plan()).toBeUndefined();
+  await scene.commit(main);
+  await scene.push(main);
+  expect(await scene.plan()).toBe("graph");
 });

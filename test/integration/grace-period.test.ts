@@ -84,3 +84,18 @@ test("PruneUnreachableObjects drops small garbage too, but nothing of the last 3
   await pruneUnreachable();
   expect([await isServed(old), await isServed(recent), await isServed(tipOf("topic"))]).toEqual([false, true, true]);
 });
+
+test("a PruneUnreachableObjects that drops nothing does not restart the 30 minutes, although the base pack is old", async () => {
+  await using scene = await openScene();
+  const { nodes, run, tipOf, isServed, pruneUnreachable } = scene;
+  await run(["repack"], ["push", "old", 1, 1]);
+  const old = tipOf("old");
+  await nodes.ageStore(hour);
+  await run(["deleteRef", "refs/heads/old"], ["repack"]);
+  await nodes.ageStore(hour / 3);
+  await pruneUnreachable();
+  expect(await isServed(old)).toBe(true);
+  await nodes.ageStore(hour / 4);
+  await pruneUnreachable();
+  expect(await isServed(old)).toBe(false);
+});

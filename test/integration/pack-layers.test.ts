@@ -44,6 +44,19 @@ test.each(["sha1", "sha256"] as const)("a fork of a %s repository with internal 
   await expectExact(scene, "later.git");
 });
 
+test("a fork's large remainder counts towards a full repack", async () => {
+  await using scene = await PackingScene.start();
+  await scene.commit(main);
+  await scene.push();
+  await scene.repack();
+  await scene.commit(main, { from: main, files: 400 });
+  await scene.commit("refs/keep-around/1", { from: main });
+  await scene.push();
+  await scene.fork("fork.git");
+  expect([await scene.roles("fork.git"), await scene.plan("fork.git")]).toEqual(["base added", "repack"]);
+  await expectExact(scene, "fork.git");
+});
+
 test("a fork shares the large pack of a repository that was never repacked", async () => {
   await using scene = await PackingScene.start();
   await scene.commit(main, { count: 3, bytes: 100_000 });

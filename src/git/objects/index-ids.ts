@@ -1,3 +1,4 @@
+import { forEachInSlices } from "../../base/index.ts";
 import { type ObjectFormat, oidLength } from "../../refs/index.ts";
 import { readCommitGraphInfo } from "../graph/graph-info.ts";
 import { RandomAccessFile } from "./random-access-file.ts";
@@ -112,13 +113,21 @@ export function allIds(indexFile: string, format: ObjectFormat): Promise<Readonl
   return commonIds(indexFile, [indexFile], format);
 }
 
-/** Those of `oids` that a pack index lists. Ids of another object format are not found. */
+/** Those of `oids` that a pack index lists, ordered by their first byte. Ids of another object format are not found. */
 export async function idsInIndex(indexFile: string, oids: Iterable<string>, format: ObjectFormat): Promise<readonly string[]> {
   await using index = await IndexIds.open(indexFile, format);
+  const byFirstByte = Array.from({ length: 256 }, (): string[] => []);
+  await forEachInSlices(oids, (oid) => {
+    if (oid.length === oidLength(format)) byFirstByte[Number.parseInt(oid.slice(0, 2), 16)]?.push(oid);
+  });
   const found: string[] = [];
-  for (const oid of oids) {
-    const id = Buffer.from(oid, "hex");
-    if (oid.length === oidLength(format) && hasId(await index.bucket(id.readUInt8(0)), id, 0, id.length)) found.push(oid);
+  for (const [first, wanted] of byFirstByte.entries()) {
+    if (wanted.length === 0) continue;
+    const bucket = await index.bucket(first);
+    await forEachInSlices(wanted, (oid) => {
+      const id = Buffer.from(oid, "hex");
+      if (hasId(bucket, id, 0, id.length)) found.push(oid);
+    });
   }
   return found;
 }

@@ -23,13 +23,18 @@ const topicShare = 0.02;
 /** An estimate, to choose among branches by their number of commits. */
 const objectsPerCommit = 8;
 
+/** The size limit of the `topics` layer in a repository with this many objects. */
+export function maxTopicObjects(objectCount: number): number {
+  return minTopicObjects + topicShare * objectCount;
+}
+
 /**
  * Packs the history of the refs in up to three layers, of which each omits the objects of those before it: the base pack with a bitmap,
  * topic branches, and all other refs. Returns them in the order in which they are stored, the base pack last. That is `source.oldBase` if its
  * content would be the same. `objectCount` is the size of the repository, and `dir` a private directory. Errors: `git_failed`.
  */
 export async function packLayers(job: PackingJob, source: HistoryToPack, objectCount: number, dir: string): Promise<readonly LocalPack[]> {
-  const { base, topics, internal } = await chooseLayers(job, source, minTopicObjects + topicShare * objectCount);
+  const { base, topics, internal } = await chooseLayers(job, source, maxTopicObjects(objectCount));
   const packs: LocalPack[] = [];
   const add = (layer: PackLayer, pack: LocalPack | undefined) => pack && packs.unshift({ ...pack, layer });
   const { oldBase, objectFormat } = source;
@@ -66,7 +71,7 @@ interface Layers {
   readonly internal: readonly string[];
 }
 
-async function chooseLayers(job: PackingJob, { refs, head }: RefsToPack, maxTopicObjects: number): Promise<Layers> {
+async function chooseLayers(job: PackingJob, { refs, head }: RefsToPack, maxObjects: number): Promise<Layers> {
   const branches: RefEntry[] = [];
   const tags: RefEntry[] = [];
   const internal: string[] = [];
@@ -80,7 +85,7 @@ async function chooseLayers(job: PackingJob, { refs, head }: RefsToPack, maxTopi
   if (!defaultBranch || branches.length === 1) return { base: [...branches, ...tags], topics: [], internal };
   const others = branches.filter((branch) => branch !== defaultBranch);
   const stable = [defaultBranch, ...tags];
-  const longLived = await longLivedTips(job, [...tipsOf(others)], [...tipsOf(stable)], maxTopicObjects);
+  const longLived = await longLivedTips(job, [...tipsOf(others)], [...tipsOf(stable)], maxObjects);
   return {
     base: [...stable, ...others.filter(({ oid }) => longLived.has(oid))],
     topics: [...tipsOf(others)].filter((oid) => !longLived.has(oid)),

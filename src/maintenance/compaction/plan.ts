@@ -53,7 +53,7 @@ export function planCompaction(
   if (loose.length > maxLoosePacks) return { kind: "merge", packIds: ids(smallestOf(loose)) };
   if (!mayRepack || !commitGraph) return undefined;
   const isBehind = commitGraph.objectsBehind >= Math.max(minObjectsBehind, commitGraph.sizeBytes / graphBytesPerObject);
-  return isBehind ? { kind: "graph" } : undefined;
+  return isBehind || commitGraph.isUnverified ? { kind: "graph" } : undefined;
 }
 
 /** Whether a step reads the whole history. It may take long, and fails if any part of the history is damaged. */

@@ -19,6 +19,7 @@ import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../ho
 import { CacheRepair } from "./cache-repair.ts";
 import { generationSizeBytes } from "./generation-size.ts";
 import { isPastGrace, type KeptObjects, keptObjects, keptRecentObjects, recentPacks } from "./grace-period.ts";
+import { GraphChecks } from "./graph-checks.ts";
 import { HistorySteps } from "./history-steps.ts";
 import { holdExactly } from "./hold-exactly.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
@@ -64,6 +65,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
   /** Warm reads get the same object again and again. */
   readonly #used = new WeakSet<Generation>();
   readonly #historySteps = new HistorySteps();
+  readonly #graphChecks = new GraphChecks();
 
   constructor(deps: ClusteredHousekeepingDeps) {
     this.#deps = deps;
@@ -73,7 +75,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
   used(generation: Generation): void {
     if (this.#listeners.size === 0 || this.#used.has(generation)) return;
     this.#used.add(generation);
-    const version = storedVersion(generation);
+    const version = storedVersion(generation, this.#graphChecks);
     for (const listener of this.#listeners) listener(version);
   }
 
@@ -98,7 +100,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
 
   async look(relativePath: string, signal: AbortSignal): Promise<StoredVersion | undefined> {
     const newest = await this.#deps.storage.newest(relativePath, signal);
-    return newest && storedVersion(newest);
+    return newest && storedVersion(newest, this.#graphChecks);
   }
 
   async mergePacks(relativePath: string, packIds: readonly string[], signal: AbortSignal): Promise<StoredVersion | undefined> {
@@ -127,11 +129,11 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     let postponed: StoredVersion | undefined;
     const replaced = await this.#replace(relativePath, allPacks, signal, async (pin, packs, dir) => {
       const { generation } = pin;
-      options.onStart?.(storedVersion(generation));
+      options.onStart?.(storedVersion(generation, this.#graphChecks));
       // Without refs there is nothing to make a bitmap for, so a repack helps only if it drops everything.
       const waits = options.prune === "large" && !hasRefs(pin.refs) && !(await isPastGrace(generation, packs, this.#deps, signal));
       if (!waits) return await this.#packAll(pin, options.prune, dir, signal);
-      postponed = { ...storedVersion(generation), isRepackPostponed: true };
+      postponed = { ...storedVersion(generation, this.#graphChecks), isRepackPostponed: true };
       return undefined;
     });
     return replaced?.version ?? postponed;
@@ -147,8 +149,13 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
         const message = "unreachable objects were not pruned, because other changes kept getting in the way; try again";
         throw new CodedError("conflict", message, { relativePath, attempts: maxPruneAttempts });
       }
-      const replaced = await this.#replace(relativePath, allPacks, signal, (pin, _, dir) => this.#packAll(pin, which, dir, signal));
-      if (replaced?.hasPruned) return;
+      let dropsNothing = false;
+      const replaced = await this.#replace(relativePath, allPacks, signal, async (pin, _, dir) => {
+        const written = await this.#packAll(pin, which, dir, signal);
+        dropsNothing = written === undefined;
+        return written;
+      });
+      if (dropsNothing || replaced?.hasPruned) return;
     }
   }
 
@@ -161,15 +168,20 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     await using pin = await cache.acquire(relativePath, signal);
     const base = pin.generation;
     await using quarantine = await cache.quarantine(base.commitGraph?.sizeBytes);
+    if (await this.#withRepair(pin, signal, () => this.#graphChecks.verifyInherited(pin, signal)))
+      return storedVersion(base, this.#graphChecks);
     const file = await this.#withRepair(pin, signal, async (attempt) => {
       const dir = join(quarantine.dir, attempt);
       return await git.packer.writeCommitGraph(await packedHistory(pin, base.packs, dir, signal), dir, signal);
     });
-    if (file === undefined) return { ...storedVersion(base), isRepackPostponed: true };
+    if (file === undefined) {
+      this.#graphChecks.noteNoCommits(base);
+      return { ...storedVersion(base, this.#graphChecks), isRepackPostponed: true };
+    }
     const onUploaded = (commitGraph: Artifact) => cache.adopt({ ...base, commitGraph }, [], file);
     const written = await storage.replaceCommitGraph({ base, file, onUploaded }, signal);
     if (written) await this.#refreshCache(written, [], signal);
-    return written && storedVersion(written);
+    return written && storedVersion(written, this.#graphChecks);
   }
 
   mergeRefTables(relativePath: string, signal: AbortSignal): Promise<boolean> {
@@ -182,7 +194,13 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     return await this.#withRepair(pin, signal, () => holdExactly(pin.generation, pin, tips, this.#deps, signal));
   }
 
-  async #packAll(pin: RepositoryPin, prune: RepackOptions["prune"] | "old", dir: string, signal: AbortSignal): Promise<WrittenPacks> {
+  /** Undefined if a prune of "old" objects would drop none: new packs would only reset the age of the others. */
+  async #packAll(
+    pin: RepositoryPin,
+    prune: RepackOptions["prune"] | "old",
+    dir: string,
+    signal: AbortSignal,
+  ): Promise<WrittenPacks | undefined> {
     const { generation } = pin;
     const { packer } = this.#deps.git;
     const source = await packedHistory(pin, generation.packs, dir, signal);
@@ -190,11 +208,12 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     const oldBase = base && localPack(source.objectDir, generation, base);
     const repacked = await packer.repack({ ...source, oldBase }, dir, signal);
     const { reachable, unreachable } = repacked;
-    const commitGraphFile = totalObjects(reachable) < minObjectsForGraph ? undefined : await packer.writeCommitGraph(source, dir, signal);
     const chooseKept = prune === "old" ? keptRecentObjects : prune === "large" && reachable.length > 0 ? keptObjects : undefined;
     const kept: KeptObjects = chooseKept
       ? await chooseKept(generation, { source, repacked, dir }, this.#deps, signal)
       : { pack: prune === "never" ? unreachable : undefined, prunes: prune !== "never" };
+    if (prune === "old" && kept.pack?.objectCount === unreachable?.objectCount) return undefined;
+    const commitGraphFile = totalObjects(reachable) < minObjectsForGraph ? undefined : await packer.writeCommitGraph(source, dir, signal);
     const packs = kept.pack ? [kept.pack, ...reachable] : reachable;
     const written = {
       packs: packs.filter((pack) => pack !== oldBase),
@@ -241,7 +260,7 @@ export class ClusteredHousekeeping implements RepositoryHousekeeping {
     }
     if (!written) return undefined;
     await this.#refreshCache(written, replaced, signal);
-    return { version: storedVersion(written), hasPruned: written.pruneEpoch > pruneEpoch };
+    return { version: storedVersion(written, this.#graphChecks), hasPruned: written.pruneEpoch > pruneEpoch };
   }
 
   /** Warms the cache for the next reader, and discards the replaced packs. */

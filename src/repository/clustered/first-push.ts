@@ -1,6 +1,6 @@
 import { link, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, CodedError, makeDir } from "../../base/index.ts";
+import { type ByteString, CodedError, errnoOf, makeDir } from "../../base/index.ts";
 import type { RepositoryPin } from "../../cache/index.ts";
 import type { CheckedPush, Git } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -48,7 +48,7 @@ export async function packsToStore(
     const { reachable, unreachable } = await git.packer.repack({ gitDir, objectDir, objectFormat, refs, head }, dir, signal, "normal");
     return unreachable ? [unreachable, ...reachable] : reachable;
   } catch (error) {
-    if (signal.aborted || !CodedError.is(error)) throw error;
+    if (signal.aborted || !(CodedError.is(error) || errnoOf(error))) throw error;
     logger.warn("a first push is stored as it arrived, because it could not be repacked", { relativePath: generation.path, error });
     return [pack];
   }

@@ -1,5 +1,5 @@
 import { commitGraphIn, type RepositoryCache, type RepositoryPin } from "../../cache/index.ts";
-import { areCommitsIndexed, type Git, minObjectsForGraph, type PackedHistory, totalObjects } from "../../git/index.ts";
+import { areCommitsIndexed, type Git, maxTopicObjects, minObjectsForGraph, type PackedHistory, totalObjects } from "../../git/index.ts";
 import type { LocalPack, RefSnapshot } from "../../refs/index.ts";
 import { coveredObjects, type Generation, type Pack, packsInRoles } from "../../storage/index.ts";
 import { generationSizeBytes } from "./generation-size.ts";
@@ -46,7 +46,8 @@ export async function forkObjects(
   const { generation } = pin;
   const candidates = packsOfBranches(generation);
   const holdsHistory = await canShare(candidates, pin, forked.tips, deps, signal);
-  if (holdsHistory && candidates.packs.length === generation.packs.length) return { source: generation, packs: [] };
+  if (holdsHistory && candidates.packs.length === generation.packs.length && !generation.commitGraph)
+    return { source: generation, packs: [] };
   const linked = await packedHistory(pin, generation.packs, await deps.scratch.create(), signal);
   const history = { ...linked, refs: forked.refs, head: forked.head };
   const { shared, own } = holdsHistory
@@ -89,7 +90,11 @@ async function sharePackByPack(
   const remainder = await git.packer.packRemainder(history, { tips, base: fileOf(base), others: others.map(fileOf) }, dir, signal);
   if (!remainder) return undefined;
   const shared = packs.filter((pack) => remainder.shared.has(fileOf(pack)));
-  return { shared, own: remainder.pack ? [{ ...remainder.pack, layer: "topics" }] : [] };
+  const { pack } = remainder;
+  if (!pack) return { shared, own: [] };
+  // Without a layer, it counts towards a full repack.
+  const isSmall = pack.objectCount <= maxTopicObjects(totalObjects([...shared, pack]));
+  return { shared, own: [isSmall ? { ...pack, layer: "topics" } : pack] };
 }
 
 async function copyAll(generation: Generation, history: PackedHistory, deps: ForkObjectsDeps, signal: AbortSignal): Promise<ForkPacks> {

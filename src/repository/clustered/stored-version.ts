@@ -11,17 +11,21 @@ import {
   parseArtifactName,
 } from "../../storage/index.ts";
 import type { StoredVersion } from "../housekeeping.ts";
+import type { GraphChecks } from "./graph-checks.ts";
 
 /** Describes a generation for the planning of compactions. */
-export function storedVersion(generation: Generation): StoredVersion {
+export function storedVersion(generation: Generation, graphChecks: GraphChecks): StoredVersion {
   const { packs, commitGraph } = generation;
   const [base] = packsInRoles(packs, "base");
   const reachable = packsInRoles(packs, "internal", "topics", "base", "added");
-  const wantsGraph = base !== undefined && canStoreCommitGraph(generation) && totalObjects(reachable) >= minObjectsForGraph;
+  const isUnverified = graphChecks.isUnverified(generation);
+  const needsGraph = isUnverified || totalObjects(reachable) >= minObjectsForGraph;
+  const wantsGraph = base !== undefined && canStoreCommitGraph(generation) && needsGraph && !graphChecks.hasNoCommits(generation);
   const covered = commitGraph && coveredObjects(commitGraph);
   const graphState = {
     sizeBytes: commitGraph && covered !== undefined ? commitGraph.sizeBytes : 0,
     objectsBehind: objectsFromBase(packs) - (covered ?? 0),
+    ...(isUnverified ? { isUnverified } : {}),
   };
   return {
     relativePath: generation.path,

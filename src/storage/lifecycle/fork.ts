@@ -13,6 +13,7 @@ import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { generationLimits } from "../records/generation-codec.ts";
 import { artifactKey } from "../records/keys.ts";
+import { layerOf } from "../records/labels.ts";
 import { type Content, needsUpgrade } from "../records/successor.ts";
 import { firstMissingArtifact } from "../repair/check-artifact.ts";
 import { beginIncarnation } from "./begin-incarnation.ts";
@@ -115,8 +116,9 @@ async function ownContent(
     refs && (await storeRefs({ refTables: [] }, RefStack.of(refs, source.objectFormat), options.inlineRefTableBytes, upload, signal));
   const { refTables, inlineRefTable } = stored ?? source;
   const uploads = own.map((pack) => (limited: AbortSignal) => uploadPack(store, scope, pack, limited));
-  // In front of a shared base pack, they do not count towards a full repack.
-  const packs = [...(await allOrAbort(uploads, signal)), ...source.packs];
+  const uploaded = await allOrAbort(uploads, signal);
+  // Layers precede a shared base pack. Other packs follow it, where they count towards a full repack.
+  const packs = [...uploaded.filter((pack) => layerOf(pack)), ...source.packs, ...uploaded.filter((pack) => !layerOf(pack))];
   const commitGraph = file === undefined ? source.commitGraph : await uploadCommitGraph(store, scope, { file, packs }, signal);
   return { refTables, inlineRefTable, packs, commitGraph };
 }
