@@ -24,7 +24,7 @@ export interface Row {
   readonly name: string;
   /** How many trials count. */
   readonly count: number;
-  /** How many trials precede them. Default: as many as count. */
+  /** How many trials precede them: a node compiles its code during the first hundreds of requests. Default: as many as count. */
   readonly warmUp?: number;
   /** Draws new arguments. */
   next(): Trial | Promise<Trial>;
