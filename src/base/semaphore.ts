@@ -1,12 +1,17 @@
 import { CodedError } from "./errors.ts";
 import { offAbort, onAbort } from "./signals.ts";
 
+interface Waiter {
+  readonly grant: () => void;
+  readonly isLowPriority: (() => boolean) | undefined;
+}
+
 /** Grants up to `limit` permits. At most `maxQueue` callers wait, in FIFO order; more are rejected. */
 export class Semaphore {
   readonly #limit: number;
   readonly #maxQueue: number;
   #held = 0;
-  readonly #queue: (() => void)[] = [];
+  readonly #queue: Waiter[] = [];
 
   constructor(limit: number, maxQueue = Number.POSITIVE_INFINITY) {
     this.#limit = limit;
@@ -18,8 +23,11 @@ export class Semaphore {
     return this.#held;
   }
 
-  /** Waits for a permit. Throws `limit_exceeded` if the queue is full, or the signal's reason if the signal aborts. */
-  async acquire(signal: AbortSignal): Promise<Disposable> {
+  /**
+   * Waits for a permit. Other callers overtake this one while `isLowPriority` returns true. Throws `limit_exceeded` if the queue is full, or the
+   * signal's reason if the signal aborts.
+   */
+  async acquire(signal: AbortSignal, isLowPriority?: () => boolean): Promise<Disposable> {
     signal.throwIfAborted();
     const permit = this.tryAcquire();
     if (permit) return permit;
@@ -37,11 +45,12 @@ export class Semaphore {
         resolve();
       };
       const giveUp = () => {
-        this.#queue.splice(this.#queue.indexOf(grant), 1);
+        this.#queue.splice(this.#queue.indexOf(waiter), 1);
         reject(signal.reason);
       };
+      const waiter: Waiter = { grant, isLowPriority };
       onAbort(signal, giveUp);
-      this.#queue.push(grant);
+      this.#queue.push(waiter);
     });
     return this.#permit();
   }
@@ -60,8 +69,9 @@ export class Semaphore {
         if (released) return;
         released = true;
         // The permit goes directly to the next waiter, so that a new caller cannot overtake it.
-        const next = this.#queue.shift();
-        if (next) next();
+        const preferred = this.#queue.findIndex(({ isLowPriority }) => !isLowPriority?.());
+        const next = preferred > 0 ? this.#queue.splice(preferred, 1)[0] : this.#queue.shift();
+        if (next) next.grant();
         else this.#held--;
       },
     };

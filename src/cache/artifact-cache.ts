@@ -8,7 +8,7 @@ import { ArtifactIndex, type ArtifactIndexDeps } from "./artifact-index.ts";
 import { ArtifactVerifier } from "./artifact-verifier.ts";
 import type { CacheDisk } from "./cache-disk.ts";
 import { CacheSpace } from "./cache-space.ts";
-import { artifactNameOf, artifactPath, findArtifacts } from "./find-artifacts.ts";
+import { artifactNameOf, artifactPath, findArtifacts, repoIdOf } from "./find-artifacts.ts";
 import type { PinnedDir } from "./pinned-dirs.ts";
 import { placeFile } from "./place-file.ts";
 import type { Trash } from "./trash.ts";
@@ -83,10 +83,15 @@ export class ArtifactCache {
 
   /** Loads the files that an earlier process left, the oldest as the least recently used. Those without a stamp are verified at first use. */
   async load(): Promise<void> {
+    const byRepository = new Map<string, Artifact[]>();
     for (const { name, path, sizeBytes } of await findArtifacts(this.#options.dir, (stray) => this.#deps.trash.discard(stray))) {
       this.#index.insert(newEntry(name, path, sizeBytes));
-      this.#retainIfOversize([{ name: artifactNameOf(name), sizeBytes }]);
+      const repoId = repoIdOf(name);
+      const artifacts = byRepository.get(repoId) ?? [];
+      artifacts.push({ name: artifactNameOf(name), sizeBytes });
+      byRepository.set(repoId, artifacts);
     }
+    for (const artifacts of byRepository.values()) this.#retainIfOversize(artifacts);
     await this.#verified.load((name) => this.#index.get(name));
     this.trim();
   }
@@ -186,14 +191,19 @@ export class ArtifactCache {
     await this.#space.ensureFree(bytes, signal);
   }
 
-  /** Resolves when all running downloads and checks have ended. */
-  async settled(): Promise<void> {
-    await this.#running.settled();
+  /** The total size of those artifacts that are not cached. */
+  missingBytes(artifacts: readonly Artifact[]): number {
+    return artifacts.reduce((sum, { name, sizeBytes }) => sum + (this.#index.get(name) ? 0 : sizeBytes), 0);
+  }
+
+  /** Resolves when the running downloads and checks of these repositories have ended. */
+  async settled(repoIds: ReadonlySet<string>): Promise<void> {
+    await Promise.allSettled([...this.#latest].filter(([name]) => repoIds.has(repoIdOf(name))).map(([, flight]) => flight));
   }
 
   /** Call this after `stopped` has aborted. Resolves when the background work has ended too. */
   async closed(): Promise<void> {
-    await this.settled();
+    await this.#running.settled();
     await Promise.all([this.#verifier.settled(), this.#oversizeWatch]);
     await this.#verified.settled();
   }

@@ -50,9 +50,10 @@ export class ArtifactDownloads {
 
   /** Downloads and verifies an artifact, and has `install` move the file. Only one download of an artifact may run at a time. */
   async run(generation: Generation, artifact: Artifact, install: (file: string) => Promise<void>, signal: AbortSignal): Promise<void> {
-    const { clock, metrics, space, trash } = this.#deps;
-    using _largePermit = artifact.sizeBytes >= largeBytes ? await this.#largePermits.acquire(signal) : undefined;
-    using _permit = await this.#permits.acquire(signal);
+    const { clock, index, metrics, space, trash } = this.#deps;
+    const isAbandoned = () => index.users.isAbandoned(artifact.name);
+    using _largePermit = artifact.sizeBytes >= largeBytes ? await this.#largePermits.acquire(signal, isAbandoned) : undefined;
+    using _permit = await this.#permits.acquire(signal, isAbandoned);
     const file = await trash.newPath();
     const startedMs = clock.monotonic();
     const resumedBytes = this.#takePartial(artifact, file);

@@ -52,6 +52,11 @@ export class ArtifactUsers {
     return [...(this.#users.get(artifactName) ?? [])];
   }
 
+  /** Whether no call waits for a directory that needs the artifact. */
+  isAbandoned(artifactName: string): boolean {
+    return this.of(artifactName).every(({ waiters }) => waiters === 0);
+  }
+
   isPinned(artifactName: string): boolean {
     for (const user of this.#users.get(artifactName) ?? []) if (user.pins > 0) return true;
     return false;

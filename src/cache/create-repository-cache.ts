@@ -184,8 +184,12 @@ class DiskRepositoryCache implements LocalRepositoryCache {
     );
   }
 
-  async fill(path: string, signal: AbortSignal): Promise<number> {
+  async fill(path: string, signal: AbortSignal, maxBytes = Number.POSITIVE_INFINITY): Promise<number> {
     await using pin = await this.acquire(path, signal);
+    const missingBytes = this.#artifacts.missingBytes(packArtifacts(pin.generation));
+    if (missingBytes > maxBytes) {
+      throw new CodedError("limit_exceeded", "the missing packs exceed the prefetch's cache budget", { missingBytes, maxBytes });
+    }
     await pin.snapshot(signal);
     // A node that follows each compaction would otherwise fill its cache with replaced packs.
     this.#artifacts.drop(this.#lines.takeReplaced(pin.generation.repoId));

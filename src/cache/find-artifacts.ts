@@ -23,6 +23,11 @@ export function artifactNameOf(fileName: string): string {
   return fileName.endsWith(partialSuffix) ? fileName.slice(0, -partialSuffix.length) : fileName;
 }
 
+/** The id of the repository that wrote a cached file's artifact. */
+export function repoIdOf(fileName: string): string {
+  return parseArtifactName(artifactNameOf(fileName))?.repoId ?? "";
+}
+
 /** The path of a cached file below `dir`: in one of 256 directories, by its artifact's digest. */
 export function artifactPath(dir: string, name: string): string {
   return join(dir, artifactDigest(artifactNameOf(name)).slice(0, 2), name);

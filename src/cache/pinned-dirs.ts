@@ -10,6 +10,8 @@ export interface PinnedDir {
   readonly key: string;
   readonly serial: number;
   pins: number;
+  /** How many calls wait for it to be filled. Undefined if they are not counted. */
+  waiters?: number;
   /** Undefined until it is built. */
   path: string | undefined;
   /** How many items were put into it. */
@@ -98,7 +100,12 @@ export class PinnedDirs {
    */
   async ready(dir: PinnedDir, size: number, signal: AbortSignal, fill: Fill): Promise<string> {
     while (dir.path === undefined || dir.size < size) {
-      await this.#fills.run(String(dir.serial), signal, (ownSignal) => this.#running.track(this.#fill(dir, size, ownSignal, fill)));
+      dir.waiters = (dir.waiters ?? 0) + 1;
+      try {
+        await this.#fills.run(String(dir.serial), signal, (ownSignal) => this.#running.track(this.#fill(dir, size, ownSignal, fill)));
+      } finally {
+        dir.waiters--;
+      }
     }
     return dir.path;
   }

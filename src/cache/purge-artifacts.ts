@@ -1,8 +1,7 @@
 import { abortable, type Clock, startDeadline } from "../base/index.ts";
-import { parseArtifactName } from "../storage/index.ts";
 import type { ArtifactCache } from "./artifact-cache.ts";
 import type { CachedRefTables } from "./cached-ref-tables.ts";
-import { type ArtifactFile, artifactNameOf, findArtifacts } from "./find-artifacts.ts";
+import { type ArtifactFile, artifactNameOf, findArtifacts, repoIdOf } from "./find-artifacts.ts";
 import type { PinnedDirs } from "./pinned-dirs.ts";
 import type { CachePurge } from "./repository-cache.ts";
 import { statIfExists } from "./stat-if-exists.ts";
@@ -16,7 +15,7 @@ export interface PurgeArtifactsDeps {
   readonly clock: Clock;
 }
 
-/** How long a purge waits for running downloads, and then for the requests that read a file. */
+/** How long a purge waits for its repositories' downloads, and then for the requests that read a file. */
 const maxWaitMs = 60_000;
 const pollMs = 100;
 
@@ -26,12 +25,10 @@ export async function purgeArtifacts(dir: string, purge: CachePurge, deps: Purge
   {
     // A download that began before its file was deleted may still complete.
     using deadline = startDeadline(clock, maxWaitMs, signal);
-    await abortable(artifacts.settled(), deadline.signal);
+    await abortable(artifacts.settled(purge.repoIds), deadline.signal);
   }
   // The cache is listed before the store: a file is uploaded before it is cached, so a new one never looks deleted.
-  const cached = (await findArtifacts(dir, () => {})).filter(({ name }) =>
-    purge.repoIds.has(parseArtifactName(artifactNameOf(name))?.repoId ?? ""),
-  );
+  const cached = (await findArtifacts(dir, () => {})).filter(({ name }) => purge.repoIds.has(repoIdOf(name)));
   const stored = await purge.storedNames(signal);
   let remaining: readonly ArtifactFile[] = cached.filter(({ name }) => !stored.has(artifactNameOf(name)));
   for (const untilMs = clock.monotonic() + maxWaitMs; remaining.length > 0 && clock.monotonic() < untilMs; ) {

@@ -38,9 +38,10 @@ export interface RepositoryCache extends AsyncDisposable {
   acquireGeneration(generation: Generation, signal: AbortSignal): Promise<RepositoryPin>;
   /**
    * Downloads what the newest generation needs and the cache lacks, so that the next read finds it there, and evicts the packs that it
-   * replaced. Returns the number of bytes. Errors: those of `acquire`, `limit_exceeded` if the disk is full.
+   * replaced. Returns the number of bytes. Errors: those of `acquire`, `limit_exceeded` if the disk is full or the missing packs
+   * exceed `maxBytes`.
    */
-  fill(path: string, signal: AbortSignal): Promise<number>;
+  fill(path: string, signal: AbortSignal, maxBytes?: number): Promise<number>;
   /**
    * Creates an empty private directory on the cache's disk, with `neededBytes` (default 0) of free space. Disposing removes it. Errors:
    * `limit_exceeded` if the disk is full.

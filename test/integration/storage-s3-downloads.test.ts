@@ -51,3 +51,8 @@ test("a store that ignores ranges gets one more request, not one for each range"
   expect(begins.filter((begin) => begin === 0)).toHaveLength(2);
   expect(begins.length).toBeLessThanOrEqual(3);
 });
+
+test("a download restarts at byte 0 if the store ignores the range that would resume it", async () => {
+  const begins = await download(["shortBody", "ignoreRange"]);
+  expect(begins.map((begin) => begin > 0)).toEqual([false, true, false]);
+});

@@ -28,6 +28,7 @@ export class CacheFixture implements AsyncDisposable {
       minFreeBytes?: number;
       maxRefTableBytes?: number;
       maxIdleDirs?: number;
+      maxFills?: number;
       maxDetachedFills?: number;
     } = {},
     deps: Partial<RepositoryCacheDeps> = {},

@@ -58,7 +58,10 @@ export class Takeover {
     const { clock, random, logger, metrics } = node;
     const parts = { clock, random, logger, metrics };
     const { maxParallel, bytesPerSecond, maxBytes = options.cache.maxBytes / 2 } = options.cluster.warmUp;
-    const warmer = new Warmer({ maxParallel, bytesPerSecond, maxBytes }, { ...parts, fetch: (path, signal) => cache.fill(path, signal) });
+    const warmer = new Warmer(
+      { maxParallel, bytesPerSecond, maxBytes },
+      { ...parts, fetch: (path, signal, leftBytes) => cache.fill(path, signal, leftBytes) },
+    );
     this.#warmer = warmer;
     node.warmer.set(warmer);
     this.#uses = new UseLog({ ...parts, publish: (paths, signal) => catalog.noteUses(paths, signal) });

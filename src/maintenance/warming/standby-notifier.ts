@@ -1,19 +1,38 @@
-import { Backoff, type Clock, CodedError, type Random, sharedAbortController, startDeadline, TaskTracker } from "../../base/index.ts";
+import {
+  Backoff,
+  type Clock,
+  CodedError,
+  type Random,
+  Semaphore,
+  sharedAbortController,
+  startDeadline,
+  TaskTracker,
+} from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 
 export interface StandbyNotifierDeps {
   /** The names of the other nodes that should have a repository cached. */
   readonly standbysOf: (relativePath: string) => readonly string[];
-  /** Has another node fetch repositories. Yields once for each. */
+  /** Has another node fetch repositories. Yields once for each; `problem` is "" if the node has it. */
   readonly warmOn: (
     node: string,
     relativePaths: readonly string[],
     signal: AbortSignal,
-  ) => AsyncIterable<{ readonly relativePath: string }>;
+  ) => AsyncIterable<{ readonly relativePath: string; readonly problem: string }>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+}
+
+/** What one standby has yet to fetch. */
+interface Backlog {
+  /** Not sent yet, oldest first. */
+  readonly queue: Set<string>;
+  /** Being sent or retried, each with its batch. */
+  readonly inFlight: Map<string, Set<string>>;
+  /** One for each request. A batch holds none during its backoff. */
+  readonly permits: Semaphore;
 }
 
 /** The writes of this long share one request to a standby. */
@@ -22,6 +41,8 @@ const coalesceMs = 1000;
 const maxBatchSize = 100;
 /** Per standby. */
 const maxQueued = 10_000;
+/** Per standby. Several, so that a slow repository does not delay all others. */
+const maxRequests = 4;
 /** A download that takes longer goes on without the request. */
 const requestTimeoutMs = 600_000;
 /** Together the attempts last longer than a restart of the standby, or than gossip needs to remove it from the ring. */
@@ -31,8 +52,8 @@ const retries = { maxAttempts: 6, firstMs: 2000, maxMs: 30_000 };
 export class StandbyNotifier implements AsyncDisposable {
   readonly #deps: StandbyNotifierDeps;
   readonly #notifications: Counter;
-  /** The repositories that each standby has yet to fetch, oldest first. A standby has a queue exactly while its sender runs. */
-  readonly #queues = new Map<string, Set<string>>();
+  /** A standby has a backlog exactly while its sender runs. */
+  readonly #backlogs = new Map<string, Backlog>();
   readonly #senders = new TaskTracker();
   readonly #stop = sharedAbortController();
 
@@ -49,15 +70,19 @@ export class StandbyNotifier implements AsyncDisposable {
   noteChange(path: string): void {
     if (this.#stop.signal.aborted) return;
     for (const node of this.#deps.standbysOf(path)) {
-      const queue = this.#queues.get(node) ?? this.#startSender(node);
-      if (queue.size < maxQueued || queue.has(path)) queue.add(path);
+      const { queue, inFlight } = this.#backlogs.get(node) ?? this.#startSender(node);
+      if (queue.size + inFlight.size < maxQueued || queue.has(path)) queue.add(path);
       else this.#notifications.add(1, { result: "dropped" });
     }
   }
 
   /** Call this when this node has removed a repository. */
   noteRemoval(path: string): void {
-    for (const queue of this.#queues.values()) queue.delete(path);
+    for (const { queue, inFlight } of this.#backlogs.values()) {
+      queue.delete(path);
+      inFlight.get(path)?.delete(path);
+      inFlight.delete(path);
+    }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -65,47 +90,70 @@ export class StandbyNotifier implements AsyncDisposable {
     await this.#senders.settled();
   }
 
-  #startSender(node: string): Set<string> {
-    const queue = new Set<string>();
-    this.#queues.set(node, queue);
-    // Only a shutdown makes it reject.
-    void this.#senders.track(this.#sendAll(node, queue).catch(() => {}));
-    return queue;
+  #startSender(node: string): Backlog {
+    const backlog: Backlog = { queue: new Set(), inFlight: new Map(), permits: new Semaphore(maxRequests) };
+    this.#backlogs.set(node, backlog);
+    this.#spawn(this.#sendAll(node, backlog));
+    return backlog;
   }
 
-  /** Sends one request at a time, until the queue is empty. */
-  async #sendAll(node: string, queue: Set<string>): Promise<void> {
+  #spawn(task: Promise<void>): void {
+    // Only a shutdown makes it reject.
+    void this.#senders.track(task.catch(() => {}));
+  }
+
+  /** Sends the queue in batches, until the backlog is empty. */
+  async #sendAll(node: string, backlog: Backlog): Promise<void> {
+    const { queue, inFlight } = backlog;
     do {
       await this.#deps.clock.sleep(coalesceMs, this.#stop.signal);
-      // A repository that changes again meanwhile waits for the next round.
-      const round = [...queue];
+      // A repository that changes while it is in flight waits for a later round.
+      const round = [...queue].filter((path) => !inFlight.has(path));
       for (let at = 0; at < round.length; at += maxBatchSize) {
-        await this.#send(node, new Set(round.slice(at, at + maxBatchSize).filter((path) => queue.delete(path))));
+        const batch = new Set(round.slice(at, at + maxBatchSize));
+        for (const path of batch) {
+          queue.delete(path);
+          inFlight.set(path, batch);
+        }
+        this.#spawn(this.#send(node, backlog, batch));
       }
-    } while (queue.size > 0);
-    this.#queues.delete(node);
+    } while (queue.size + inFlight.size > 0);
+    this.#backlogs.delete(node);
   }
 
-  async #send(node: string, paths: Set<string>): Promise<void> {
-    const { clock, logger, standbysOf, warmOn } = this.#deps;
+  /** Retries until the standby has the whole batch, and drops what is left after the last attempt. */
+  async #send(node: string, backlog: Backlog, batch: Set<string>): Promise<void> {
     const backoff = new Backoff(retries, this.#deps);
     for (let attempt = 1; ; attempt++) {
-      for (const path of paths) if (!standbysOf(path).includes(node)) paths.delete(path);
-      if (paths.size === 0) return;
+      let error: unknown;
       try {
-        using deadline = startDeadline(clock, requestTimeoutMs, this.#stop.signal);
-        for await (const { relativePath } of warmOn(node, [...paths], deadline.signal))
-          if (paths.delete(relativePath)) this.#notifications.add(1, { result: "delivered" });
-        return;
-      } catch (error) {
+        await this.#request(node, backlog, batch);
+      } catch (failure) {
         this.#stop.signal.throwIfAborted();
-        // A node of an older version may not implement the RPC. It fetches on demand.
-        if (attempt === retries.maxAttempts || !CodedError.is(error, "node_unavailable")) {
-          this.#notifications.add(paths.size, { result: "dropped" });
-          return logger.debug("another owner does not prefetch changed repositories", { member: node, repositories: paths.size, error });
-        }
+        error = failure;
+      }
+      if (batch.size === 0) return;
+      // A node of an older version may not implement the RPC. It fetches on demand.
+      const isRetryable = error === undefined || CodedError.is(error, "node_unavailable");
+      if (attempt === retries.maxAttempts || !isRetryable) {
+        for (const path of batch) backlog.inFlight.delete(path);
+        this.#notifications.add(batch.size, { result: "dropped" });
+        const fields = { member: node, repositories: batch.size, error };
+        return this.#deps.logger.debug("another owner does not prefetch changed repositories", fields);
       }
       await backoff.wait(this.#stop.signal);
     }
+  }
+
+  /** Sends one request. Removes from the batch what the standby has fetched or no longer owns. */
+  async #request(node: string, { inFlight, permits }: Backlog, batch: Set<string>): Promise<void> {
+    const { clock, standbysOf, warmOn } = this.#deps;
+    const remove = (path: string) => batch.delete(path) && inFlight.delete(path);
+    using _permit = await permits.acquire(this.#stop.signal);
+    for (const path of batch) if (!standbysOf(path).includes(node)) remove(path);
+    if (batch.size === 0) return;
+    using deadline = startDeadline(clock, requestTimeoutMs, this.#stop.signal);
+    for await (const { relativePath, problem } of warmOn(node, [...batch], deadline.signal))
+      if (problem === "" && remove(relativePath)) this.#notifications.add(1, { result: "delivered" });
   }
 }

@@ -11,8 +11,11 @@ export interface WarmerOptions {
 }
 
 export interface WarmerDeps {
-  /** Fetches what this node lacks of a repository. Returns the number of bytes. Requests for the same files share the download. */
-  readonly fetch: (relativePath: string, signal: AbortSignal) => Promise<number>;
+  /**
+   * Fetches what this node lacks of a repository, or rejects if that exceeds `maxBytes`. Returns the number of bytes. Requests for the same
+   * files share the download.
+   */
+  readonly fetch: (relativePath: string, signal: AbortSignal, maxBytes: number) => Promise<number>;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
@@ -44,7 +47,7 @@ export class Warmer {
     this.#warmed = deps.metrics.counter("gitaly_cluster_warmed_total", "Repositories prefetched into the cache", ["result"]);
   }
 
-  /** Aborts running fetches and refuses new ones, because the node is shutting down. */
+  /** Ends running prefetches and refuses new ones, because the node is shutting down. Their downloads end when the cache closes. */
   close(): void {
     this.#closed.abort(new CodedError("node_unavailable", "the node is shutting down"));
   }
@@ -79,7 +82,7 @@ export class Warmer {
       if (budget.leftBytes <= 0) return { relativePath, fetchedBytes: 0, problem: "earlier repositories used up this call's cache budget" };
       if (this.#throttledUntilMs > clock.monotonic()) await clock.sleep(this.#throttledUntilMs - clock.monotonic(), signal);
       const startedMs = clock.monotonic();
-      const fetchedBytes = await fetch(relativePath, signal);
+      const fetchedBytes = await fetch(relativePath, signal, budget.leftBytes);
       budget.leftBytes -= fetchedBytes;
       const { bytesPerSecond } = this.#options;
       if (bytesPerSecond > 0) this.#throttledUntilMs = Math.max(this.#throttledUntilMs, startedMs) + (fetchedBytes / bytesPerSecond) * 1000;

@@ -32,7 +32,7 @@ export interface Range {
 /** Writes consecutive chunks, the first at `offset`. */
 export type WriteChunks = (chunks: readonly Uint8Array[], offset: number) => Promise<void>;
 
-/** The store sends the whole object for each range, so the rest must be read with one request. */
+/** The store sends the whole object for each range, so it must be read with one request from byte 0: skipping a prefix would look like a stall. */
 export class RangeIgnoredError extends Error {}
 
 /** The error for an artifact whose length or digest is wrong. */
@@ -81,7 +81,7 @@ async function attemptRange(
       throw CodedError.is(error, "invalid_argument") && from > 0 ? mismatchError(artifact, "length") : error;
     });
   if (!stream) throw damageError("an artifact is not in the store", { artifact: artifact.name, poolId }, "artifact_missing");
-  if (stream.ignoredRange && !isLast) throw new RangeIgnoredError();
+  if (stream.ignoredRange && (from > 0 || !isLast)) throw new RangeIgnoredError();
   const startTimer = () =>
     clock.timer(stallTimeoutMs, () =>
       stalled.abort(new CodedError("store_unavailable", "the object store sends too slowly", { op: "get", transient: true })),

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { Backoff, linkSignals, type Semaphore, sharedAbortController } from "../../base/index.ts";
+import { Backoff, CodedError, linkSignals, type Semaphore, sharedAbortController } from "../../base/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import {
@@ -66,9 +66,7 @@ export class Download {
     for (let attempt = 1; ; attempt++) {
       await this.#receive(signal);
       if (this.#hash.digest("hex") === parseArtifactName(artifact.name)?.sha256) return;
-      this.#next = 0;
-      this.#hash = createHash("sha256");
-      this.#hashedBytes = 0;
+      this.#restart();
       if (attempt === retries.maxAttempts) throw mismatchError(artifact, "digest");
       await backoff.wait(signal);
     }
@@ -78,16 +76,30 @@ export class Download {
   async #receive(signal: AbortSignal): Promise<void> {
     this.#scheduleHashing(signal);
     try {
-      await this.#receiveRanges(signal).catch(async (error: unknown) => {
-        if (!(error instanceof RangeIgnoredError)) throw error;
-        this.#next = this.prefixBytes;
-        this.#incomplete.clear();
+      for (let restarts = 0; ; restarts++) {
+        try {
+          return await this.#receiveRanges(signal);
+        } catch (error) {
+          if (!(error instanceof RangeIgnoredError)) throw error;
+        }
+        if (restarts === retries.maxAttempts) {
+          throw new CodedError("store_unavailable", "downloads keep breaking off, and the object store ignores ranges", { op: "get" });
+        }
+        await this.#hashing;
+        this.#restart();
         this.#rangeBytes = Number.POSITIVE_INFINITY;
-        await this.#receiveRanges(signal);
-      });
+      }
     } finally {
       await this.#hashing;
     }
+  }
+
+  /** Forgets all received bytes. No range or hashing may be running. */
+  #restart(): void {
+    this.#incomplete.clear();
+    this.#next = 0;
+    this.#hash = createHash("sha256");
+    this.#hashedBytes = 0;
   }
 
   async #receiveRanges(signal: AbortSignal): Promise<void> {

@@ -138,3 +138,41 @@ test("a partial download counts as cached, and a purge removes it", async () => 
   const left = await readdir(join(scene.fixture.base, "cache"), { recursive: true, withFileTypes: true });
   expect(left.filter((entry) => entry.isFile())).toEqual([]);
 });
+
+test("a purge does not wait for the fill of another repository", async () => {
+  await using scene = await setUp();
+  await using cache = await scene.open();
+  await giveUp(cache, scene.reached);
+  expect(await cache.purge({ repoIds: new Set(["0".repeat(32)]), storedNames: async () => new Set() }, neverAborted)).toBe(0);
+  expect(scene.store.openStreams).toBe(1);
+});
+
+test("a prefetch downloads nothing if the missing packs exceed its budget", async () => {
+  await using fixture = await CacheFixture.create();
+  await using cache = await fixture.open();
+  fixture.storage.commit("a.git", { packs: [packFiles("1", 5000)] });
+  await expect(cache.fill("a.git", neverAborted, 2000)).rejects.toMatchObject({ code: "limit_exceeded" });
+  expect(fixture.storage.fetches).toEqual([]);
+  await read(cache);
+  fixture.storage.commit("a.git", { packs: [packFiles("2", 1000)] });
+  expect(await cache.fill("a.git", neverAborted, 2000)).toBeGreaterThan(1000);
+});
+
+test("a fill with a caller overtakes the queued downloads of an abandoned one", async () => {
+  await using fixture = await CacheFixture.create();
+  const { storage } = fixture;
+  storage.commit("abandoned.git", { packs: Array.from({ length: 30 }, (_, i) => packFiles(`${i}`)) });
+  const { repoId } = storage.commit("a.git", { packs: [packFiles("a")] });
+  const [started, gate] = [deferred(), deferred()];
+  storage.beforeFetch = async (_artifact, _file, signal) => {
+    started.resolve();
+    await abortable(gate.promise, signal);
+  };
+  await using cache = await fixture.open({ maxFills: 1 });
+  await giveUp(cache, started.promise, "abandoned.git");
+  const reading = read(cache);
+  gate.resolve();
+  await reading;
+  // In FIFO order, all 90 files of the abandoned fill would come first.
+  expect(storage.fetches.findIndex((name) => name.startsWith(repoId))).toBeLessThan(60);
+});

@@ -33,14 +33,19 @@ test("the other repositories still share the limit", async () => {
   expect(generations.map((generation) => existsSync(fixture.artifactFile(packOf(generation))))).toEqual([true, false, true]);
 });
 
-test("a pack larger than the cache survives a restart", async () => {
-  fixture.storage.commit("a.git", { packs: [packFiles("a", 12_000)] });
-  for (let start = 0; start < 2; start++) {
-    await using cache = await fixture.open({ maxBytes });
-    await read(cache);
-  }
-  expect(fixture.storage.fetches).toHaveLength(3);
-});
+test.each([[[12_000]], [[6000, 6000, 6000]]])(
+  "an oversize repository with packs of %j survives a restart, and so do the others",
+  async (sizes) => {
+    fixture.storage.commit("small.git", { packs: [packFiles("small")] });
+    fixture.storage.commit("a.git", { packs: sizes.map((size, i) => packFiles(`${i}`, size)) });
+    for (let start = 0; start < 2; start++) {
+      await using cache = await fixture.open({ maxBytes });
+      await read(cache, "small.git");
+      await read(cache);
+    }
+    expect(fixture.storage.fetches).toHaveLength(fixture.storage.artifacts.size);
+  },
+);
 
 test.each([
   ["after an hour without use", 3_600_000, 1_000_000],

@@ -12,6 +12,7 @@ import { simRandom } from "../../support/sim-random.ts";
 function setUp(respond: (node: string, signal: AbortSignal) => Promise<void> = async () => {}) {
   const [clock, storage, metrics] = [new SimClock(), new FakeRepositoryStorage(), createMetrics()];
   const standbys = ["n2", "n3"];
+  const problems = new Map<string, string>();
   const requests: { readonly node: string; readonly paths: readonly string[] }[] = [];
   const notifier = new StandbyNotifier({
     ...{ clock, metrics, random: simRandom(1), logger: silentLogger },
@@ -19,7 +20,7 @@ function setUp(respond: (node: string, signal: AbortSignal) => Promise<void> = a
     async *warmOn(node, paths, signal) {
       requests.push({ node, paths });
       await respond(node, signal);
-      for (const relativePath of paths) yield { relativePath };
+      for (const relativePath of paths) yield { relativePath, problem: problems.get(relativePath) ?? "" };
     },
   });
   const write = async (path: string, packs = [packFiles(path)]) => {
@@ -29,7 +30,7 @@ function setUp(respond: (node: string, signal: AbortSignal) => Promise<void> = a
     return generation;
   };
   return {
-    ...{ clock, standbys, notifier, write },
+    ...{ clock, standbys, problems, notifier, write },
     sentTo: (name: string) => requests.filter(({ node }) => node === name).map(({ paths }) => paths),
     dropped: async () => Number(/result="dropped"} (\d+)/.exec(await metrics.expose())?.[1] ?? 0),
     [Symbol.asyncDispose]: () => notifier[Symbol.asyncDispose](),
@@ -53,7 +54,7 @@ test("nothing is sent for a write that adds no file, or for a repository that wa
   expect(scene.sentTo("n2")).toEqual([]);
 });
 
-test("a slow standby gets one request at a time, delays no other, and then hears of what changed meanwhile", async () => {
+test("a slow standby gets one request at a time for a repository, delays no other, and then hears of what changed meanwhile", async () => {
   const gate = deferred();
   await using scene = setUp(async (node, signal) => (node === "n2" ? await abortable(gate.promise, signal) : undefined));
   for (let i = 0; i < 5; i++) {
@@ -95,4 +96,23 @@ test("the retries end when the standby leaves the ring", async () => {
   scene.standbys.shift();
   await scene.clock.advance(600_000);
   expect(scene.sentTo("n2")).toHaveLength(1);
+});
+
+test("a prefetch that fails is retried alone, and counts as dropped in the end", async () => {
+  await using scene = setUp();
+  scene.standbys.pop();
+  scene.problems.set("a.git", "the disk is full");
+  for (const path of ["a.git", "b.git"]) await scene.write(path);
+  await scene.clock.advance(600_000);
+  expect(scene.sentTo("n2")).toEqual([["a.git", "b.git"], ...Array(5).fill(["a.git"])]);
+  expect([await scene.dropped(), scene.clock.pending]).toEqual([1, 0]);
+});
+
+test("slow repositories delay no others, up to four requests at a time", async () => {
+  await using scene = setUp((_, signal) => abortable(deferred().promise, signal));
+  for (let i = 0; i < 6; i++) {
+    await scene.write(`${i}.git`);
+    await scene.clock.advance(2000);
+  }
+  expect(scene.sentTo("n2")).toEqual([["0.git"], ["1.git"], ["2.git"], ["3.git"]]);
 });

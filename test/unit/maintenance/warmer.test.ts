@@ -94,3 +94,13 @@ test("a node that shuts down ends what it fetches and takes nothing more", async
   await expect(running).rejects.toMatchObject({ code: "node_unavailable" });
   await expect(all(subject.warm(["b"], neverAborted))).rejects.toMatchObject({ code: "node_unavailable" });
 });
+
+test("each fetch is limited to what is left of the budget", async () => {
+  const limits: number[] = [];
+  const fetch: WarmerDeps["fetch"] = async (_path, _signal, maxBytes) => {
+    limits.push(maxBytes);
+    return 60;
+  };
+  await all(warmer(fetch, { maxBytes: 100, maxParallel: 1 }).warmer.warm(["a", "b"], neverAborted));
+  expect(limits).toEqual([100, 40]);
+});
