@@ -8,4 +8,4 @@ export type { HeatOptions } from "./heat/wanted-replicas.ts";
 export { StandbyNotifier, type StandbyNotifierDeps } from "./warming/standby-notifier.ts";
 export { UseLog, type UseLogDeps } from "./warming/use-log.ts";
 export { chooseWarmUp, type WantedRepository, WarmUp, type WarmUpDeps } from "./warming/warm-up.ts";
-export { type WarmedRepository, Warmer, type WarmerDeps, type WarmerOptions } from "./warming/warmer.ts";
+export { type WarmedRepository, Warmer, type WarmerDeps, type WarmerOptions, type WarmOptions } from "./warming/warmer.ts";

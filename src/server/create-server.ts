@@ -182,7 +182,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     probes: late.probes,
     onViewChange: (listener) => views.onChange(listener),
     placementOf: (path) => node?.presence?.placementOf(path) ?? defaultPlacement,
-    warm: (paths, signal) => late.warmer.value.warm(paths, signal),
+    warm: (paths, signal, limits) => late.warmer.value.warm(paths, signal, limits),
     bootstrap: () => node?.presence?.bootstrap(),
     drain: () => beginDrain(node, base.group()),
     database: () => late.database.ifSet,

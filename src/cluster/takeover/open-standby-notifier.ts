@@ -24,7 +24,7 @@ export function openStandbyNotifier({ node, catalog, calls }: StandbyParts): Sta
     warmOn(name, paths, signal) {
       const member = node.views.current.members.find((candidate) => candidate.name === name);
       if (!member) throw new CodedError("node_unavailable", "the node is not a member", { member: name });
-      return warmOnMember(member, paths, calls, signal);
+      return warmOnMember(member, paths, calls, signal, { strictBudget: true });
     },
   });
 }

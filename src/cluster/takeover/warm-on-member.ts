@@ -1,4 +1,4 @@
-import type { WarmedRepository } from "../../maintenance/index.ts";
+import type { WarmedRepository, WarmOptions } from "../../maintenance/index.ts";
 import type { MemberInfo } from "../../routing/index.ts";
 import { grpcPeerOf, type PeerCredentials, peerClient } from "../peer-client.ts";
 
@@ -16,6 +16,7 @@ export async function* warmOnMember(
   paths: readonly string[],
   { storageName, ...credentials }: WarmCalls,
   signal: AbortSignal,
+  options: WarmOptions = {},
 ): AsyncGenerator<Pick<WarmedRepository, "relativePath" | "problem">> {
   await using client = peerClient(grpcPeerOf(member), credentials);
   let remainingBytes = maxRequestBytes;
@@ -24,5 +25,5 @@ export async function* warmOnMember(
     return remainingBytes >= 0;
   });
   const repositories = fitting.map((relativePath) => ({ storageName, relativePath }));
-  yield* client.cluster.warmRepositories({ repositories }, { signal });
+  yield* client.cluster.warmRepositories({ repositories, ...options }, { signal });
 }

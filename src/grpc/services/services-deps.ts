@@ -152,7 +152,7 @@ export interface ServicesDeps {
   /** The current view of the database's servers; undefined while this node has no database. */
   database(): DatabaseView | undefined;
   /** Fetches repositories into this node's cache and yields the results in the same order. Errors: `node_unavailable`. */
-  warm(relativePaths: readonly string[], signal: AbortSignal): AsyncIterable<WarmedRepository>;
+  warm(relativePaths: readonly string[], signal: AbortSignal, options: { readonly strictBudget: boolean }): AsyncIterable<WarmedRepository>;
   /** Starts draining the node, unless it is draining already. Returns a function that reports the progress. */
   drain(): () => DrainProgress;
   /** The settings for a joining node; undefined while this node has no store itself. */

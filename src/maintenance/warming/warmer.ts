@@ -21,6 +21,16 @@ export interface WarmerDeps {
   readonly metrics: Metrics;
 }
 
+export interface WarmOptions {
+  /** Skips a repository that exceeds what is left of the budget. Otherwise one is fetched whole while any budget is left. */
+  readonly strictBudget?: boolean;
+}
+
+interface Budget {
+  leftBytes: number;
+  readonly isStrict: boolean;
+}
+
 /** The result for one repository. */
 export interface WarmedRepository {
   readonly relativePath: string;
@@ -56,12 +66,12 @@ export class Warmer {
    * Begins with the first repositories and yields the results in the same order. Rejects if `signal` aborts, and with `node_unavailable` after
    * `close`.
    */
-  async *warm(relativePaths: readonly string[], signal: AbortSignal): AsyncGenerator<WarmedRepository> {
+  async *warm(relativePaths: readonly string[], signal: AbortSignal, options: WarmOptions = {}): AsyncGenerator<WarmedRepository> {
     const abandoned = sharedAbortController();
     using wanted = linkSignals(signal, this.#closed.signal);
     wanted.signal.throwIfAborted();
     using linked = linkSignals(wanted.signal, abandoned.signal);
-    const budget = { leftBytes: this.#options.maxBytes };
+    const budget: Budget = { leftBytes: this.#options.maxBytes, isStrict: options.strictBudget ?? false };
     const all = relativePaths.map((path) => this.#warm(path, budget, linked.signal));
     try {
       for (const one of all) {
@@ -75,14 +85,14 @@ export class Warmer {
     }
   }
 
-  async #warm(relativePath: string, budget: { leftBytes: number }, signal: AbortSignal): Promise<WarmedRepository> {
+  async #warm(relativePath: string, budget: Budget, signal: AbortSignal): Promise<WarmedRepository> {
     const { fetch, clock, logger } = this.#deps;
     try {
       using _permit = await this.#permits.acquire(signal);
       if (budget.leftBytes <= 0) return { relativePath, fetchedBytes: 0, problem: "earlier repositories used up this call's cache budget" };
       if (this.#throttledUntilMs > clock.monotonic()) await clock.sleep(this.#throttledUntilMs - clock.monotonic(), signal);
       const startedMs = clock.monotonic();
-      const fetchedBytes = await fetch(relativePath, signal, budget.leftBytes);
+      const fetchedBytes = await fetch(relativePath, signal, budget.isStrict ? budget.leftBytes : Number.POSITIVE_INFINITY);
       budget.leftBytes -= fetchedBytes;
       const { bytesPerSecond } = this.#options;
       if (bytesPerSecond > 0) this.#throttledUntilMs = Math.max(this.#throttledUntilMs, startedMs) + (fetchedBytes / bytesPerSecond) * 1000;

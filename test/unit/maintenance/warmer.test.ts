@@ -95,12 +95,13 @@ test("a node that shuts down ends what it fetches and takes nothing more", async
   await expect(all(subject.warm(["b"], neverAborted))).rejects.toMatchObject({ code: "node_unavailable" });
 });
 
-test("each fetch is limited to what is left of the budget", async () => {
+test("only a strict budget limits each fetch to what is left of it", async () => {
   const limits: number[] = [];
   const fetch: WarmerDeps["fetch"] = async (_path, _signal, maxBytes) => {
     limits.push(maxBytes);
     return 60;
   };
-  await all(warmer(fetch, { maxBytes: 100, maxParallel: 1 }).warmer.warm(["a", "b"], neverAborted));
-  expect(limits).toEqual([100, 40]);
+  const { warmer: subject } = warmer(fetch, { maxBytes: 100, maxParallel: 1 });
+  for (const strictBudget of [true, false]) await all(subject.warm(["a", "b"], neverAborted, { strictBudget }));
+  expect(limits).toEqual([100, 40, Infinity, Infinity]);
 });

@@ -14,6 +14,6 @@ export function warmRepositories(deps: Pick<ServicesDeps, "warm" | "storageNames
       throw new CodedError("invalid_argument", `repositories must have 1 to ${maxRepositories} entries`, { count });
     }
     const paths = request.repositories.map((repository) => targetRepository(repository, deps.storageNames).relativePath);
-    yield* deps.warm(paths, call.signal);
+    yield* deps.warm(paths, call.signal, { strictBudget: request.strictBudget });
   };
 }

@@ -4,8 +4,10 @@ import type { Repository as _gitaly_Repository, Repository__Output as _gitaly_Re
 
 export interface WarmRepositoriesRequest {
   'repositories'?: (_gitaly_Repository)[];
+  'strictBudget'?: (boolean);
 }
 
 export interface WarmRepositoriesRequest__Output {
   'repositories': (_gitaly_Repository__Output)[];
+  'strictBudget': (boolean);
 }

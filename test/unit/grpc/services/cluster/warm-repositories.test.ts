@@ -10,7 +10,7 @@ test("WarmRepositories passes the paths on in their order and sends each result"
   };
   const handler = warmRepositories({ ...fixture.deps, warm });
   const repositories = ["b.git", "a.git"].map((path) => repositoryMessage(path));
-  expect(await collect(handler({ repositories }, fixture.call()))).toEqual([
+  expect(await collect(handler({ strictBudget: false, repositories }, fixture.call()))).toEqual([
     { relativePath: "b.git", fetchedBytes: 0, problem: "repository not found" },
     { relativePath: "a.git", fetchedBytes: 1, problem: "" },
   ]);
@@ -22,7 +22,7 @@ test("WarmRepositories refuses a bad request before any work", async () => {
     throw new Error("not expected");
   };
   const ask = (...repositories: ReturnType<typeof repositoryMessage>[]) =>
-    collect(warmRepositories({ ...fixture.deps, warm })({ repositories }, fixture.call()));
+    collect(warmRepositories({ ...fixture.deps, warm })({ strictBudget: false, repositories }, fixture.call()));
   await expect(ask()).rejects.toMatchObject({ code: "invalid_argument" });
   await expect(ask(...Array.from({ length: 10_001 }, () => repositoryMessage("a.git")))).rejects.toMatchObject({
     code: "invalid_argument",
