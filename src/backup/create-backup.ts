@@ -1,6 +1,6 @@
 import { type ByteString, type Clock, CodedError, displayText, type RepositoryName } from "../base/index.ts";
 import { hookArchive, objectTypes } from "../operations/read/index.ts";
-import type { RefView } from "../refs/index.ts";
+import { hasRefs, type RefView } from "../refs/index.ts";
 import type { Repositories, RepositoryVersion } from "../repository/index.ts";
 import { type BackupLocation, nextStep, readLatestManifest, readManifest, type Step, writeManifest } from "./manifest.ts";
 import { type RefList, readRefList, refLines, refListOf } from "./ref-list.ts";
@@ -49,7 +49,7 @@ export async function createBackup({ repositories, clock }: BackupDeps, request:
   }
   const earlier = request.incremental ? await findBase(request, version, signal) : emptyBase;
   const step = nextStep(location, id, earlier.steps);
-  const refs = refListOf(version);
+  const refs = await refListOf(version);
   const hooks = await repositories.customHooks.get(name, signal);
   if (refs.size > 0) await sink.write(step.bundle_path, bundleOf(version, refs, earlier.refs, signal), signal);
   if (hooks.length > 0) await sink.write(step.custom_hooks_path, hookArchive(hooks, clock.now() / 1000), signal);
@@ -79,7 +79,7 @@ async function findBase({ location, earlierId }: BackupRequest, version: Reposit
 /** Whether a name has a directory/file conflict with one of the refs. */
 function collides(name: ByteString, refs: RefView): boolean {
   if (refs.get(name)) return false;
-  for (const _below of refs.withPrefix(`${name}/`)) return true;
+  if (hasRefs(refs, `${name}/`)) return true;
   return [...name.matchAll(/\//g)].some(({ index }) => refs.get(name.slice(0, index)));
 }
 

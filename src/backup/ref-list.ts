@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices } from "../base/index.ts";
 import { maxRefTableBytes } from "../refs/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
 import { readWhole, type Sink } from "./sink.ts";
@@ -7,11 +7,11 @@ import { readWhole, type Sink } from "./sink.ts";
 export type RefList = ReadonlyMap<ByteString, string>;
 
 /** The refs of a version, HEAD first. */
-export function refListOf({ refs, head }: Pick<RepositoryVersion, "refs" | "head">): RefList {
+export async function refListOf({ refs, head }: Pick<RepositoryVersion, "refs" | "head">): Promise<RefList> {
   const list = new Map<ByteString, string>();
   const tip = refs.get(head);
   if (tip) list.set("HEAD", tip.oid);
-  for (const { name, oid } of refs.withPrefix("refs/")) list.set(name, oid);
+  await forEachInSlices(refs.withPrefix("refs/"), ({ name, oid }) => void list.set(name, oid));
   return list;
 }
 

@@ -3,7 +3,7 @@ import { openBundle } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import { objectTypes, readHookArchive } from "../operations/read/index.ts";
 import { Draft, knownTips } from "../operations/write/index.ts";
-import { defaultHead } from "../refs/index.ts";
+import { defaultHead, distinctTips } from "../refs/index.ts";
 import { type HookFile, type Replica, type ReplicaTarget, replicate } from "../repository/index.ts";
 import { type BackupLocation, type Manifest, readLatestManifest, readManifest, type Step } from "./manifest.ts";
 import { type RefList, readRefList } from "./ref-list.ts";
@@ -52,8 +52,8 @@ export async function restoreBackup(
     withContent: async (base, use) => {
       await using draft = await Draft.begin(base);
       const source = { sink, steps, refs, logger };
-      const own = Array.from(base.refs.withPrefix("refs/"), ({ oid }) => oid);
-      if (own.length > 0 && !(await hasHistory(draft, own, [], signal)))
+      const own = await distinctTips(base.refs);
+      if (own.size > 0 && !(await hasHistory(draft, own, [], signal)))
         return await use(await repair(target, draft, source, signal), "stored");
       const known = [...knownTips(base)];
       const restored = (await hasHistory(draft, refs.values(), known, signal)) ? refs : await unbundle(draft, source, known, signal);

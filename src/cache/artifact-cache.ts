@@ -28,6 +28,8 @@ export interface ArtifactCacheDeps extends Omit<ArtifactIndexDeps, "discard"> {
   readonly disk: Pick<CacheDisk, "spareBytes">;
   /** Aborts when the cache closes. */
   readonly stopped: AbortSignal;
+  /** Called with the name of an artifact that was removed because it is damaged. */
+  readonly onDamaged: (name: string) => void;
 }
 
 /** The result of a check or a download: the file was valid, it was downloaded, or it is missing. */

@@ -17,6 +17,8 @@ export interface ArtifactVerifierDeps {
   readonly metrics: CacheMetrics;
   /** Aborts when the cache closes. */
   readonly stopped: AbortSignal;
+  /** Called with the name of an artifact that was removed because it is damaged. */
+  readonly onDamaged: (name: string) => void;
 }
 
 /** A background verification waits this long, so that it does not slow down the first reads after a restart. */
@@ -71,6 +73,7 @@ export class ArtifactVerifier {
     metrics.damaged.add();
     logger.warn("a cached artifact failed its checksum and was removed", { artifact: entry.name });
     index.remove(entry);
+    this.#deps.onDamaged(entry.name);
   }
 
   /** Resolves when the background work has ended. */

@@ -113,6 +113,10 @@ class DiskRepositoryCache implements LocalRepositoryCache {
         disk: this.#disk,
         stopped: this.#stop.signal,
         isOnlyCopy: (name) => this.onlyCopies.has(name),
+        // Git directories hold copies of refs, and forks share tables, so any of them may have the damage.
+        onDamaged: (name) => {
+          if (name.endsWith(".refs")) this.#gitDirs.retireAll();
+        },
         retire: (dir) => {
           if (!this.refTables.retire(dir)) this.#objectDirs.retire(dir);
         },

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { link, mkdir, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type ByteString, onePerTurn } from "../base/index.ts";
-import { isRefName, isZeroOid, type ObjectFormat, type RefEntry, type RefStack } from "../refs/index.ts";
+import { initGitDir } from "../git/index.ts";
+import { isRefName, isZeroOid, type RefEntry, type RefStack } from "../refs/index.ts";
 import type { Generation } from "../storage/index.ts";
 
 /** Up to this size of the stored tables, rewriting `packed-refs` costs less than writing loose refs. */
@@ -40,11 +41,7 @@ export async function buildGitDir(
   sharedDir: (packed: RefRange) => Promise<string>,
   signal: AbortSignal,
 ): Promise<void> {
-  await Promise.all([
-    mkdir(join(into, "refs")),
-    writeFile(join(into, "HEAD"), `ref: ${range.head}\n`, "latin1"),
-    writeFile(join(into, "config"), configOf(range.generation.objectFormat)),
-  ]);
+  await initGitDir(into, range.generation.objectFormat, range.head);
   const layers = layersOf(range);
   if (!layers) return await writePackedRefs(into, range, signal);
   await link(join(await sharedDir(layers.packed), "packed-refs"), join(into, "packed-refs"));
@@ -58,25 +55,28 @@ export async function writePackedRefs(into: string, { refs, prefix }: RefRange, 
   await writeFile(join(into, "packed-refs"), onePerTurn(refs.packedRefs(prefix)), { signal });
 }
 
-/** Whether the directory has everything that git needs to recognise a repository. */
-export async function isCompleteGitDir(dir: string): Promise<boolean> {
-  const parts = await Promise.allSettled(["refs", "HEAD", "packed-refs", "config"].map((name) => stat(join(dir, name))));
+/** Whether the directory has all files that `buildGitDir` wrote. Without a loose ref, git would silently use its older, packed value. */
+export async function isCompleteGitDir(dir: string, range: RefRange): Promise<boolean> {
+  const loose = isLayered(range) ? [...range.refs.newest.withPrefix(range.prefix)].filter(isLoose) : [];
+  const names = ["refs", "HEAD", "packed-refs", "config", ...loose.map(({ name }) => name)];
+  const parts = await Promise.allSettled(names.map((name) => stat(join(dir, name))));
   return parts.every(({ status }) => status === "fulfilled");
 }
 
 /** Undefined if all refs are packed. A loose ref cannot express a deletion, so deleting a stored ref rewrites `packed-refs`, as in git. */
-function layersOf({ generation, refs, prefix }: RefRange): { readonly packed: RefRange; readonly loose: readonly RefEntry[] } | undefined {
-  const storedBytes = generation.refTables.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-  if (!refs.older || storedBytes <= maxRewrittenBytes || !hasLooseRefs) return undefined;
+function layersOf(range: RefRange): { readonly packed: RefRange; readonly loose: readonly RefEntry[] } | undefined {
+  const { generation, refs, prefix } = range;
+  if (!refs.older || !isLayered(range)) return undefined;
   const changed = [...refs.newest.withPrefix(prefix)];
-  const isLoose = ({ name, oid }: RefEntry) => !isZeroOid(oid) && looseName.test(name) && isRefName(name);
   const others = changed.filter((entry) => !isLoose(entry));
   const updates = others.map(({ name, oid, peeled }) => ({ ref: name, oldOid: "", newOid: oid, ...(peeled && { peeledOid: peeled }) }));
   return { packed: { generation, refs: refs.older.grow().update(updates), prefix }, loose: changed.filter(isLoose) };
 }
 
-function configOf(format: ObjectFormat): string {
-  return format === "sha1"
-    ? "[core]\n\trepositoryformatversion = 0\n\tbare = true\n"
-    : "[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = sha256\n";
+function isLayered({ generation }: RefRange): boolean {
+  return hasLooseRefs && generation.refTables.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > maxRewrittenBytes;
+}
+
+function isLoose({ name, oid }: RefEntry): boolean {
+  return !isZeroOid(oid) && looseName.test(name) && isRefName(name);
 }

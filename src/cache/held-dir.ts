@@ -43,12 +43,12 @@ export class HeldDir {
   }
 
   /**
-   * Checks once that a directory built for another pin still exists. Errors: `cancelled` if the hold was released, since a new pin would
-   * leak.
+   * Checks once that a directory built for another pin still exists, or that it `isIntact`. Errors: `cancelled` if the hold was released,
+   * since a new pin would leak.
    */
-  async check(): Promise<void> {
+  async check(isIntact = (path: string): Promise<boolean> => this.existsAt(path)): Promise<void> {
     const { path } = this.#current;
-    if (!this.#checked && path !== undefined && !(await this.existsAt(path))) this.#dirs.retire(this.#current);
+    if (!this.#checked && path !== undefined && !(await isIntact(path))) this.#dirs.retire(this.#current);
     this.#checked = true;
     if (this.#released) throw new CodedError("cancelled", "the pin was disposed while its snapshot was being made");
     if (!this.#current.retired) return;

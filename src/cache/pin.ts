@@ -95,7 +95,7 @@ export class Pin implements RepositoryPin {
   async retireBrokenDirs(): Promise<number> {
     const results = await Promise.all([
       this.#objects.retireUnless((path) => isCompleteObjectDir(path, this.generation)),
-      ...Array.from(this.#gitDirs.values(), (dir) => dir.retireUnless(isCompleteGitDir)),
+      ...Array.from(this.#gitDirs, ([scope, dir]) => dir.retireUnless((path) => isCompleteGitDir(path, this.#contentOf(scope)))),
     ]);
     return results.filter((retired) => retired).length;
   }
@@ -150,7 +150,7 @@ export class Pin implements RepositoryPin {
   }
 
   async #gitDir(git: HeldDir, scope: RefScope, signal: AbortSignal): Promise<string> {
-    await git.check();
+    await git.check(scope ? (path) => isCompleteGitDir(path, this.#contentOf(scope)) : undefined);
     return await git.ready(signal, async (into, _from, ownSignal) => {
       const { repoId, n } = this.generation;
       let shared: HeldDir | undefined;

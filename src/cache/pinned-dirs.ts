@@ -123,6 +123,11 @@ export class PinnedDirs {
     if (dir.pins === 0) this.#remove(dir);
   }
 
+  /** Retires all directories, also those that are being built. */
+  retireAll(): void {
+    for (const dir of [...this.#dirs.values()]) this.retire(dir);
+  }
+
   /** Retires the built directories of these repositories. */
   retireAllOf(repoIds: ReadonlySet<string>): void {
     for (const dir of [...this.#dirs.values()]) if (repoIds.has(dir.repoId) && dir.path !== undefined) this.retire(dir);

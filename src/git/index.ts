@@ -31,6 +31,7 @@ export type {
 } from "./git.ts";
 export type { CommitGraph } from "./graph/commit-graph.ts";
 export { PathKey } from "./graph/path-key.ts";
+export { initGitDir } from "./init-git-dir.ts";
 export { allAlternates, alternatesFile, readAlternates } from "./objects/alternates.ts";
 export { allIds, areCommitsIndexed, idsInIndex } from "./objects/index-ids.ts";
 export type { ObjectDraft } from "./objects/object-draft.ts";

@@ -1,7 +1,17 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type ByteString, makeDir, mapInSlices } from "../base/index.ts";
-import { type ObjectFormat, oidLength, type RefEntry, type RefUpdate, zeroOid } from "../refs/index.ts";
+import { type ByteString, forEachInSlices, makeDir, mapInSlices } from "../base/index.ts";
+import {
+  distinctTips,
+  type ObjectFormat,
+  oidLength,
+  oidsByName,
+  type RefEntry,
+  type RefUpdate,
+  updatesBetween,
+  zeroOid,
+} from "../refs/index.ts";
+import { initGitDir } from "./init-git-dir.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "./processes/process-gate.ts";
 import { readOutput } from "./processes/read-output.ts";
@@ -58,23 +68,23 @@ export class ScratchRepository implements AsyncDisposable {
     const { text, exit } = await readOutput(this.#gate, listing, "", signal);
     if (exit.code !== 0) throw gitFailed("for-each-ref", exit);
     const [zero, length] = [zeroOid(this.#base.objectFormat), oidLength(this.#base.objectFormat)];
-    const before = refsOf(this.#base);
-    const after = new Map(Array.from(text.matchAll(/[^\n]+/g), ([line]) => [line.slice(length), line.slice(0, length)]));
+    const before = "refs" in this.#base ? await oidsByName(this.#base.refs) : new Map<ByteString, string>();
+    const after = new Map<ByteString, string>();
+    await forEachInSlices(text.matchAll(/[^\n]+/g), ([line]) => void after.set(line.slice(length), line.slice(0, length)));
     for (const [ref, oid] of unwritten) after.set(ref, oid);
-    return [...new Set([...before.keys(), ...after.keys()])]
-      .map((ref) => ({ ref, oldOid: before.get(ref) ?? zero, newOid: after.get(ref) ?? zero }))
-      .filter(({ oldOid, newOid }) => oldOid !== newOid);
+    return await updatesBetween(before, after, zero);
   }
 
   /** A pack with the objects that these updates need beyond the history of the base. Errors: `git_failed`. */
   async *pack(updates: readonly RefUpdate[], signal: AbortSignal): AsyncGenerator<Uint8Array> {
     const flags = ["--revs", "--stdout", "--delta-base-offset", "--quiet"];
+    const known = "refs" in this.#base ? await distinctTips(this.#base.refs) : [];
+    const excluded = await mapInSlices(known, (oid) => `^${oid}`);
     await using child = await this.#gate.start(
       { command: "pack-objects", flags, directories: this.directories, isRemote: this.#isRemote },
       signal,
     );
-    const known = new Set(refsOf(this.#base).values());
-    child.stdin.end([...updates.map(({ newOid }) => newOid), ...Array.from(known, (oid) => `^${oid}`), ""].join("\n"));
+    child.stdin.end([...updates.map(({ newOid }) => newOid), ...excluded, ""].join("\n"));
     yield* child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
     const exit = await child.exited;
     signal.throwIfAborted();
@@ -88,14 +98,8 @@ export class ScratchRepository implements AsyncDisposable {
 
 /** Writes a bare repository with these refs and without an object directory. */
 export async function writeGitDir(gitDir: string, objectFormat: ObjectFormat, refs: Iterable<RefEntry>): Promise<void> {
-  await makeDir(join(gitDir, "refs"));
-  await writeFile(join(gitDir, "HEAD"), "ref: refs/heads/main\n");
-  const config = `[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = ${objectFormat}\n`;
-  await writeFile(join(gitDir, "config"), config);
+  await makeDir(gitDir);
+  await initGitDir(gitDir, objectFormat, "refs/heads/main");
   const lines = await mapInSlices(refs, ({ name, oid }) => `${oid} ${name}\n`);
   await writeFile(join(gitDir, "packed-refs"), lines.join(""), "latin1");
-}
-
-function refsOf(base: ScratchBase): ReadonlyMap<ByteString, string> {
-  return new Map("refs" in base ? Array.from(base.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]) : []);
 }

@@ -61,11 +61,16 @@ export class BlockRefTable implements SortedRefs {
   }
 
   get(name: ByteString): RefEntry | undefined {
-    return this.#block(this.#blockOf(name)).get(name);
+    const index = this.#blockOf(name);
+    const entry = this.#block(index).get(name);
+    if (!entry) this.#checkSearch(index, name);
+    return entry;
   }
 
   *withPrefix(prefix: ByteString, from: ByteString = prefix): Generator<RefEntry> {
-    for (const block of "refs/".startsWith(from) ? this.blocks() : this.#scan(this.#blockOf(from))) {
+    const first = "refs/".startsWith(from) ? undefined : this.#blockOf(from);
+    if (first !== undefined) this.#checkSearch(first, from);
+    for (const block of first === undefined ? this.blocks() : this.#scan(first)) {
       for (let at = block.lowerBound(from); at < block.size; at++) {
         const entry = block.entry(at);
         if (!entry.name.startsWith(prefix)) return;
@@ -106,6 +111,22 @@ export class BlockRefTable implements SortedRefs {
     return low;
   }
 
+  /**
+   * The binary search trusts the first names of blocks. One that damage made too large ends it after the last entry of the previous block,
+   * and one made too small ends it right after that name. In both cases, validating the neighbouring block reveals the damage.
+   */
+  #checkSearch(index: number, name: ByteString): void {
+    const block = this.#block(index);
+    const at = block.lowerBound(name);
+    if (at === block.size) this.#validateNeighbour(index, 1);
+    if (at <= 1) this.#validateNeighbour(index, -1);
+  }
+
+  /** Skips the empty blocks that a long name leaves. */
+  #validateNeighbour(index: number, step: 1 | -1): void {
+    for (let at = index + step; at >= 0 && at < this.#blockCount; at += step) if (this.#block(at).size > 0) return;
+  }
+
   #block(index: number): PackedRefTable {
     let block = this.#cached.get(index);
     if (block) return block;
@@ -118,8 +139,12 @@ export class BlockRefTable implements SortedRefs {
   /** The blocks `from` to `to` (exclusive). */
   #read(from: number, to: number): PackedRefTable {
     const { offset } = this.#start(from);
-    const length = this.#start(to).offset - offset;
-    return this.#reportingDamage(() => parseRefLines(this.#readExactly(offset, length), 0, this.#format));
+    const next = this.#start(to);
+    return this.#reportingDamage(() => {
+      const block = parseRefLines(this.#readExactly(offset, next.offset - offset), 0, this.#format);
+      ensure(block.size === 0 || next.name === undefined || block.name(block.size - 1) < next.name, "names are not in order", next.offset);
+      return block;
+    });
   }
 
   #start(index: number): BlockStart {

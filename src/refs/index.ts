@@ -18,8 +18,18 @@ export { isRefName, maxRefNameBytes, refNameExcess } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
 export { atomicFailure, badName, missingObjects, otherRejection, type RefProblem, type Rejection } from "./ref-problem.ts";
 export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";
-export { distinctTips, hasRefs, type RefEntry, type RefSnapshot, type RefView, type SymbolicRefs } from "./ref-table.ts";
+export {
+  distinctTips,
+  hasRefs,
+  listRefs,
+  oidsByName,
+  type RefEntry,
+  type RefSnapshot,
+  type RefView,
+  type SymbolicRefs,
+} from "./ref-table.ts";
 export type { RefResult, RefUpdate } from "./ref-update.ts";
 export { checkRevision, resolveRevision } from "./revision.ts";
 export { mayPointAt, planSymbolicRef } from "./symbolic-ref-plan.ts";
 export { checkSameTargets, followSymbolicRefs, maxSymbolicRefs, noSymbolicRefs, resolveSymbolicRefs } from "./symbolic-refs.ts";
+export { updatesBetween } from "./updates-between.ts";

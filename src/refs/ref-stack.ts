@@ -91,6 +91,11 @@ export class RefStack<Newest extends SortedRefs = PackedRefTable> implements Ref
     return this.#count;
   }
 
+  /** Reads all tables, which verifies their digests. Lookups and scans by prefix do not. Errors: `corrupt`. */
+  *verify(): Steps<void> {
+    for (const table of this.tables) for (const block of table.blocks()) yield 1 + (block.size >> 2);
+  }
+
   /** Whether there are at most `limit` refs. Reads no more of them than that. */
   *hasAtMost(limit: number): Steps<boolean> {
     if (this.#count !== undefined) return this.#count <= limit;

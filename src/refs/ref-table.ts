@@ -40,3 +40,17 @@ export async function distinctTips(refs: RefView): Promise<ReadonlySet<string>> 
   await forEachInSlices(refs.withPrefix(""), ({ oid }) => void tips.add(oid));
   return tips;
 }
+
+/** The refs that start with each of the prefixes. Lets the event loop run between slices. */
+export async function listRefs(refs: RefView, prefixes: readonly ByteString[]): Promise<readonly RefEntry[]> {
+  const entries: RefEntry[] = [];
+  for (const prefix of prefixes) await forEachInSlices(refs.withPrefix(prefix), (entry) => void entries.push(entry));
+  return entries;
+}
+
+/** The object ids of all refs by name. Lets the event loop run between slices. */
+export async function oidsByName(refs: RefView): Promise<Map<ByteString, string>> {
+  const oids = new Map<ByteString, string>();
+  await forEachInSlices(refs.withPrefix("refs/"), ({ name, oid }) => void oids.set(name, oid));
+  return oids;
+}

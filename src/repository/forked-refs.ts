@@ -1,5 +1,6 @@
-import { type ByteString, CodedError } from "../base/index.ts";
+import { type ByteString, CodedError, runInSlices, type Steps } from "../base/index.ts";
 import {
+  listRefs,
   noSymbolicRefs,
   type ObjectFormat,
   type RefEntry,
@@ -21,20 +22,28 @@ export interface ForkedRefs {
 }
 
 /** A fork gets the branches and tags of its source, or a single branch, with its value if it is symbolic. Errors: `not_found`. */
-export function forkedRefs({ refs, symbolicRefs }: Omit<RefSnapshot, "head">, branch: ByteString | undefined): ForkedRefs {
+export async function forkedRefs({ refs, symbolicRefs }: Omit<RefSnapshot, "head">, branch: ByteString | undefined): Promise<ForkedRefs> {
   const single = branch === undefined ? undefined : refs.get(branch);
   if (branch !== undefined && !single) throw new CodedError("not_found", "the repository to fork has no such branch", { ref: branch });
-  const found = single ? [single] : [...refs.withPrefix("refs/heads/"), ...refs.withPrefix("refs/tags/")];
+  const found = single ? [single] : await listRefs(refs, ["refs/heads/", "refs/tags/"]);
   // A symbolic ref that leads to any other ref becomes an ordinary one.
   const isForked = (ref: ByteString) => ref.startsWith("refs/heads/") || ref.startsWith("refs/tags/");
   const forked = single ? noSymbolicRefs : new Map([...symbolicRefs].filter((names) => names.every(isForked)));
   const entries = found.filter(({ name }) => !forked.has(name));
-  return { entries, symbolicRefs: forked, oids: new Set(entries.map(({ oid }) => oid)), isAll: !hasMoreThan(refs, found.length) };
+  return {
+    entries,
+    symbolicRefs: forked,
+    oids: new Set(entries.map(({ oid }) => oid)),
+    isAll: !(await runInSlices(hasMoreThan(refs, found.length))),
+  };
 }
 
-function hasMoreThan(refs: RefView, limit: number): boolean {
+function* hasMoreThan(refs: RefView, limit: number): Steps<boolean> {
   let count = 0;
-  for (const _ref of refs.withPrefix("")) if (++count > limit) return true;
+  for (const _ref of refs.withPrefix("")) {
+    if (++count > limit) return true;
+    yield 1;
+  }
   return false;
 }
 

@@ -1,6 +1,6 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import type { OpenBundle } from "../git/index.ts";
-import { defaultHead, isRefName, type RefUpdate, zeroOid } from "../refs/index.ts";
+import { defaultHead, isRefName, oidsByName, type RefUpdate, updatesBetween, zeroOid } from "../refs/index.ts";
 import type { HookFile } from "./custom-hooks/custom-hooks.ts";
 import { type ImportedObjects, importInto, importRefs, type RefTarget } from "./import-refs.ts";
 import type { CreateOptions, RepositoryVersion } from "./repositories.ts";
@@ -45,7 +45,7 @@ export async function createReplica(target: ReplicaTarget, replica: Replica, sig
   const { objectFormat, expiresAtMs, hooks = [] } = replica;
   const options = { objectFormat, head: headOf(replica), headChosen: true, hooks, ...(expiresAtMs !== undefined && { expiresAtMs }) };
   await using draft = await repositories.draft(name, options, signal, caller);
-  await replica.withContent(draft.base, (refs, objects) => importInto(draft, updatesTo(draft.base, refs), objects, signal));
+  await replica.withContent(draft.base, async (refs, objects) => importInto(draft, await updatesTo(draft.base, refs), objects, signal));
 }
 
 function headOf({ head }: Replica): ByteString {
@@ -55,15 +55,11 @@ function headOf({ head }: Replica): ByteString {
 async function copyRefs(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   await using version = await target.repositories.open(target.name, signal, { toWrite: true });
   if (version.objectFormat !== replica.objectFormat) throw new CodedError("failed_precondition", "the source has another object format");
-  await replica.withContent(version, (refs, objects) => importRefs(target, updatesTo(version, refs), objects, signal));
+  await replica.withContent(version, async (refs, objects) => importRefs(target, await updatesTo(version, refs), objects, signal));
 }
 
 /** The updates that give a version exactly these refs. Its symbolic refs stay. */
-function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): RefUpdate[] {
-  const zero = zeroOid(version.objectFormat);
-  const names = new Set([...Array.from(version.refs.withPrefix("refs/"), (ref) => ref.name), ...refs.keys()]);
-  return [...names]
-    .filter((ref) => isRefName(ref) && !version.symbolicRefs.has(ref))
-    .map((ref) => ({ ref, oldOid: version.refs.get(ref)?.oid ?? zero, newOid: refs.get(ref) ?? zero }))
-    .filter(({ oldOid, newOid }) => oldOid !== newOid);
+async function updatesTo(version: RepositoryVersion, refs: ReadonlyMap<ByteString, string>): Promise<RefUpdate[]> {
+  const updates = await updatesBetween(await oidsByName(version.refs), refs, zeroOid(version.objectFormat));
+  return updates.filter(({ ref }) => isRefName(ref) && !version.symbolicRefs.has(ref));
 }

@@ -1,6 +1,6 @@
-import { type ByteString, CodedError } from "../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices } from "../base/index.ts";
 import type { Git, HistoryFilter } from "../git/index.ts";
-import { hasRefs } from "../refs/index.ts";
+import { hasRefs, oidsByName, updatesBetween, zeroOid } from "../refs/index.ts";
 import { importRefs } from "./import-refs.ts";
 import type { ReplicaTarget } from "./replicate.ts";
 import type { RepositoryVersion } from "./repositories.ts";
@@ -18,11 +18,11 @@ export async function rewriteHistory(
   if (!hasRefs(version.refs)) return;
   await using filtered = await version.read((view) => target.filterHistory(view, filter, signal), signal);
   const updates = (await filtered.changes(signal)).filter(({ ref }) => !version.symbolicRefs.has(ref));
-  const before = new Map(Array.from(version.refs.withPrefix("refs/"), ({ name, oid }) => [name, oid]));
+  const before = await oidsByName(version.refs);
+  const zero = zeroOid(version.objectFormat);
   const checkUnchanged = async () => {
-    const now = await refsNow(target, signal);
-    const isSame = now.size === before.size && [...now].every(([name, oid]) => before.get(name) === oid);
-    if (!isSame) throw new CodedError("conflict", "source repository checksum altered");
+    const changes = await updatesBetween(before, await refsNow(target, signal), zero);
+    if (changes.length > 0) throw new CodedError("conflict", "source repository checksum altered");
   };
   // A new ref would keep what was to be removed.
   await checkUnchanged();
@@ -33,16 +33,17 @@ export async function rewriteHistory(
     },
   );
   // Storing the new history takes long, and the transaction guards only the refs that it moves.
-  const after = new Map([...before, ...updates.map(({ ref, newOid }) => [ref, newOid] as const)]);
-  for (const [ref, oid] of await refsNow(target, signal)) {
-    if (after.get(ref) === oid || version.symbolicRefs.has(ref)) continue;
+  const moved = new Map<ByteString, string>();
+  await forEachInSlices(updates, ({ ref, newOid }) => void moved.set(ref, newOid));
+  await forEachInSlices(await refsNow(target, signal), ([ref, oid]) => {
+    if ((moved.get(ref) ?? before.get(ref)) === oid || version.symbolicRefs.has(ref)) return;
     throw new CodedError("conflict", "the history was rewritten, but a ref that changed meanwhile may keep the old one; try again", {
       ref,
     });
-  }
+  });
 }
 
 async function refsNow({ repositories, name }: ReplicaTarget, signal: AbortSignal): Promise<ReadonlyMap<ByteString, string>> {
   await using now = await repositories.open(name, signal, { toWrite: true });
-  return new Map(Array.from(now.refs.withPrefix("refs/"), (ref) => [ref.name, ref.oid]));
+  return await oidsByName(now.refs);
 }

@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, readlinkSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createRepositoryCache } from "../../src/cache/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
+import { forkClustered } from "../../src/repository/clustered/fork.ts";
 import type { Generation } from "../../src/storage/index.ts";
 import { deferred } from "../support/deferred.ts";
 import { MemoryObjectStore, type MemoryObjectStoreOptions } from "../support/memory-object-store.ts";
@@ -162,4 +163,32 @@ test("git directories share packed-refs until a stored ref is deleted, and the o
   const deleted = await after(`${branch(8)} 1 0`, `${branch(8)}/x 0 2`, `${"long".repeat(100)} 0 2`);
   expect(deleted.packed).not.toBe(first.packed);
   expect(await after("main 3 4")).toEqual({ ...deleted, tags: first.tags });
+});
+
+test("a git directory that has lost a loose ref is rebuilt", async () => {
+  await using node = await startNode();
+  await push(node.storage, await repository("a", 5000), [`${branch(7)} 1 2`]);
+  const looseFile = async () => {
+    await using pin = await node.cache.acquire("a", neverAborted);
+    return join((await pin.snapshot(neverAborted, { withRefs: true })).gitDir, ref(7));
+  };
+  rmSync(await looseFile());
+  expect(readFileSync(await looseFile(), "latin1")).toBe(`${oid("2")}\n`);
+});
+
+test("a fork does not store the refs of a damaged table, and git directories do not keep them", async () => {
+  await repository("a", 1500);
+  await using node = await startNode();
+  const tagsDir = async () => {
+    await using pin = await node.cache.acquire("a", neverAborted);
+    return (await pin.snapshot(neverAborted, { withRefs: "tags" })).gitDir;
+  };
+  const before = await tagsDir();
+  const [file = ""] = cachedTables();
+  writeFileSync(file, readFileSync(file, "latin1").replace(`1 ${ref(777)}`, `2 ${ref(777)}`), "latin1");
+  // The fork fails before it needs git.
+  const deps = { storage: node.storage, cache: node.cache } as unknown as Parameters<typeof forkClustered>[3];
+  await expect(forkClustered("a", "b", { branch: ref(777) }, deps, neverAborted)).rejects.toMatchObject({ code: "corrupt" });
+  expect(await tagsDir()).not.toBe(before);
+  expect(await node.lookUp("a", 777)).toBe(oid("1"));
 });

@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { CodedError, runInSlices } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import { applyUpdates, emptyRefTable } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
@@ -24,7 +24,9 @@ export async function forkClustered(
   for (let attempt = 1; ; attempt++) {
     await using pin = await deps.cache.acquire(sourcePath, signal);
     const version = new ClusteredVersion(pin, deps);
-    const { entries, symbolicRefs, oids, isAll } = forkedRefs(pin, branch);
+    const { entries, symbolicRefs, oids, isAll } = await forkedRefs(pin, branch);
+    // The fork gets a table of its own, whose digest would cover up damage to the cached ones.
+    if (!isAll) await runInSlices(pin.refs.verify(), signal);
     const { objectFormat } = pin;
     const refs = isAll ? undefined : applyUpdates(emptyRefTable(objectFormat), creationsOf(entries, objectFormat), objectFormat);
     const forked = { refs: refs ?? pin.refs, head: branch ?? pin.head, tips: oids };

@@ -13,7 +13,7 @@ export async function forkStandalone(
   signal: AbortSignal,
 ): Promise<void> {
   const { objectFormat } = source;
-  const { entries, symbolicRefs, oids } = forkedRefs(source, branch);
+  const { entries, symbolicRefs, oids } = await forkedRefs(source, branch);
   // A detached HEAD names no branch that the fork could have.
   const head = branch ?? (source.head === "HEAD" ? undefined : source.head);
   await using write = await draft({ objectFormat, head: head ?? defaultHead, headChosen: head !== undefined, symbolicRefs });

@@ -99,3 +99,16 @@ test("a merge of a table with a changed object id fails and reports it", () => {
   expect(() => [...mergedText([table], { keepsTombstones: false })]).toThrow(corrupt);
   expect(counts.damage).toBe(1);
 });
+
+test.each([
+  ["large", "z", "refs/keep-around/040000"],
+  ["small", "a", "refs/keep-around/010000"],
+])("a first name of a block that damage made too %s fails the searches that it misleads", (_kind, letter, name) => {
+  const text = Buffer.from(large);
+  const { table, counts } = open(text);
+  const middleBlock = Math.ceil(text.length / 4096) >> 1;
+  text.write(letter, text.indexOf("keep-around", text.indexOf("\n", middleBlock * 4096 - 1)));
+  expect(() => table.get(name)).toThrow(corrupt);
+  expect(() => [...table.withPrefix(name)]).toThrow(corrupt);
+  expect(counts.damage).toBe(2);
+});

@@ -1,9 +1,9 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices, mapInSlices } from "../../../base/index.ts";
 import { readLines, readRequestLines } from "../../../git/index.ts";
 import { objectTypes } from "../../../operations/read/index.ts";
 import type { ApplyBfgObjectMapStreamRequest__Output } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamRequest.ts";
 import type { ApplyBfgObjectMapStreamResponse } from "../../../proto/gen/gitaly/ApplyBfgObjectMapStreamResponse.ts";
-import { type ObjectFormat, zeroOid } from "../../../refs/index.ts";
+import { listRefs, type ObjectFormat, zeroOid } from "../../../refs/index.ts";
 import { type RepositoryVersion, writeRefs } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import { CallerConsistency } from "../caller-consistency.ts";
@@ -78,21 +78,24 @@ async function* readMap(text: AsyncIterable<Uint8Array>, format: ObjectFormat): 
 
 /** The internal refs by the id of their object, and by those of its parents. */
 async function internalRefs(version: RepositoryVersion, signal: AbortSignal): Promise<ReadonlyMap<string, readonly ByteString[]>> {
-  const refs = internalRefPrefixes.flatMap((prefix) => [...version.refs.withPrefix(`${prefix}/`)]);
-  const input = refs.map(({ oid }) => `${oid}\n`).join("");
+  const refs = await listRefs(
+    version.refs,
+    internalRefPrefixes.map((prefix) => `${prefix}/`),
+  );
+  const input = (await mapInSlices(refs, ({ oid }) => `${oid}\n`)).join("");
   const related = new Map<string, readonly string[]>();
   const flags = ["--no-walk", "--parents", "--ignore-missing", "--stdin"];
   for await (const lines of refs.length === 0 ? [] : readLines(version.output({ command: "rev-list", flags, input }, signal))) {
     for (const oids of lines.map((line) => line.split(" "))) related.set(oids[0] as string, oids);
   }
   const byOid = new Map<string, ByteString[]>();
-  for (const { name, oid } of refs) {
+  await forEachInSlices(refs, ({ name, oid }) => {
     // Deleting a symbolic ref would delete its target.
     for (const one of version.symbolicRefs.has(name) ? [] : (related.get(oid) ?? [oid])) {
       const names = byOid.get(one) ?? [];
       names.push(name);
       byOid.set(one, names);
     }
-  }
+  });
   return byOid;
 }

@@ -1,4 +1,4 @@
-import { CodedError, type RepositoryName } from "../../../base/index.ts";
+import { CodedError, forEachInSlices, type RepositoryName } from "../../../base/index.ts";
 import { missingHistory } from "../../../operations/write/index.ts";
 import type { FetchIntoObjectPoolRequest__Output } from "../../../proto/gen/gitaly/FetchIntoObjectPoolRequest.ts";
 import type { FetchIntoObjectPoolResponse } from "../../../proto/gen/gitaly/FetchIntoObjectPoolResponse.ts";
@@ -27,10 +27,17 @@ async function mirror(repositories: Repositories, origin: RepositoryName, pool: 
   const { signal } = call;
   const caller = call.caller;
   await using source = await repositories.open(origin, signal);
-  const wanted = new Map(Array.from(source.refs.withPrefix("refs/"), ({ name, oid }) => [mirrorPrefix + name.slice("refs/".length), oid]));
+  const wanted = new Map<string, string>();
+  await forEachInSlices(
+    source.refs.withPrefix("refs/"),
+    ({ name, oid }) => void wanted.set(mirrorPrefix + name.slice("refs/".length), oid),
+  );
   {
     await using write = await repositories.write(pool, signal, caller);
-    const tips = [...wanted].filter(([ref, oid]) => write.base.refs.get(ref)?.oid !== oid).map(([, oid]) => oid);
+    const tips: string[] = [];
+    await forEachInSlices(wanted, ([ref, oid]) => {
+      if (write.base.refs.get(ref)?.oid !== oid) tips.push(oid);
+    });
     if (tips.length > 0) await write.keep(missingHistory(source, write.base, tips, new Set(), signal), signal);
   }
   // Deletions come first, because a deleted ref may conflict with a new one. Their objects stay: pools are never pruned.

@@ -3,14 +3,14 @@ import { type RefOrder, sortRefs } from "../../../operations/read/index.ts";
 import type { FindAllTagsRequest__Output } from "../../../proto/gen/gitaly/FindAllTagsRequest.ts";
 import type { FindAllTagsResponse } from "../../../proto/gen/gitaly/FindAllTagsResponse.ts";
 import type { Tag } from "../../../proto/gen/gitaly/Tag.ts";
-import type { RefEntry } from "../../../refs/index.ts";
+import { listRefs, type RefEntry } from "../../../refs/index.ts";
 import { openForRead, type RepositoryVersion } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import { chunkedBatches } from "../chunked.ts";
 import { commitBytes } from "../commit/commit-groups.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { readTags } from "./read-tags.ts";
-import { paginateRefs, takeRefPage } from "./ref-page.ts";
+import { paginateRefs, seekToPage, takeRefPage } from "./ref-page.ts";
 
 type SortKey = NonNullable<FindAllTagsRequest__Output["sortBy"]>["key"];
 const orders: Readonly<Record<SortKey, RefOrder["by"]>> = { REFNAME: "name", VERSION_REFNAME: "version", CREATORDATE: "creator" };
@@ -39,11 +39,10 @@ async function pageOf(
   { sortBy, paginationParams }: FindAllTagsRequest__Output,
   signal: AbortSignal,
 ): Promise<readonly RefEntry[]> {
-  const refs = version.refs.withPrefix("refs/tags/");
   const descending = sortBy?.direction === "DESCENDING";
   const by = orders[sortBy?.key ?? "REFNAME"];
-  if (by === "name" && !descending) return takeRefPage(refs, paginationParams);
-  const sorted = await sortRefs([...refs], { by, descending }, version, signal);
+  if (by === "name" && !descending) return takeRefPage(seekToPage(version.refs, "refs/tags/", paginationParams), paginationParams);
+  const sorted = await sortRefs(await listRefs(version.refs, ["refs/tags/"]), { by, descending }, version, signal);
   return paginateRefs(sorted, paginationParams, by === "name" ? { descending } : undefined).page;
 }
 

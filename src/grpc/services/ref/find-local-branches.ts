@@ -10,7 +10,7 @@ import type { ServicesDeps } from "../services-deps.ts";
 import { branchGroups } from "./branch-groups.ts";
 import { checkExcluded } from "./check-excluded.ts";
 import { checkPatternSizes } from "./check-pattern-sizes.ts";
-import { pageTokenErrorPrefix, paginateRefs, takeRefPage } from "./ref-page.ts";
+import { pageTokenErrorPrefix, paginateRefs, seekToPage, takeRefPage } from "./ref-page.ts";
 
 /** FindLocalBranches: the branches with their commits, by name or by the date of the commit. */
 export function findLocalBranches(deps: Pick<ServicesDeps, "repositories" | "storageNames">) {
@@ -37,7 +37,9 @@ async function pageOf(
 ): Promise<readonly RefEntry[]> {
   const isByName = sortBy === "NAME";
   const take = (refs: Iterable<RefEntry>) => withErrorPrefix(pageTokenErrorPrefix, () => takeRefPage(refs, paginationParams));
-  if (isByName && excluded.length === 0) return take(version.refs.withPrefix("refs/heads/"));
+  if (isByName && excluded.length === 0) {
+    return take(withErrorPrefix(pageTokenErrorPrefix, () => seekToPage(version.refs, "refs/heads/", paginationParams)));
+  }
   const branches = compileRefPattern("refs/heads/");
   const selection = { patterns: [branches], excluded: excluded.map((pattern) => compileRefPattern(pattern)), ignoreCase: false };
   const selected = await selectRefs(version.refs, selection, signal);

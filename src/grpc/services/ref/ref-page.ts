@@ -1,6 +1,6 @@
 import { type ByteString, CodedError, foldCase } from "../../../base/index.ts";
 import type { PaginationParameter__Output } from "../../../proto/gen/gitaly/PaginationParameter.ts";
-import type { RefEntry } from "../../../refs/index.ts";
+import type { RefEntry, RefView } from "../../../refs/index.ts";
 import { pageToken, pageTokenName } from "./page-token.ts";
 
 /** How a listing by name is sorted. */
@@ -57,6 +57,13 @@ export function takeRefPage(refs: Iterable<RefEntry>, pagination: PaginationPara
     if (ref.name > after && page.push(ref) === pagination.limit) break;
   }
   return page;
+}
+
+/** The refs that start with `prefix`, for `takeRefPage`. Seeks to the page token. */
+export function seekToPage(refs: RefView, prefix: ByteString, pagination: PaginationParameter__Output | null): Iterable<RefEntry> {
+  const from = pageWindow(pagination)?.from ?? "";
+  if (from.startsWith(prefix)) return refs.withPrefix(prefix, from);
+  return from < prefix ? refs.withPrefix(prefix) : [];
 }
 
 function startAfter(refs: readonly RefEntry[], name: ByteString, byName: NameOrder | undefined): number {

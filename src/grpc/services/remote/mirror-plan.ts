@@ -1,6 +1,7 @@
 import type { ByteString } from "../../../base/index.ts";
 import type { RemoteRefs } from "../../../git/index.ts";
 import { isAncestor } from "../../../operations/read/index.ts";
+import { listRefs } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 
 export interface MirrorRules {
@@ -37,7 +38,7 @@ export async function planMirror(
   };
   const updates: { name: ByteString; oid: string }[] = [];
   const divergent: ByteString[] = [];
-  for (const { name, oid } of [...version.refs.withPrefix(heads), ...version.refs.withPrefix("refs/tags/")]) {
+  for (const { name, oid } of await listRefs(version.refs, [heads, "refs/tags/"])) {
     const theirs = remote.refs.get(name);
     if (theirs === oid || !isMirrored(name)) continue;
     if (keepsDivergent && theirs !== undefined && !(await contains(oid, theirs))) divergent.push(name);

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { type ByteString, trimTrailing } from "../../../base/index.ts";
 import { commitFiles, NewContents } from "../../../operations/write/index.ts";
 import { writePolicy } from "../../../policy/admission/index.ts";
-import { zeroOid } from "../../../refs/index.ts";
+import { hasRefs, zeroOid } from "../../../refs/index.ts";
 import { openForWrite, type RepositoryVersion } from "../../../repository/index.ts";
 import { ApiError } from "../api-error.ts";
 import { operation } from "../operation.ts";
@@ -69,7 +69,7 @@ async function resolveParent(base: RepositoryVersion, ref: ByteString, requested
     checkParent(tip, parent);
     return { parent: tip.oid, oldOid: tip.oid };
   }
-  const [anyBranch] = base.refs.withPrefix("refs/heads/");
-  if (parent === undefined && anyBranch) throw new ApiError(404, "there is no such branch; `parent` says where a new one starts");
+  if (parent === undefined && hasRefs(base.refs, "refs/heads/"))
+    throw new ApiError(404, "there is no such branch; `parent` says where a new one starts");
   return { parent, oldOid: zeroOid(base.objectFormat) };
 }

@@ -1,4 +1,4 @@
-import type { ByteString } from "../../../base/index.ts";
+import { type ByteString, mapInSlices } from "../../../base/index.ts";
 import { objectFiles } from "../../../git/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { tarHeader } from "./tar-header.ts";
@@ -20,7 +20,7 @@ export async function* snapshotArchive(
     content,
   });
   const files = async function* (): AsyncGenerator<TarEntry> {
-    for (const [path, text] of textFiles(version, shallowOids)) {
+    for await (const [path, text] of textFiles(version, shallowOids)) {
       const content = Buffer.from(text, "latin1");
       yield toTarEntry(path, content.length, chunksOf(content));
     }
@@ -32,10 +32,10 @@ export async function* snapshotArchive(
   }
 }
 
-function* textFiles(
+async function* textFiles(
   version: RepositoryVersion,
   shallowOids: ReadonlySet<string> = new Set(),
-): Generator<readonly [ByteString, ByteString]> {
+): AsyncGenerator<readonly [ByteString, ByteString]> {
   const { head, refs, symbolicRefs, objectFormat } = version;
   yield ["HEAD", head === "HEAD" ? `${refs.get(head)?.oid}\n` : `ref: ${head}\n`];
   if (objectFormat !== "sha1") {
@@ -43,7 +43,7 @@ function* textFiles(
   }
   yield ["refs/", ""];
   yield ["objects/", ""];
-  const lines = Array.from(refs.withPrefix("refs/"), ({ name, oid }) => (symbolicRefs.has(name) ? "" : `${oid} ${name}\n`));
+  const lines = await mapInSlices(refs.withPrefix("refs/"), ({ name, oid }) => (symbolicRefs.has(name) ? "" : `${oid} ${name}\n`));
   yield ["packed-refs", `# pack-refs with: sorted \n${lines.join("")}`];
   if (shallowOids.size > 0) yield ["shallow", Array.from(shallowOids, (oid) => `${oid}\n`).join("")];
 }
