@@ -53,7 +53,7 @@ export async function createBackup({ repositories, clock }: BackupDeps, request:
   const hooks = await repositories.customHooks.get(name, signal);
   if (refs.size > 0) await sink.write(step.bundle_path, bundleOf(version, refs, earlier.refs, signal), signal);
   if (hooks.length > 0) await sink.write(step.custom_hooks_path, hookArchive(hooks, clock.now() / 1000), signal);
-  await sink.write(step.ref_path, refLines(refs), signal);
+  await sink.write(step.ref_path, await refLines(refs), signal);
   const metadata = {
     empty: refs.size === 0,
     non_existent: false,
@@ -91,7 +91,7 @@ async function* bundleOf(version: RepositoryVersion, refs: RefList, known: RefLi
   const stored = await objectTypes(version, known.values(), signal);
   const prerequisites = [...stored].filter(([, type]) => type === "commit").map(([oid]) => `-${oid} \n`);
   const signature = version.objectFormat === "sha1" ? "# v2 git bundle\n" : "# v3 git bundle\n@object-format=sha256\n";
-  yield Buffer.concat([Buffer.from(signature + prerequisites.join("")), refLines(refs), Buffer.from("\n")]);
+  yield Buffer.concat([Buffer.from(signature + prerequisites.join("")), await refLines(refs), Buffer.from("\n")]);
   const input = [...new Set(refs.values()), ...Array.from(stored.keys(), (oid) => `^${oid}`), ""].join("\n");
   const flags = ["--revs", "--stdout", "--thin", "--delta-base-offset", "--quiet"];
   yield* version.output({ command: "pack-objects", flags, input }, signal);

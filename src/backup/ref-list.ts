@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, forEachInSlices } from "../base/index.ts";
+import { type ByteString, CodedError, forEachInSlices, mapInSlices } from "../base/index.ts";
 import { maxRefTableBytes } from "../refs/index.ts";
 import type { RepositoryVersion } from "../repository/index.ts";
 import { readWhole, type Sink } from "./sink.ts";
@@ -16,8 +16,8 @@ export async function refListOf({ refs, head }: Pick<RepositoryVersion, "refs" |
 }
 
 /** The lines of `git show-ref`, which a step's ref file and a bundle's header have. */
-export function refLines(refs: RefList): Buffer {
-  return Buffer.from(Array.from(refs, ([name, oid]) => `${oid} ${name}\n`).join(""), "latin1");
+export async function refLines(refs: RefList): Promise<Buffer> {
+  return Buffer.from((await mapInSlices(refs, ([name, oid]) => `${oid} ${name}\n`)).join(""), "latin1");
 }
 
 /** Reads a step's ref file. Undefined if it is missing. Errors: `corrupt`, those of `readWhole`. */
@@ -27,11 +27,11 @@ export async function readRefList(sink: Sink, key: string, signal: AbortSignal):
   const lines = bytes.toString("latin1").split("\n");
   const malformed = () => new CodedError("corrupt", "the ref list of the backup is malformed", { key });
   if (lines.pop() !== "") throw malformed();
-  return new Map(
-    lines.map((line) => {
-      const [, oid, name] = /^([0-9a-f]{40}|[0-9a-f]{64}) ([^ ]+)$/.exec(line) ?? [];
-      if (oid === undefined || name === undefined) throw malformed();
-      return [name, oid];
-    }),
-  );
+  const list = new Map<ByteString, string>();
+  await forEachInSlices(lines, (line) => {
+    const [, oid, name] = /^([0-9a-f]{40}|[0-9a-f]{64}) ([^ ]+)$/.exec(line) ?? [];
+    if (oid === undefined || name === undefined) throw malformed();
+    list.set(name, oid);
+  });
+  return list;
 }

@@ -41,10 +41,13 @@ async function mirror(repositories: Repositories, origin: RepositoryName, pool: 
     if (tips.length > 0) await write.keep(missingHistory(source, write.base, tips, new Set(), signal), signal);
   }
   // Deletions come first, because a deleted ref may conflict with a new one. Their objects stay: pools are never pruned.
-  const deletions = ({ refs, objectFormat }: RepositoryVersion): WantedRef[] =>
-    [...refs.withPrefix(mirrorPrefix)]
-      .filter(({ name }) => !wanted.has(name))
-      .map(({ name }) => ({ ref: name, newOid: zeroOid(objectFormat), oldOid: undefined }));
+  function* deletions({ refs, objectFormat }: RepositoryVersion): Generator<WantedRef | undefined> {
+    for (const { name: ref } of refs.withPrefix(mirrorPrefix))
+      yield wanted.has(ref) ? undefined : { ref, newOid: zeroOid(objectFormat), oldOid: undefined };
+  }
+  function* updates(): Generator<WantedRef> {
+    for (const [ref, newOid] of wanted) yield { ref, newOid, oldOid: undefined };
+  }
   await writeRefs(repositories, pool, deletions, signal, caller);
-  await writeRefs(repositories, pool, () => Array.from(wanted, ([ref, newOid]) => ({ ref, newOid, oldOid: undefined })), signal, caller);
+  await writeRefs(repositories, pool, updates, signal, caller);
 }

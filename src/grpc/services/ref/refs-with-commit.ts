@@ -1,4 +1,4 @@
-import { CodedError, toByteString } from "../../../base/index.ts";
+import { CodedError, mapInSlices, toByteString } from "../../../base/index.ts";
 import { refsContaining } from "../../../operations/read/index.ts";
 import type { Repository__Output } from "../../../proto/gen/gitaly/Repository.ts";
 import { openForRead } from "../../../repository/index.ts";
@@ -27,7 +27,8 @@ export async function* refsWithCommit(
   checkObjectId(toByteString(commitId), version.objectFormat);
   const commit = await version.describeObject(commitId, { as: "commit" }, call.signal);
   if (!commit) throw new CodedError("not_found", "no such commit");
-  const refs = await refsContaining(version, [...version.refs.withPrefix(prefix)], commit.oid, call.signal);
-  const names = (limit === 0 ? refs : refs.slice(0, limit)).map((ref) => Buffer.from(ref.name.slice(prefix.length), "latin1"));
+  const all = await mapInSlices(version.refs.withPrefix(prefix), (ref) => ref);
+  const refs = await refsContaining(version, all, commit.oid, call.signal);
+  const names = await mapInSlices(limit === 0 ? refs : refs.slice(0, limit), (ref) => Buffer.from(ref.name.slice(prefix.length), "latin1"));
   yield* chunked(names, ({ length }) => length + 8);
 }
