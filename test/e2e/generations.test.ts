@@ -70,6 +70,12 @@ test("a force push that lost work is found in the history and undone, also after
   });
 });
 
+test("the history does not pass off the refs that it lists as all that a large push changed", async () => {
+  await json("repo", "create", "many.git");
+  await git("-C", source, "push", "--quiet", urlOf("many.git"), ...Array.from({ length: 150 }, (_, at) => `main:refs/heads/b${at}`));
+  expect((await run("repo", "history", "many.git")).stdout).toContain("and at least 99 more");
+});
+
 test("a fork is there at once, with a lifetime if wanted, and both sides pass a check", async () => {
   await json("repo", "create", "b.git");
   await git("-C", source, "push", "--quiet", urlOf("b.git"), "main", "--tags");

@@ -51,6 +51,9 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
   return 0;
 }
 
+/** ListGenerations names no more refs of one change. */
+const maxListedRefs = 100;
+
 function describe(refs: FormattedChange["refs"]): string {
   if (refs === null) return "no longer retained";
   const short = (oid: string | null) => oid?.slice(0, 10);
@@ -59,7 +62,8 @@ function describe(refs: FormattedChange["refs"]): string {
     if (ref.new === null) return `${name} deleted (was ${short(ref.old)})`;
     return ref.old === null ? `${name} created at ${short(ref.new)}` : `${name} ${short(ref.old)}..${short(ref.new)}`;
   });
-  return first === undefined ? "" : `${first}${more.length > 0 ? ` and ${more.length} more` : ""}`;
+  if (more.length === 0) return first ?? "";
+  return `${first} and ${refs.length < maxListedRefs ? "" : "at least "}${more.length} more`;
 }
 
 function parsePositiveInteger(flag: string, text: string): number {

@@ -69,7 +69,7 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .option("--expires <time>", expiresHelp)
     .action((source: string, path: string, options: ForkOptions) => submit((context) => runRepoFork(source, path, options, context)));
   addRepoOptions(repo.command("restore"))
-    .description("Restore the branches and tags of an earlier generation, even of a removed repository")
+    .description("Restore all refs and HEAD of an earlier generation, even of a removed repository")
     .argument("<repo>", repoHelp)
     .requiredOption("--generation <number>", "generation to restore; see gitaly repo history")
     .action((path: string, options: RestoreOptions) => submit((context) => runRepoRestore(path, options, context)));

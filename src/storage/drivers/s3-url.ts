@@ -23,7 +23,8 @@ export interface S3Location {
  */
 export function parseS3Url(url: URL): S3Location {
   const bucket = url.hostname;
-  if (!/^[a-z0-9][a-z0-9.-]{1,62}$/.test(bucket)) throw badUrl("object_storage.url names no bucket (s3://BUCKET/PREFIX)");
+  if (!/^[a-z0-9][a-z0-9.-]{1,62}$/.test(bucket))
+    throw badUrl("object_storage.url names no bucket (s3://BUCKET/PREFIX; a name has 2 to 63 lowercase letters, digits, dots and hyphens)");
   const path = url.pathname.replace(/^\/+|\/+$/g, "");
   if (!/^(?:[A-Za-z0-9_-][A-Za-z0-9._-]*(?:\/[A-Za-z0-9_-][A-Za-z0-9._-]*)*)?$/.test(path) || path.length > 100) {
     throw badUrl("object_storage.url has a prefix with characters other than A-Z a-z 0-9 . _ - /, or one longer than 100");
