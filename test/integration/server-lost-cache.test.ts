@@ -28,7 +28,8 @@ test("clones, pushes and reads of commits work after the cache and git's private
   expect(await subjectOf("warm.git")).toBe("one");
 
   for (const lost of [["cache"], ["git"], ["cache", "git"]]) {
-    for (const name of lost) await rm(join(dataDir, name), { recursive: true });
+    // The node makes a directory again only when it needs it.
+    for (const name of lost) await rm(join(dataDir, name), { recursive: true, force: name === "git" });
     await commit(`after the loss of ${lost}`);
     await git("-C", work, "push", "-q", urlOf("warm.git"), "main");
     expect(await subjectOf("warm.git")).toBe(`after the loss of ${lost}`);
