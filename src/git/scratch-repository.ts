@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, forEachInSlices, makeDir, mapInSlices } from "../base/index.ts";
 import {
@@ -12,6 +12,7 @@ import {
   zeroOid,
 } from "../refs/index.ts";
 import { initGitDir } from "./init-git-dir.ts";
+import { privateSubdirectory } from "./private-subdirectory.ts";
 import type { GitDirectories } from "./processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "./processes/process-gate.ts";
 import { readOutput } from "./processes/read-output.ts";
@@ -50,7 +51,7 @@ export class ScratchRepository implements AsyncDisposable {
   static async create(base: ScratchBase, options: ScratchOptions, deps: ScratchDeps, signal: AbortSignal): Promise<ScratchRepository> {
     const snapshot = "snapshot" in base ? await base.snapshot(signal) : undefined;
     const borrowed = snapshot ? [snapshot.objectDir, ...(snapshot.alternates ?? [])] : [];
-    const gitDir = await mkdtemp(join(deps.dir, "scratch-"));
+    const gitDir = await privateSubdirectory(deps.dir, "scratch-");
     try {
       await writeGitDir(gitDir, base.objectFormat, options.withRefs && "refs" in base ? base.refs.withPrefix("refs/") : []);
       for (const dir of ["objects/pack", "objects/info"]) await makeDir(join(gitDir, dir));

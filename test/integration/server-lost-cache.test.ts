@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
+import { startGit } from "../support/git-fixture-start.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
 import { git } from "../support/stock-git.ts";
+import { tempDir } from "../support/temp-dir.ts";
 
 test("clones, pushes and reads of commits work after the cache and git's private files were removed while the node runs", async () => {
   await using nodes = await ServerFixture.open();
@@ -42,4 +44,13 @@ test("clones, pushes and reads of commits work after the cache and git's private
   expect(Number(disk?.available)).toBeGreaterThan(0);
   await server.drain();
   expect(await readdir(join(dataDir, "cache/tmp"))).toEqual([]);
+});
+
+test("new objects can be drafted right after git's private files were removed", async () => {
+  await using root = await tempDir();
+  const dir = join(root.path, "git");
+  await using program = await startGit({ tempDir: dir });
+  await rm(dir, { recursive: true });
+  await using draft = await program.createDraft("sha1");
+  expect(await draft.add({ type: "blob", content: Buffer.alloc(0) })).toBe("e69de29bb2d1d6434b8b29ae775ad8c2e48c5391");
 });

@@ -1,10 +1,11 @@
 import { readFileSync, statSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { constants, deflate, inflateSync } from "node:zlib";
 import { errnoOf } from "../../base/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import { privateSubdirectory } from "../private-subdirectory.ts";
 import { type NewObject, objectIdOf } from "../push/make-pack.ts";
 
 const compress = promisify(deflate);
@@ -23,7 +24,7 @@ export class ObjectDraft implements AsyncDisposable {
 
   /** Makes an empty directory inside `dir`. */
   static async create(dir: string, format: ObjectFormat): Promise<ObjectDraft> {
-    return new ObjectDraft(await mkdtemp(join(dir, "draft-")), format);
+    return new ObjectDraft(await privateSubdirectory(dir, "draft-"), format);
   }
 
   /** Returns the id of the object. */

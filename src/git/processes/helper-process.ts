@@ -1,9 +1,10 @@
 import { type ChildProcess, fork } from "node:child_process";
-import { mkdir, mkdtemp, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CodedError, Mutex, neverAborted } from "../../base/index.ts";
+import { privateSubdirectory } from "../private-subdirectory.ts";
 import { searchPath } from "./git-program.ts";
 import { spareShellScript } from "./spare-shell.ts";
 import type { ChildExit, SpawnedChild, SpawnRequest } from "./spawner.ts";
@@ -56,9 +57,7 @@ export class HelperProcess {
   /** Starts a helper from its built file and waits until it listens. Errors: `git_failed`. */
   static async start({ entryPath, dir: wantedDir }: { readonly entryPath: string; readonly dir: string }): Promise<HelperProcess> {
     const parent = [wantedDir, tmpdir()].find((path) => Buffer.byteLength(path) <= maxParentBytes) ?? "/tmp";
-    // The directory may have been removed since the last helper started.
-    await mkdir(parent, { recursive: true, mode: 0o700 });
-    const dir = await mkdtemp(join(parent, "gitaly-spawner-"));
+    const dir = await privateSubdirectory(parent, "gitaly-spawner-");
     const child = fork(entryPath, [join(dir, "s")], {
       // In its own process group: a Ctrl-C in the terminal must not end it before the node.
       detached: true,
