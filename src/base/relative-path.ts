@@ -15,6 +15,8 @@ export function checkRelativePath(path: string): string {
 }
 
 function problemWith(path: string): string | undefined {
+  // One test passes the usual names, which each request checks at least twice.
+  if (path.length <= maxBytes && /^[\w@][\w.-]*(?:\/\w[\w.-]*)*$/.test(path)) return undefined;
   if (path === "") return "repository path not set";
   if (!path.isWellFormed() || path.includes("\ufffd")) return "relative path is not valid UTF-8";
   if (Buffer.byteLength(path) > maxBytes) return "relative path is longer than 1024 bytes";

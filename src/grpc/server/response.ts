@@ -3,8 +3,10 @@ import { abortable } from "../../base/index.ts";
 import { acceptedEncodings } from "./wire/decompress.ts";
 import { frameOf } from "./wire/message-reader.ts";
 
-const fixedHeader = { ":status": 200, "content-type": "application/grpc+proto", "grpc-accept-encoding": acceptedEncodings };
-const success = { "grpc-status": 0 };
+/** A literal and one spread cost a fraction of two spreads. */
+function withFixedHeader(header: OutgoingHttpHeaders): OutgoingHttpHeaders {
+  return { ":status": 200, "content-type": "application/grpc+proto", "grpc-accept-encoding": acceptedEncodings, ...header };
+}
 
 /** A call's response: a header, messages, and the status in the trailers. Does nothing once the client has disconnected. */
 export class Response {
@@ -25,7 +27,7 @@ export class Response {
   begin(header: OutgoingHttpHeaders): void {
     if (this.#hasHeader || this.#isClosed) return;
     this.#hasHeader = true;
-    this.#stream.respond({ ...fixedHeader, ...header }, { waitForTrailers: true });
+    this.#stream.respond(withFixedHeader(header), { waitForTrailers: true });
   }
 
   /**
@@ -45,13 +47,13 @@ export class Response {
 
   /** Ends a successful call. `last` is a final message, which is cheaper to send together with the end of the stream. */
   end(trailer: OutgoingHttpHeaders, last?: Uint8Array): void {
-    this.#finish({ ...success, ...trailer }, last && frameOf(last));
+    this.#finish({ "grpc-status": 0, ...trailer }, last && frameOf(last));
   }
 
   /** Ends a call with the status in `trailer`. */
   fail(trailer: OutgoingHttpHeaders): void {
     if (this.#hasHeader) this.#finish(trailer);
-    else if (!this.#isClosed) this.#stream.respond({ ...fixedHeader, ...trailer }, { endStream: true });
+    else if (!this.#isClosed) this.#stream.respond(withFixedHeader(trailer), { endStream: true });
     // Discard the rest of the request. A reset would reach some clients before the status.
     this.#stream.resume();
   }

@@ -124,7 +124,7 @@ export class RunningCall implements ServerCall {
   async handle(handler: Handler): Promise<void> {
     this.signal.throwIfAborted();
     const stream = this.#requests instanceof RequestStream ? this.#requests : undefined;
-    const request = stream ? this.#counted(stream.all()) : await this.first();
+    const request = stream ? this.#counted(stream.all()) : this.first();
     this.#isHandled = true;
     // The header tells the client that a handler has started, so the client may send data that it cannot replay. If the request is
     // complete, it is cheaper to send the header with the response.

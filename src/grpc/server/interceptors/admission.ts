@@ -45,7 +45,8 @@ export function admission({ pipeline, storageNames, admitSshUser, router, permit
     const { route } = method;
     const readsFirst = route.target !== undefined || namesRepository(method);
     return async (call) => {
-      const first: FirstMessage | undefined = readsFirst ? await call.first() : {};
+      const arriving = readsFirst ? call.first() : {};
+      const first: FirstMessage | undefined = arriving instanceof Promise ? await arriving : arriving;
       // Gitaly's proxy returns the same error for any stream without a request.
       if (!first) throw new CodedError("internal", "EOF");
       if (route.target) call.repository = targetOf(first, route, storageNames);

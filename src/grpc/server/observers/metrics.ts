@@ -1,3 +1,4 @@
+import { status } from "@grpc/grpc-js";
 import type { Metrics } from "../../../observability/index.ts";
 import { codeName } from "../code-name.ts";
 import type { CallObserver } from "../interceptors/observe.ts";
@@ -15,10 +16,11 @@ export function metrics(registry: Metrics): (method: RpcMethod) => CallObserver 
   const seconds = registry.histogram("grpc_server_handling_seconds", "Call duration.", methodLabels, buckets);
   return ({ type, service, shortName }) => {
     const labels = { grpc_type: type, grpc_service: service, grpc_method: shortName };
+    const okLabels = { ...labels, grpc_code: codeName(status.OK) };
     return {
       started: () => started.add(1, labels),
       ended: (call, { code, tookMs }) => {
-        handled.add(1, { ...labels, grpc_code: codeName(code) });
+        handled.add(1, code === status.OK ? okLabels : { ...labels, grpc_code: codeName(code) });
         received.add(call.received, labels);
         sent.add(call.sent, labels);
         seconds.observe(tookMs / 1000, labels);

@@ -1,4 +1,4 @@
-import type { ByteString } from "../../../base/index.ts";
+import { type ByteString, mapInSlices } from "../../../base/index.ts";
 import { oidLength } from "../../../refs/index.ts";
 import type { ByteStream } from "../byte-stream.ts";
 import { type ChangedFile, type ChangeStatus, readChange } from "./changed-file.ts";
@@ -38,7 +38,10 @@ export async function* changedFiles(
   flags.push(renamedFrom === undefined ? "--no-renames" : `--find-renames=${renamedFrom}%`);
   if (statuses?.length) flags.push(`--diff-filter=${statuses.join("")}`);
   const withCommits = comparisons.every((comparison) => "commit" in comparison);
-  const input = comparisons.map((one) => `${("commit" in one ? [one.commit, ...one.parents] : [one.oldTree, one.newTree]).join(" ")}\n`);
+  const input = await mapInSlices(
+    comparisons,
+    (one) => `${("commit" in one ? [one.commit, ...one.parents] : [one.oldTree, one.newTree]).join(" ")}\n`,
+  );
   const idLength = oidLength(version.objectFormat);
   const read = async function* (stream: ByteStream): AsyncGenerator<FileOfComparison> {
     let commit: string | undefined;
