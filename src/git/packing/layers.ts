@@ -1,7 +1,7 @@
 import { link } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { forEachInSlices, mapInSlices } from "../../base/index.ts";
-import type { LocalPack, ObjectFormat, PackLayer, RefEntry, RefSnapshot } from "../../refs/index.ts";
+import { forEachInSlices } from "../../base/index.ts";
+import { type LocalPack, listRefs, type ObjectFormat, type PackLayer, type RefEntry, type RefSnapshot } from "../../refs/index.ts";
 import { idsInIndex } from "../objects/index-ids.ts";
 import { writeGitDir } from "../scratch-repository.ts";
 import { countHistory, omitting, type PackingJob, packObjects, range, runGit } from "./pack-commands.ts";
@@ -80,7 +80,7 @@ async function chooseLayers(job: PackingJob, { refs, head }: RefsToPack, maxObje
     else if (ref.name.startsWith("refs/tags/")) tags.push(ref);
     else internal.push(ref.oid);
   });
-  if (branches.length + tags.length === 0) return { base: await mapInSlices(refs.withPrefix(""), (ref) => ref), topics: [], internal: [] };
+  if (branches.length + tags.length === 0) return { base: await listRefs(refs, [""]), topics: [], internal: [] };
   const defaultBranch = branches.find(({ name }) => name === head);
   if (!defaultBranch || branches.length === 1) return { base: [...branches, ...tags], topics: [], internal };
   const others = branches.filter((branch) => branch !== defaultBranch);

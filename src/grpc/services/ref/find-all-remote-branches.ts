@@ -1,6 +1,7 @@
-import { CodedError, mapInSlices, toByteString } from "../../../base/index.ts";
+import { CodedError, toByteString } from "../../../base/index.ts";
 import type { FindAllRemoteBranchesRequest__Output } from "../../../proto/gen/gitaly/FindAllRemoteBranchesRequest.ts";
 import type { FindAllRemoteBranchesResponse } from "../../../proto/gen/gitaly/FindAllRemoteBranchesResponse.ts";
+import { listRefs } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
@@ -13,7 +14,7 @@ export function findAllRemoteBranches(deps: Pick<ServicesDeps, "repositories" | 
     if (request.remoteName === "") throw new CodedError("invalid_argument", "empty RemoteName");
     const remote = toByteString(request.remoteName);
     await using version = await openForRead(deps, name, call);
-    const refs = await mapInSlices(version.refs.withPrefix(`refs/remotes/${remote}/`), (ref) => ref);
+    const refs = await listRefs(version.refs, [`refs/remotes/${remote}/`]);
     for await (const group of branchGroups(version, refs, call.signal)) {
       yield { branches: group.map((branch) => ({ name: branch.name, targetCommit: branch.commit })) };
     }

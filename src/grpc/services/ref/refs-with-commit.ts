@@ -1,6 +1,7 @@
 import { CodedError, mapInSlices, toByteString } from "../../../base/index.ts";
 import { refsContaining } from "../../../operations/read/index.ts";
 import type { Repository__Output } from "../../../proto/gen/gitaly/Repository.ts";
+import { listRefs } from "../../../refs/index.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import { chunked } from "../chunked.ts";
@@ -27,7 +28,7 @@ export async function* refsWithCommit(
   checkObjectId(toByteString(commitId), version.objectFormat);
   const commit = await version.describeObject(commitId, { as: "commit" }, call.signal);
   if (!commit) throw new CodedError("not_found", "no such commit");
-  const all = await mapInSlices(version.refs.withPrefix(prefix), (ref) => ref);
+  const all = await listRefs(version.refs, [prefix]);
   const refs = await refsContaining(version, all, commit.oid, call.signal);
   const names = await mapInSlices(limit === 0 ? refs : refs.slice(0, limit), (ref) => Buffer.from(ref.name.slice(prefix.length), "latin1"));
   yield* chunked(names, ({ length }) => length + 8);
