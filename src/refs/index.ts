@@ -14,7 +14,7 @@ export {
   parseRefTable,
   type SortedRefs,
 } from "./packed-refs.ts";
-export { isRefName, maxRefNameBytes, refNameExcess } from "./ref-name.ts";
+export { isFullOid, isRefName, maxRefNameBytes, otherMeaningOf, refNameExcess, shortRefName } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
 export { atomicFailure, badName, missingObjects, otherRejection, type RefProblem, type Rejection } from "./ref-problem.ts";
 export { applyUpdates, type RefChange, RefStack } from "./ref-stack.ts";

@@ -1,5 +1,6 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import { oidLength } from "./object-format.ts";
+import { isFullOid } from "./ref-name.ts";
 import type { RefSnapshot, RefView } from "./ref-table.ts";
 
 const maxBytes = 4096;
@@ -48,18 +49,13 @@ export function resolveRevision(view: RefSnapshot, revision: ByteString): Resolv
   const suffixAt = revision.search(/[\^~]/);
   const [base, suffix] = suffixAt < 0 ? [revision, ""] : [revision.slice(0, suffixAt), revision.slice(suffixAt)];
   if (suffix !== "" && !suffixPattern.test(suffix)) return undefined;
-  const id = fullOid(view, base);
   // A full object id never names a ref, even if a ref has that name.
-  if (id !== undefined) return { oid: id, suffix, fromRef: false };
+  if (isFullOid(base, view.objectFormat)) return { oid: base.toLowerCase(), suffix, fromRef: false };
   const named = base === "HEAD" || base === "@" ? view.refs.get(view.head)?.oid : findRef(view.refs, base);
   if (named !== undefined) return { oid: named, suffix, fromRef: true };
   return /^[0-9a-f]{4,63}$/i.test(base) && base.length < oidLength(view.objectFormat)
     ? { oid: base.toLowerCase(), suffix, fromRef: false }
     : undefined;
-}
-
-function fullOid({ objectFormat }: RefSnapshot, base: ByteString): string | undefined {
-  return base.length === oidLength(objectFormat) && /^[0-9a-f]+$/i.test(base) ? base.toLowerCase() : undefined;
 }
 
 function findRef(refs: RefView, name: ByteString): string | undefined {
