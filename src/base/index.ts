@@ -1,4 +1,5 @@
 export type { AddedLater } from "./added-later.ts";
+export { defaultGrpcPort, grpcSchemes, parseAddressParts, parseGrpcAddress, socketPathOf } from "./address.ts";
 export { readFileIfExists, writeFileAtomic } from "./atomic-file.ts";
 export { Backoff, backoffMs, withJitter } from "./backoff.ts";
 export { BatchQueue } from "./batch-queue.ts";
@@ -17,8 +18,8 @@ export {
 export { commaList } from "./comma-list.ts";
 export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
+export { parseDuration } from "./duration.ts";
 export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";
-export { parseGoDuration } from "./go-duration.ts";
 export { grpcUrl, hostPort, hostPortOf, splitHostPort } from "./host-port.ts";
 export { sendHttpRequest } from "./http-request.ts";
 export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.ts";
@@ -27,6 +28,7 @@ export { checkRepositoryId, type KnownRepository, wrongRepositoryError } from ".
 export { LateInit } from "./late-init.ts";
 export { parseLifetime } from "./lifetime.ts";
 export { makeDir } from "./make-dir.ts";
+export { maskWebhookUrl } from "./mask-url.ts";
 export { MemoryBudget, type MemoryReservation } from "./memory-budget.ts";
 export { Mutex } from "./mutex.ts";
 export { packageRoot } from "./package-root.ts";
@@ -47,6 +49,9 @@ export { Semaphore } from "./semaphore.ts";
 export { shellQuote } from "./shell-quote.ts";
 export { abortable, attribute, linkSignals, neverAborted, offAbort, onAbort, requesterOf, sharedAbortController } from "./signals.ts";
 export { SingleFlight } from "./single-flight.ts";
+export { parseSize } from "./size.ts";
 export { forEachInSlices, mapInSlices, nextSlice, onePerTurn, runInSlices, runSteps, Slices, type Steps, sortSteps } from "./slices.ts";
 export { TaskTracker } from "./task-tracker.ts";
+export { decodeTextFile, normalizeText, readTextFile, withoutLineEnd } from "./text-file.ts";
+export { expandPath, type PathContext } from "./user-path.ts";
 export { writeMessage } from "./write-message.ts";

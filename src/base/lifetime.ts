@@ -1,12 +1,11 @@
-import { parseGoDuration } from "./go-duration.ts";
+import { parseDuration } from "./duration.ts";
 
-const dayMs = 24 * 3_600_000;
 const minMs = 60_000;
-const maxMs = 3650 * dayMs;
+const maxMs = 3650 * 24 * 3_600_000;
 
-/** Parses a lifetime: `7d`, `2w`, or a Go duration such as `12h`. Undefined unless it is between a minute and ten years. */
-export function parseLifetime(text: string): number | undefined {
-  const [, count, unit] = /^([0-9]{1,4})([dw])$/.exec(text) ?? [];
-  const ms = count === undefined ? parseGoDuration(text) : Number(count) * (unit === "w" ? 7 : 1) * dayMs;
-  return ms !== undefined && ms >= minMs && ms <= maxMs ? Math.round(ms) : undefined;
+/** Parses a duration from a minute to ten years into whole milliseconds. Returns a string with the problem for any other text. */
+export function parseLifetime(text: string): number | string {
+  const ms = parseDuration(text);
+  if (typeof ms === "string") return ms;
+  return ms >= minMs && ms <= maxMs ? Math.round(ms) : "must be from a minute to ten years";
 }

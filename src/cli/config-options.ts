@@ -13,7 +13,7 @@ export function addConfigOptions(command: Command): Command {
   return command
     .argument("[file]", "configuration file (TOML), the same as --config FILE")
     .option("--config <file>", `configuration file (TOML) (default: ${configFileVariable})`)
-    .option("--join-addr <url>", "a member to join through, http://HOST[:PORT] or https://HOST[:PORT]; repeatable", collect)
+    .option("--join-addr <url>", "a member to join through, HOST[:PORT] or https://HOST[:PORT]; repeatable", collect)
     .option("--node-name <name>", "name of the node in the cluster (default: hostname:port)")
     .option("--data-dir <dir>", "data directory (default: ~/.local/share/gitaly)")
     .option("--listen-addr <host:port>", "gRPC listen address (default: 127.0.0.1:8075)")
@@ -23,7 +23,7 @@ export function addConfigOptions(command: Command): Command {
     .option("--gossip-addr <host:port>", "gossip listen address (default: 127.0.0.1:7946)")
     .option("--advertise-host <host>", "host that the node advertises to peers and clients")
     .option("--advertise-http <url>", "URL that git clients are redirected to")
-    .option("--object-storage <url>", "file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
+    .option("--object-storage <url>", "/DIR, file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect)
     .option("--token-file <file>", "file with the gRPC authentication token")
     .option("--ca-file <file>", "CA bundle that verifies other nodes' certificates (default: the system's)")
@@ -44,7 +44,7 @@ export function addStoreOptions(command: Command): Command {
   return command
     .option("--config <file>", "configuration file (TOML), for its [object_storage] and [database]")
     .option("--data-dir <dir>", "data directory of a node with an embedded store or database (default: ~/.local/share/gitaly)")
-    .option("--object-storage <url>", "file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
+    .option("--object-storage <url>", "/DIR, file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect);
 }
 

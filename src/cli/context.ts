@@ -18,7 +18,7 @@ export interface CliIo {
   readonly ask: (question: string) => Promise<string>;
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly cwd: string;
-  /** Reads a file as UTF-8 text. */
+  /** Reads a file as text. */
   readonly readFile: (path: string) => string;
   /** Creates a file that only its owner can read. Throws the platform's error, `EEXIST` if the path exists. */
   readonly createPrivateFile: (path: string, text: string) => void;

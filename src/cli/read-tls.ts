@@ -1,24 +1,19 @@
-import { errnoOf } from "../base/index.ts";
+import { normalizeText, withoutLineEnd } from "../base/index.ts";
 import type { ClientTls } from "../client/index.ts";
 import type { CliClientConfig, CliIo } from "./context.ts";
-import { UsageError } from "./errors.ts";
+import { readUserFile } from "./user-files.ts";
 
 /**
  * The TLS certificates: the CA bundle in `caFile`, and the node's files from the environment or else the configuration file. They are read
- * lazily, for the first TLS connection. Errors of the result: {@link UsageError}.
+ * lazily, for the first TLS connection. Errors of the result: `UsageError`.
  */
 export function tlsReader(
   caFile: string | undefined,
-  { env, readFile }: Pick<CliIo, "env" | "readFile">,
+  io: Pick<CliIo, "cwd" | "env" | "readFile">,
   configured?: CliClientConfig,
 ): () => ClientTls {
-  const read = (path: string | undefined) => {
-    try {
-      return path ? readFile(path) : undefined;
-    } catch (error) {
-      throw new UsageError(`cannot read the file ${path}: ${errnoOf(error) ?? "unreadable"}`);
-    }
-  };
+  const { env } = io;
+  const read = (path: string | undefined) => (path ? normalizeText(readUserFile(withoutLineEnd(path), "file", io)) : undefined);
   let tls: ClientTls | undefined;
   return () => {
     if (tls) return tls;

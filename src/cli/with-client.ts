@@ -1,10 +1,9 @@
-import { errnoOf, grpcUrl, startDeadline } from "../base/index.ts";
-import { socketPathOf } from "../client/index.ts";
-import { secretInFile } from "../policy/auth/index.ts";
+import { grpcUrl, hostPort, parseGrpcAddress, socketPathOf, startDeadline, withoutLineEnd } from "../base/index.ts";
 import type { CliClient } from "./client.ts";
 import type { CliContext, CliIo } from "./context.ts";
 import { UsageError } from "./errors.ts";
 import { tlsReader } from "./read-tls.ts";
+import { readUserFile, userPath } from "./user-files.ts";
 
 /** The options with which commands reach a node. */
 export interface AddrOptions {
@@ -14,8 +13,6 @@ export interface AddrOptions {
   readonly json?: boolean;
 }
 
-const address = /^(http|https|grpc|grpcs):\/\/(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9_.-]+)(?::(\d{1,5}))?\/?$/;
-const defaultPort = 8075;
 const commandTimeoutMs = 60_000;
 
 /** For commands that read or write a whole repository. */
@@ -33,14 +30,14 @@ export async function withClient<T>(
 ): Promise<T> {
   // A long command is often a single request.
   const connect = connectTo(options, context, timeoutMs > commandTimeoutMs ? timeoutMs : undefined);
-  await using client = connect(normalizeAddress(options.addr));
+  await using client = connect(normalizeAddress(options.addr, context.io));
   using deadline = startDeadline(context.deps.clock, timeoutMs, context.signal);
   return await fn(client, deadline.signal, connect);
 }
 
 /** A client for the node that the options name. */
 export function openNode(options: AddrOptions, context: CliContext): CliClient {
-  return connectTo(options, context)(normalizeAddress(options.addr));
+  return connectTo(options, context)(normalizeAddress(options.addr, context.io));
 }
 
 /** Reads the token only once, since the file may be a pipe. */
@@ -51,30 +48,23 @@ function connectTo({ tokenFile, caFile }: AddrOptions, { deps, io, clientConfig 
 }
 
 /** Converts the forms that `--addr` accepts to `grpc://HOST:PORT`, `grpcs://HOST:PORT` or `unix:PATH`. */
-function normalizeAddress(text: string): string {
-  const path = socketPathOf(text);
-  if (path !== undefined) return `unix:${path}`;
-  const [, scheme, host, digits] = address.exec(text) ?? [];
-  const port = digits === undefined ? defaultPort : Number(digits);
-  if (scheme === undefined || host === undefined || port < 1 || port > 65535) {
-    throw new UsageError("--addr must be http://HOST[:PORT], https://HOST[:PORT] or unix:PATH", "for example --addr http://127.0.0.1:8075");
-  }
-  return grpcUrl(`${host}:${port}`, scheme === "https" || scheme === "grpcs");
+function normalizeAddress(text: string, io: CliIo): string {
+  const path = socketPathOf(text) ?? (/^(~|\.\.?)?\//.test(text) ? text : undefined);
+  if (path !== undefined) return `unix:${userPath(path, io)}`;
+  const parsed = parseGrpcAddress(text);
+  if (typeof parsed === "string")
+    throw new UsageError(`--addr: ${parsed}`, "for example --addr http://127.0.0.1:8075, or --addr unix:PATH");
+  return grpcUrl(hostPort(parsed.host, parsed.port), parsed.tls);
 }
 
 /**
  * The cluster's token, from the file or else from `GITALY_AUTH_TOKEN`, as for a node. Undefined if there is none. Errors:
  * {@link UsageError} if the file cannot be read or is empty.
  */
-function readToken(file: string | undefined, { env, readFile }: Pick<CliIo, "env" | "readFile">): string | undefined {
-  if (file === undefined) return env["GITALY_AUTH_TOKEN"] || undefined;
-  let text: string;
-  try {
-    text = readFile(file);
-  } catch (error) {
-    throw new UsageError(`cannot read the token file ${file}: ${errnoOf(error) ?? "unreadable"}`);
-  }
-  const token = secretInFile(text);
+function readToken(file: string | undefined, io: CliIo): string | undefined {
+  if (file === undefined) return withoutLineEnd(io.env["GITALY_AUTH_TOKEN"] ?? "") || undefined;
+  const token = withoutLineEnd(readUserFile(file, "token file", io));
   if (token === "") throw new UsageError(`the token file ${file} is empty`);
+  if (token.includes("\n")) throw new UsageError(`the token file ${file} has more than one line`);
   return token;
 }

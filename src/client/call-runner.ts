@@ -10,7 +10,7 @@ import {
   sharedAbortController,
   startDeadline,
 } from "../base/index.ts";
-import { grpcToken } from "../policy/auth/index.ts";
+import { grpcToken, secretForms, wrongSignature } from "../policy/auth/index.ts";
 import { readerFirst } from "../ring/index.ts";
 import type { Address } from "./address.ts";
 import { Attempt } from "./attempt.ts";
@@ -61,6 +61,8 @@ interface PendingCall {
   readonly rest: AsyncIterator<object> | undefined;
   readonly deadline: Date;
   readonly signal: AbortSignal;
+  /** The forms of the token that the call has not seen rejected. It signs with the first. */
+  readonly secrets: string[];
 }
 
 /** Runs calls: follows redirects, fails over to other nodes, and never retries a call that may have taken effect. */
@@ -68,10 +70,13 @@ export class CallRunner {
   readonly #options: ClientOptions;
   readonly #deps: CallRunnerDeps;
   readonly #running = new RunningCalls();
+  /** The forms of the token, in the order in which calls try them. */
+  #secrets: readonly string[];
 
   constructor(options: ClientOptions, deps: CallRunnerDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#secrets = options.token === undefined ? [] : secretForms(options.token);
   }
 
   /**
@@ -110,6 +115,7 @@ export class CallRunner {
         rest: requests.isSingle ? undefined : requests,
         deadline,
         signal: timer.signal,
+        secrets: [...this.#secrets],
       };
       while (!(yield* this.#try(pending)));
     } catch (error) {
@@ -186,7 +192,8 @@ export class CallRunner {
     target: Target,
   ): Promise<Attempt | undefined> {
     const { pool, clock } = this.#deps;
-    const { token, zone } = this.#options;
+    const { zone } = this.#options;
+    const [token] = pending.secrets;
     if (target.reconnect) pool.dropConnection(target.address);
     const metadata = requestMetadata({ ...options.metadata, "x-gitlab-correlation-id": correlationId });
     metadata.set("gitaly-redirect", "follow");
@@ -220,6 +227,11 @@ export class CallRunner {
         const { ringFingerprint } = failure.redirect;
         this.#deps.ownerCache.set(repository, ownersIn(failure.redirect), ringFingerprint, pending.routingOptions);
       }
+      return false;
+    }
+    if (failure.message.endsWith(wrongSignature) && pending.secrets.length > 1 && route.retry(target)) {
+      this.#secrets = pending.secrets.toReversed();
+      pending.secrets.shift();
       return false;
     }
     const error = this.#errorOf(pending, target, failure);

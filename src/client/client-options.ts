@@ -2,7 +2,7 @@ import type { AddedLater } from "../base/index.ts";
 import type { ClientTls } from "../network/index.ts";
 
 export interface ClientOptions {
-  /** Nodes to try first, in order: http://, https://, grpc://, grpcs:// or HOST[:PORT]. The default port is 8075. */
+  /** Nodes to try first, in order: HOST[:PORT], also after grpc://, http:// or tcp://, or for TLS grpcs://, https:// or tls://; or unix:PATH. The default port is 8075. */
   readonly addresses: string | readonly string[];
   /**
    * The value of `GitalyClient.consistency` of another client. This client then sees at least what that one saw.

@@ -1,27 +1,29 @@
+import { parseSize } from "../base/index.ts";
 import { gitSettings } from "./git-settings.ts";
 import { hourMs, key } from "./key-spec.ts";
-import { duration, integer, list, size, text } from "./values.ts";
+import { duration, integer, list, orWithUnit, size, text } from "./values.ts";
 
 const amount = integer(-1, Number.MAX_SAFE_INTEGER);
+const bytes = orWithUnit(amount, parseSize);
 const count = integer(0, 65_536);
 
 /** The keys of `[cgroups]`. They are Gitaly's. */
 const cgroupKeys = {
-  "cgroups.mountpoint": key("string", text(), "Where the cgroup file system (v1 or v2) is mounted.", "/sys/fs/cgroup"),
+  "cgroups.mountpoint": key("path", text(), "Where the cgroup file system (v1 or v2) is mounted.", "/sys/fs/cgroup"),
   "cgroups.hierarchy_root": key("string", text(), "The cgroup below which the node creates its own. It must be writable.", "gitaly"),
-  "cgroups.memory_bytes": key("integer", amount, "Memory limit of all git processes together. 0 sets none.", 0),
+  "cgroups.memory_bytes": key("integer", bytes, "Memory limit of all git processes together. 0 sets none.", 0),
   "cgroups.cpu_shares": key("integer", amount, "CPU shares of all git processes together. 0 sets none.", 0),
   "cgroups.cpu_quota_us": key("integer", amount, "CPU microseconds per 100 ms of all git processes together. 0 sets no limit.", 0),
   "cgroups.repositories.count": key("integer", count, "Number of cgroups over which repositories are spread. 0 disables cgroups.", 0),
   "cgroups.repositories.max_cgroups_per_repo": key("integer", count, "Number of cgroups that one repository uses.", 1),
-  "cgroups.repositories.memory_bytes": key("integer", amount, "Memory limit of each repository cgroup. 0 sets none.", 0),
+  "cgroups.repositories.memory_bytes": key("integer", bytes, "Memory limit of each repository cgroup. 0 sets none.", 0),
   "cgroups.repositories.cpu_shares": key("integer", amount, "CPU shares of each repository cgroup. 0 sets none.", 0),
   "cgroups.repositories.cpu_quota_us": key("integer", amount, "CPU microseconds per 100 ms of each repository cgroup. 0 sets no limit.", 0),
 } as const;
 
 /** The keys of `[git]` and `[cgroups]`. */
 export const gitKeys = {
-  "git.bin_path": key("string", text(), "The git binary, 2.39 or newer.", "git"),
+  "git.bin_path": key("path", text(), "The git binary, 2.39 or newer.", "git"),
   "git.max_push_bytes": key("size", size, "Maximum size of a pushed pack, as transferred.", "32GiB"),
   "git.max_object_bytes": key("size", size, "Maximum uncompressed size of a pushed object.", undefined, {
     unset: "no limit",
@@ -42,7 +44,7 @@ export const gitKeys = {
     [],
   ),
   "git.signing_key": key(
-    "string",
+    "path",
     text(),
     "File with the OpenSSH or OpenPGP private key, without a passphrase, that signs the commits of calls with `sign`.",
     undefined,

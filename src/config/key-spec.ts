@@ -6,6 +6,7 @@ export type RawValue = string | number | bigint | boolean | readonly string[] | 
 /** The type of a key. It decides how text is converted, and the reference names it. */
 export type KeyKind =
   | "string"
+  | "path"
   | "address"
   | "url"
   | "duration"

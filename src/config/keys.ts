@@ -1,4 +1,5 @@
 import { defaultStorageName } from "../base/index.ts";
+import { listenerSyntax } from "./addresses.ts";
 import { advertiseKeys } from "./advertise-keys.ts";
 import { backupKeys } from "./backup-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
@@ -30,6 +31,7 @@ import {
   storages,
   text,
   uint64,
+  webhookUrl,
   weight,
 } from "./values.ts";
 import { warmUpKeys } from "./warm-up-keys.ts";
@@ -47,7 +49,7 @@ export const keys = {
     },
   ),
   data_dir: key(
-    "string",
+    "path",
     text(),
     "Data directory: cache, embedded object store, embedded database and node identity. It is an error if an explicitly set directory is in use.",
     undefined,
@@ -57,39 +59,51 @@ export const keys = {
         "`$XDG_DATA_HOME/gitaly`, else `~/.local/share/gitaly`; with `join_addrs` the first free one of `…-2`, `…-3`, …; with `[[storage]]`: `+gitaly/node` in the first storage",
     },
   ),
-  listen_addr: key("address", listenAddress, "gRPC listen address. Port 0: any free port. Empty host: all interfaces.", "127.0.0.1:8075", {
-    flag: "listen-addr",
-  }),
+  listen_addr: key(
+    "address",
+    listenAddress(listenerSyntax.grpc),
+    "gRPC listen address. Port 0: any free port. Empty host: all interfaces.",
+    "127.0.0.1:8075",
+    {
+      flag: "listen-addr",
+    },
+  ),
   tls_listen_addr: key(
     "address",
-    listenAddress,
+    listenAddress(listenerSyntax.grpcOverTls),
     "gRPC listen address with TLS, in addition to `listen_addr`; in a file with `[[storage]]` and without `listen_addr`: instead of it. Other nodes and clients are directed here.",
     undefined,
     { flag: "tls-listen-addr", unset: "nowhere" },
   ),
   socket_path: key(
-    "string",
+    "path",
     text(),
     "Unix socket on which gRPC listens as well; clients address it as `unix:PATH`. In a file with `[[storage]]` and without `listen_addr`: instead of a TCP port.",
     undefined,
     { unset: "none" },
   ),
-  http_addr: key("address", listenAddress, "HTTP listen address, for git, the health endpoints and `/metrics`.", "127.0.0.1:8076", {
-    flag: "http-addr",
-  }),
+  http_addr: key(
+    "address",
+    listenAddress(listenerSyntax.http),
+    "HTTP listen address, for git, the health endpoints and `/metrics`.",
+    "127.0.0.1:8076",
+    {
+      flag: "http-addr",
+    },
+  ),
   https_addr: key(
     "address",
-    listenAddress,
+    listenAddress(listenerSyntax.https),
     "HTTPS listen address. Serves the same as `http_addr`, with the certificate in `[tls]`. Other nodes and clients are directed here.",
     undefined,
     { flag: "https-addr", unset: "nowhere" },
   ),
-  prometheus_listen_addr: key("address", listenAddress, "Separate listen address for `/metrics`.", undefined, {
+  prometheus_listen_addr: key("address", listenAddress(listenerSyntax.metrics), "Separate listen address for `/metrics`.", undefined, {
     unset: "`/metrics` is on the HTTP listener",
   }),
   ...advertiseKeys,
   ready_file: key(
-    "string",
+    "path",
     text(),
     "File that is written once the node is ready: a JSON object with its name, process id and addresses.",
     undefined,
@@ -121,7 +135,7 @@ export const keys = {
     undefined,
     { flag: "token-file", unset: "gRPC is unauthenticated" },
   ),
-  "auth.token_file": key("string", text(), "File that contains `auth.token`.", undefined, { unset: "none" }),
+  "auth.token_file": key("path", text(), "File that contains `auth.token`.", undefined, { unset: "none" }),
   "auth.transitioning": key("boolean", flag, "Requests that fail authentication are counted but allowed.", false),
 
   ...tlsKeys,
@@ -176,11 +190,11 @@ export const keys = {
   "cluster.join_addrs": key(
     "list",
     list(peerAddress),
-    "Members to join through: `http://HOST[:PORT]` or `grpc://HOST[:PORT]` (default port 8075), or `gossip://HOST[:PORT]` (default port 7946).",
+    "Members to join through: `HOST[:PORT]`, or `https://HOST[:PORT]` for TLS (default port 8075), or `gossip://HOST[:PORT]` (default port 7946).",
     [],
     { flag: "join-addr" },
   ),
-  "cluster.gossip_addr": key("address", listenAddress, "Gossip listen address, for UDP and TCP.", "127.0.0.1:7946", {
+  "cluster.gossip_addr": key("address", listenAddress(listenerSyntax.gossip), "Gossip listen address, for UDP and TCP.", "127.0.0.1:7946", {
     flag: "gossip-addr",
   }),
   "cluster.gossip_port": key("integer", integer(0, 65535), "Overrides only the port of `cluster.gossip_addr`.", undefined, {
@@ -260,7 +274,7 @@ export const keys = {
   "object_storage.url": key(
     "url",
     objectStorageUrl,
-    "Where repositories live: `file:///DIRECTORY` or `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`.",
+    "Where repositories live: a directory's path, `file:///DIRECTORY` or `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`.",
     undefined,
     { flag: "object-storage", unset: "embedded, in `<data dir>/objects`; a joining node takes the cluster's" },
   ),
@@ -288,7 +302,7 @@ export const keys = {
     "1h",
   ),
 
-  "cache.dir": key("string", text(), "Directory of the repository cache.", undefined, { unset: "`<data dir>/cache`" }),
+  "cache.dir": key("path", text(), "Directory of the repository cache.", undefined, { unset: "`<data dir>/cache`" }),
   "cache.max_bytes": key("size", size, "Maximum cache size, not counting repositories that alone exceed it.", "10GiB"),
   "cache.min_free_bytes": key(
     "size",
@@ -321,13 +335,13 @@ export const keys = {
     { unset: "`token` if `auth.token` is set and enforced, else `none`" },
   ),
   "http.password_file": key(
-    "string",
+    "path",
     text(),
     "The users and their passwords, as `htpasswd -B` writes them. Changes apply within a second.",
     undefined,
     { unset: "none" },
   ),
-  "http.webhook_url": key("url", httpUrl, "URL of the webhook that authorizes reads and pushes.", undefined, { unset: "none" }),
+  "http.webhook_url": key("url", webhookUrl, "URL of the webhook that authorizes reads and pushes.", undefined, { unset: "none" }),
   "http.webhook_secret": key(
     "secret",
     sharedSecret,
@@ -381,7 +395,7 @@ export const keys = {
     "info",
   ),
   "logging.format": key("string", oneOf("json", "text"), "Accepted for compatibility with Gitaly; logs are always JSON.", "json"),
-  "logging.dir": key("string", text(), "Directory of the log file.", undefined, { unset: "logs go to stderr" }),
+  "logging.dir": key("path", text(), "Directory of the log file.", undefined, { unset: "logs go to stderr" }),
 } as const;
 
 /** The name of a key in the file, tables joined by dots. */

@@ -35,7 +35,7 @@ const rate = z
 /** The keys of the audit log. */
 export const auditKeys = {
   "audit.file": key(
-    "string",
+    "path",
     text(),
     "Audit log file, with one JSON line per access decision and per change. Created with mode 0600.",
     undefined,

@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { parseAddressParts } from "../base/index.ts";
 import { gossipPresets } from "../gossip/index.ts";
 import { formatHostPort, type HostPort, isLoopback } from "./addresses.ts";
 import type { Config, ListenAddress } from "./config.ts";
@@ -157,12 +158,18 @@ function listenerAddress(merged: Merged, key: KeyName): ListenAddress | undefine
 function gossipAddress(merged: Merged): ListenAddress {
   const address = merged.settings.get("cluster.gossip_addr");
   const port = merged.settings.get("cluster.gossip_port");
-  const portWins = port !== undefined && sources.indexOf(port.source) > sources.indexOf(address?.source ?? "default");
+  const portWins =
+    port !== undefined && (!hasPort(address?.raw) || sources.indexOf(port.source) > sources.indexOf(address?.source ?? "default"));
   return {
     ...(address?.value as HostPort),
     ...(portWins ? { port: port.value as number } : {}),
     explicit: portWins || isExplicit(merged, "cluster.gossip_addr"),
   };
+}
+
+function hasPort(address: unknown): boolean {
+  const parts = parseAddressParts(String(address));
+  return typeof parts !== "string" && parts.port !== undefined;
 }
 
 /** Finds problems that involve more than one key. */
@@ -228,7 +235,7 @@ function checkGossip(merged: Merged): Problem[] {
   const problems: Problem[] = [];
   const address = merged.settings.get("cluster.gossip_addr");
   const port = merged.settings.get("cluster.gossip_port");
-  if (port && port.source === address?.source && port.value !== (address.value as HostPort).port) {
+  if (port && port.source === address?.source && port.value !== (address.value as HostPort).port && hasPort(address.raw)) {
     problems.push(problemAt(merged, "cluster.gossip_port", "contradicts cluster.gossip_addr; give one of them"));
   }
   const keys = merged.settings.get("cluster.encryption_keys")?.value as Values["cluster.encryption_keys"] | undefined;

@@ -1,9 +1,9 @@
-import { CodedError, configFileVariable, errnoOf } from "../base/index.ts";
-import { secretInFile } from "../policy/auth/index.ts";
+import { CodedError, commaList, configFileVariable, errnoOf, expandPath, withoutLineEnd } from "../base/index.ts";
 import { emptyIsUnset, ignoredEnv } from "./ignored-keys.ts";
 import type { KeyKind, KeySpec, RawValue } from "./key-spec.ts";
 import { envName, type KeyName, keys } from "./keys.ts";
 import { type NotBuilt, notBuilt, notBuiltValue } from "./not-built.ts";
+import { withPathsExpanded } from "./paths.ts";
 import type { Problem } from "./problems.ts";
 import { readToml } from "./read-toml.ts";
 import { tomlIndex } from "./toml-lines.ts";
@@ -17,7 +17,7 @@ export interface ConfigInput {
   /** Values by the flag's name without dashes. `config` is the path of the file. */
   readonly flags: Readonly<Record<string, FlagValue>>;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Reads a file as UTF-8 text; throws the platform's error. */
+  /** Reads a file as text; throws the platform's error. */
   readonly readFile: (path: string) => string;
   /** The directory to which relative paths refer. */
   readonly cwd: string;
@@ -72,12 +72,14 @@ export function mergeSources(input: ConfigInput): Merged {
   ];
   for (const candidate of candidates) {
     const spec = keys[candidate.key] as KeySpec;
-    const result = spec.schema.safeParse(candidate.raw);
+    const { raw, problems: pathProblems } = withPathsExpanded(candidate.key, candidate.raw, input);
+    const result = spec.schema.safeParse(raw);
     const unbuilt = notBuiltValue(candidate.key, candidate.raw);
     const addProblem = (code: Problem["code"], message: string, at = candidate) =>
       problems.push({ code, where: at.where, name: at.name, message });
+    for (const message of pathProblems) addProblem("bad_config", message);
     if (unbuilt) addProblem("not_built_yet", unbuilt.message);
-    else if (result.success) settings.set(candidate.key, { ...candidate, value: result.data });
+    else if (result.success) settings.set(candidate.key, { ...candidate, raw, value: result.data });
     else
       for (const { message, path } of result.error.issues) {
         const inside = spec.kind === "tables" ? candidate.locationOf?.(path) : undefined;
@@ -110,12 +112,12 @@ function defaults(): Candidate[] {
 
 function fromFile(input: ConfigInput, problems: Problem[], ignored: string[]): Candidate[] {
   const flag = input.flags["config"];
-  const path = typeof flag === "string" ? flag : input.env[configFileVariable] || undefined;
+  const path = typeof flag === "string" ? flag : withoutLineEnd(input.env[configFileVariable] ?? "") || undefined;
   if (path === undefined) return [];
   const namedBy = path === flag ? { where: "command line", name: "--config" } : { where: "environment", name: configFileVariable };
   const text = readNamed(input, namedBy, path, problems);
   if (text === undefined) return [];
-  const content = readToml(text, path);
+  const content = readToml(text.replace(/^\uFEFF/, ""), path);
   problems.push(...content.problems);
   ignored.push(...content.ignored);
   const given = [...content.values].filter(([name, { value }]) => value !== "" || !emptyIsUnset.includes(name));
@@ -144,22 +146,22 @@ function withTokenFileRead(candidates: readonly Candidate[], input: ConfigInput,
       problems.push({ code: "bad_config", where, name, message: "contradicts auth.token; give one of them" });
     }
     const text = readNamed(input, { where, name }, raw, problems);
-    return text === undefined ? [] : [{ ...candidate, key: "auth.token", raw: secretInFile(text) }];
+    return text === undefined ? [] : [{ ...candidate, key: "auth.token", raw: withoutLineEnd(text) }];
   });
 }
 
 /** Reads the file that a flag or variable names. Undefined if it cannot be read, which is then a problem. */
-function readNamed(
-  { readFile }: ConfigInput,
-  namedBy: Pick<Problem, "where" | "name">,
-  path: string,
-  problems: Problem[],
-): string | undefined {
+function readNamed(input: ConfigInput, namedBy: Pick<Problem, "where" | "name">, path: string, problems: Problem[]): string | undefined {
+  const expanded = expandPath(path, input);
+  if ("problem" in expanded) {
+    problems.push({ code: "bad_config", ...namedBy, message: expanded.problem });
+    return undefined;
+  }
   try {
-    return readFile(path);
+    return input.readFile(expanded.path);
   } catch (error) {
     const why = errnoOf(error) ?? (CodedError.is(error) ? error.message : "unreadable");
-    problems.push({ code: "bad_config", ...namedBy, message: `cannot read ${path}: ${why}` });
+    problems.push({ code: "bad_config", ...namedBy, message: `cannot read ${expanded.path}: ${why}` });
     return undefined;
   }
 }
@@ -167,8 +169,9 @@ function readNamed(
 function fromEnv({ env }: ConfigInput, problems: Problem[], ignored: string[]): Candidate[] {
   const byName = new Map(keyNames().map((key) => [envName(key), key]));
   const found: Candidate[] = [];
-  for (const [name, text] of Object.entries(env)) {
-    if (!name.startsWith("GITALY_") || name === configFileVariable || text === undefined || text === "") continue;
+  for (const [name, given = ""] of Object.entries(env)) {
+    if (!name.startsWith("GITALY_") || name === configFileVariable || given === "") continue;
+    const text = withoutLineEnd(given);
     const key = byName.get(name);
     const unbuilt = key === undefined ? notBuiltEnv(name) : undefined;
     if (key !== undefined) {
@@ -179,12 +182,12 @@ function fromEnv({ env }: ConfigInput, problems: Problem[], ignored: string[]): 
   return found;
 }
 
-/** GitLab's variable for a key, with GitLab's spellings of booleans. Our own variable takes precedence. */
+/** GitLab's variable for a key. Our own variable takes precedence. */
 function fromGitLabEnv({ env }: ConfigInput): Candidate[] {
   const name = "USE_NEW_LOAD_BALANCER_QUERY";
   const text = env[name];
   if (!text) return [];
-  const raw = /^(true|t|yes|y|on|1)$/i.test(text) || (/^(false|f|no|n|off|0)$/i.test(text) ? false : text);
+  const raw = fromText("boolean", text);
   return [{ key: "database.switches.use_new_load_balancer_query", source: "environment", from: name, where: "environment", name, raw }];
 }
 
@@ -218,7 +221,7 @@ function fromFlags(input: ConfigInput, problems: Problem[]): Candidate[] {
     } else if (kind === "secret") {
       const name = `--${flag}`;
       const text = readNamed(input, { where: "command line", name }, String(given), problems);
-      if (text !== undefined) found.push({ key, source: "flag", from: name, where: "command line", name, raw: secretInFile(text) });
+      if (text !== undefined) found.push({ key, source: "flag", from: name, where: "command line", name, raw: withoutLineEnd(text) });
     } else
       add(
         key,
@@ -231,17 +234,10 @@ function fromFlags(input: ConfigInput, problems: Problem[]): Candidate[] {
 
 /** Converts `text` to the type of the key. Returns invalid text unchanged; validation rejects it later. */
 function fromText(kind: KeyKind, text: string): RawValue {
-  if (kind === "list" || kind === "secrets") {
-    return text
-      .split(",")
-      .map((entry) => entry.trim())
-      .filter((entry) => entry !== "");
-  }
-  if (kind === "boolean")
-    return ({ true: true, "1": true, false: false, "0": false } as Record<string, boolean>)[text.toLowerCase()] ?? text;
-  if (kind === "integer" && /^[+-]?\d{1,30}$/.test(text)) {
-    return Number.isSafeInteger(Number(text)) ? Number(text) : BigInt(text);
-  }
-  if (kind === "number" && /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text)) return Number(text);
+  if (kind === "list" || kind === "secrets") return commaList(text);
+  const word = text.trim();
+  if (kind === "boolean") return /^(true|t|yes|y|on|1)$/i.test(word) || (/^(false|f|no|n|off|0)$/i.test(word) ? false : text);
+  if (kind === "integer" && /^[+-]?\d{1,30}$/.test(word)) return Number.isSafeInteger(Number(word)) ? Number(word) : BigInt(word);
+  if (kind === "number" && /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(word)) return Number(word);
   return text;
 }

@@ -1,10 +1,12 @@
 import { stringify } from "smol-toml";
+import { maskWebhookUrl } from "../base/index.ts";
 import type { KeySpec } from "./key-spec.ts";
 import { type KeyName, keys } from "./keys.ts";
 import { loadConfig } from "./load-config.ts";
 import { type ConfigInput, mergeSources } from "./merge.ts";
 import { isInapplicable } from "./storages.ts";
 import { maskUrl } from "./urls.ts";
+import { gitlabUrl, webhookUrl } from "./values.ts";
 
 /** One key of the merged configuration, for display. */
 interface FormattedSetting {
@@ -30,13 +32,14 @@ export function showConfig(input: ConfigInput): FormattedConfig {
     const setting = merged.settings.get(key);
     if (!setting) return { key, value: undefined, from: "default" };
     const prefix = { default: "", file: "", environment: "env ", flag: "flag " }[setting.source];
-    return {
-      key,
-      value: ["secret", "secrets"].includes((keys[key] as KeySpec).kind) ? redacted(setting.raw) : masked(setting.raw),
-      from: `${prefix}${setting.from}`,
-    };
+    return { key, value: displayed(keys[key], setting.raw), from: `${prefix}${setting.from}` };
   });
   return { settings, toml: toToml(settings) };
+}
+
+function displayed({ kind, schema }: KeySpec, raw: unknown): unknown {
+  if (kind === "secret" || kind === "secrets") return redacted(raw);
+  return schema === webhookUrl || schema === gitlabUrl ? maskWebhookUrl(String(raw)) : masked(raw);
 }
 
 function masked(raw: unknown): unknown {

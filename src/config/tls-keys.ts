@@ -11,23 +11,23 @@ const pemKey = z
 /** The keys of the table `[tls]`. */
 export const tlsKeys = {
   "tls.certificate_path": key(
-    "string",
+    "path",
     text(),
     "The node's certificate chain in PEM, leaf first. The TLS listeners present it, and the node uses it as its client certificate.",
     undefined,
     { unset: "none" },
   ),
-  "tls.key_path": key("string", text(), "The certificate's private key, in PEM.", undefined, { unset: "none" }),
+  "tls.key_path": key("path", text(), "The certificate's private key, in PEM.", undefined, { unset: "none" }),
   "tls.key": key("secret", pemKey, "The key itself, instead of `tls.key_path`.", undefined, { unset: "none" }),
   "tls.client_ca_path": key(
-    "string",
+    "path",
     text(),
     "CA bundle for client certificates, in PEM. Enables mutual TLS on gRPC: clients, other nodes included, must present a certificate from one of these CAs.",
     undefined,
     { unset: "no client certificate is required" },
   ),
   "tls.ca_path": key(
-    "string",
+    "path",
     text(),
     "CA bundle that verifies other nodes' certificates, in PEM. For CLI commands: `--ca-file`.",
     undefined,

@@ -1,29 +1,18 @@
+import { isIPv6 } from "node:net";
 import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
-import { parseGoDuration, parseLifetime, standardPostgresUrl } from "../base/index.ts";
+import { parseAddressParts, parseDuration, parseLifetime, parseSize, standardPostgresUrl } from "../base/index.ts";
 import { maxWeight } from "../routing/index.ts";
-import { type HostPort, isHost, type PeerAddress, parseListenAddress, parsePeerAddress } from "./addresses.ts";
+import { type HostPort, type ListenerSyntax, type PeerAddress, parseListenAddress, parsePeerAddress } from "./addresses.ts";
 import { hasUserInfo } from "./urls.ts";
 
 const maxTextLength = 4096;
-const sizeUnits: Readonly<Record<string, number>> = {
-  "": 1,
-  B: 1,
-  KB: 1e3,
-  MB: 1e6,
-  GB: 1e9,
-  TB: 1e12,
-  KiB: 2 ** 10,
-  MiB: 2 ** 20,
-  GiB: 2 ** 30,
-  TiB: 2 ** 40,
-};
 
-/** Text that `read` converts to a value. If `read` returns a string, that is the problem. */
-function parsed<T extends object>(read: (text: string) => T | string): z.ZodType<T> {
-  return text().transform((value, context) => {
-    const result = read(value);
+/** Input that `read` converts to a value. If `read` returns a string, that is the problem. */
+function parsed<T extends object | number>(input: z.ZodType<string | number>, read: (text: string) => T | string): z.ZodType<T> {
+  return input.transform((value, context) => {
+    const result = read(String(value));
     if (typeof result !== "string") return result;
     context.addIssue(result);
     return z.NEVER;
@@ -84,44 +73,50 @@ export const uint64 = z
   .union([z.bigint(), z.number().refine(Number.isSafeInteger).transform(BigInt)], "must be a whole number from 0 to 18446744073709551615")
   .refine((value) => value >= 0n && value < 2n ** 64n, "must be a whole number from 0 to 18446744073709551615");
 
-/** A Go duration such as `10s`, from `minMs` to `maxMs`; the value is in milliseconds. */
-export function duration(minMs: number, maxMs: number) {
-  return z.string('must be a duration with its unit, like "10s" or "1m30s"').transform((value, context) => {
-    const ms = parseGoDuration(value);
-    if (ms !== undefined && ms >= minMs && ms <= maxMs) return ms;
-    context.addIssue(
-      ms === undefined ? 'must be a duration with its unit, like "10s" or "1m30s"' : `must be from ${minMs / 1000}s to ${maxMs / 1000}s`,
-    );
-    return z.NEVER;
+const durationInput = z.union([z.string(), z.number()], 'must be a duration with its unit, like "10s" or "1m30s"');
+
+/** A duration such as `10s`, from `minMs` to `maxMs`; the value is in milliseconds. */
+export function duration(minMs: number, maxMs: number): z.ZodType<number> {
+  return parsed(durationInput, (value) => {
+    const ms = parseDuration(value);
+    return typeof ms === "string" || (ms >= minMs && ms <= maxMs) ? ms : `must be from ${minMs / 1000}s to ${maxMs / 1000}s`;
   });
 }
 
-/** From a minute to ten years, also in days and weeks; the value is in milliseconds. */
-export const lifetime = z.string('must be a time with its unit, like "12h" or "7d"').transform((value, context) => {
-  const ms = parseLifetime(value);
-  if (ms !== undefined) return ms;
-  context.addIssue('must be a time with its unit, like "12h" or "7d", from a minute to ten years');
-  return z.NEVER;
-});
+/** A duration from a minute to ten years; the value is in milliseconds. */
+export const lifetime: z.ZodType<number> = parsed(durationInput, parseLifetime);
 
 /** Bytes: an integer, or text with a unit such as `10GiB`. */
-export const size = z.union([z.number(), z.string()], 'must be a number of bytes, or text like "10GiB"').transform((value, context) => {
-  const [, amount, unit] = /^(\d{1,15}) ?([A-Za-z]*)$/.exec(String(value)) ?? [];
-  const factor = Object.hasOwn(sizeUnits, unit ?? "") ? sizeUnits[unit ?? ""] : undefined;
-  const bytes = Number(amount) * (factor ?? Number.NaN);
-  if (Number.isSafeInteger(bytes)) return bytes;
-  context.addIssue('must be a number of bytes, or text like "10GiB"');
+export const size: z.ZodType<number> = parsed(
+  z.union([z.number(), z.string()], 'must be a number of bytes, or text like "10GiB"'),
+  parseSize,
+);
+
+/** For an integer key of Gitaly: also accepts text with a unit, which `read` converts to the key's unit. */
+export function orWithUnit(schema: z.ZodType<number>, read: (text: string) => number | string): z.ZodType<number> {
+  return z.preprocess((value, context) => {
+    const result = typeof value === "string" ? read(value) : value;
+    if (typeof result === "string") context.addIssue(result);
+    return result;
+  }, schema);
+}
+
+/** The address of a listener. */
+export function listenAddress(syntax: ListenerSyntax): z.ZodType<HostPort> {
+  return parsed(text(), (value) => parseListenAddress(value, syntax));
+}
+
+/** A name or an address without a port. The value has no brackets. */
+export const host: z.ZodType<string> = text(255).transform((value, context) => {
+  // No port is expected, so an IPv6 address is not ambiguous.
+  const parts = parseAddressParts(isIPv6(value) ? `[${value}]` : value);
+  if (typeof parts !== "string" && parts.scheme === "" && parts.port === undefined) return parts.host;
+  context.addIssue("must be a host name or an IP address, without a port");
   return z.NEVER;
 });
 
-/** HOST:PORT to listen on. */
-export const listenAddress: z.ZodType<HostPort> = parsed(parseListenAddress);
-
-/** A name or an address without a port. */
-export const host = text(253).refine(isHost, "must be a host name or an IP address, without a port");
-
-/** The URL of a peer, parsed, with its original text. */
-export const peerAddress: z.ZodType<PeerAddress & { readonly text: string }> = parsed((value) => {
+/** The address of a peer, parsed, with its original text. */
+export const peerAddress: z.ZodType<PeerAddress & { readonly text: string }> = parsed(text(), (value) => {
   const peer = parsePeerAddress(value);
   return typeof peer === "string" ? peer : { ...peer, text: value };
 });
@@ -172,24 +167,42 @@ export const signingSecret = z
 export const httpUrl = text().transform((value, context) => {
   const url = URL.canParse(value) ? new URL(value) : undefined;
   if (url && /^https?:$/.test(url.protocol) && !hasUserInfo(value) && url.search === "" && url.hash === "")
-    return value.replace(/\/+$/, "");
+    return value.trim().replace(/\/+$/, "");
   context.addIssue("must be http://HOST[:PORT], without a user, a query or a fragment");
   return z.NEVER;
 });
 
-/** Like `httpUrl`, or `http+unix://` and the escaped absolute path of a socket. */
-export const gitlabUrl = text().transform((value, context) => {
-  if (/^http\+unix:\/\/%2[Ff]([\w.~-]|%2[Ff])+$/.test(value)) return value;
-  const url = httpUrl.safeParse(value);
-  if (url.success) return url.data;
-  context.addIssue("must be http://HOST[:PORT], https://HOST[:PORT], or http+unix:// and the path of a socket with its slashes as %2F");
-  return z.NEVER;
-});
+/** `http://` or `https://`, with any user, path and query. It is requested as written. */
+export const webhookUrl: z.ZodType<string> = text()
+  .trim()
+  .superRefine((value, context) => {
+    const problem = webhookUrlProblem(value);
+    if (problem !== undefined) context.addIssue(problem);
+  });
+
+function webhookUrlProblem(url: string): string | undefined {
+  if (!/^https?:/i.test(url)) return "must start with http:// or https://";
+  if (url.includes("***")) return "is masked; give the URL itself";
+  if (url.includes("#")) return 'must not contain "#", because a fragment is never sent; write it as %23';
+  if (URL.canParse(url)) return undefined;
+  return 'must be http://[USER:PASSWORD@]HOST[:PORT][/PATH][?QUERY]; in a password, write "/" as %2F and "?" as %3F';
+}
+
+/** Like `webhookUrl`, or `http+unix://` and the escaped absolute path of a socket. */
+export const gitlabUrl: z.ZodType<string> = text()
+  .trim()
+  .superRefine((value, context) => {
+    if (/^http\+unix:\/\/%2[Ff]([\w.~-]|%2[Ff])+$/.test(value)) return;
+    const problem = /^https?:/i.test(value)
+      ? webhookUrlProblem(value)
+      : "must be http://HOST[:PORT], https://HOST[:PORT], or http+unix:// and the path of a socket with its slashes as %2F";
+    if (problem !== undefined) context.addIssue(problem);
+  });
 
 /** `file:///DIR` or `s3://BUCKET/PREFIX`. */
 export const objectStorageUrl = text().refine(
   (value) => isBucketUrl(value) || isDirectoryUrl(value),
-  "must be file:///DIRECTORY or s3://BUCKET/PREFIX?endpoint=…&region=…",
+  "must be /DIRECTORY, ./DIRECTORY, file:///DIRECTORY or s3://BUCKET/PREFIX?endpoint=…&region=…",
 );
 
 function isBucketUrl(value: string): boolean {
@@ -218,14 +231,13 @@ export const redisUrl = text().refine(
 );
 
 /** A database server that takes its other parameters from the primary's URL. */
-export const serverAddress = text(260).refine((value) => {
-  const [, address, port] = /^(\[[\da-fA-F:.]+\]|[^\s:[\]/@?#,]+)(?::(\d{1,5}))?$/.exec(value) ?? [];
-  return (
-    address !== undefined &&
-    isHost(address.replace(/^\[|\]$/g, "")) &&
-    (port === undefined || (Number(port) >= 1 && Number(port) <= 65_535))
-  );
-}, "must be HOST or HOST:PORT");
+export const serverAddress = text(260)
+  .trim()
+  .refine((value) => {
+    const parts = parseAddressParts(value);
+    // The driver gets the text, in which an IPv6 address needs its brackets.
+    return typeof parts !== "string" && parts.host !== "" && parts.port !== 0 && !value.includes("/") && !isIPv6(value);
+  }, "must be HOST or HOST:PORT");
 
 /** A node name of 1 to 128 allowed characters. */
 export const nodeName = z.string("must be a string").regex(/^[A-Za-z0-9._:-]{1,128}$/, "must be 1 to 128 of A-Z a-z 0-9 . _ : -");

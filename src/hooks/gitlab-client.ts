@@ -66,7 +66,8 @@ export class GitlabClient {
 /** The URL, route and authentication headers of a request to a path below the internal API. */
 export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password }: GitlabOptions, path: string, nowMs: number) {
   const isSocket = url.startsWith(socketScheme);
-  const root = (isSocket ? `http://unix/${relativeUrlRoot.replace(/^\//, "")}` : url).replace(/\/$/, "");
+  const [, base = "", query] = /^([^?]*)(?:\?(.*))?$/s.exec(isSocket ? `http://unix/${relativeUrlRoot.replace(/^\//, "")}` : url) ?? [];
+  const ownQuery = query ? `${path.includes("?") ? "&" : "?"}${query}` : "";
   const route: HttpRoute = {
     ...(ca === undefined ? {} : { ca }),
     ...(isSocket ? { socketPath: decodeURIComponent(url.slice(socketScheme.length)) } : {}),
@@ -75,7 +76,7 @@ export function gitlabRequest({ url, relativeUrlRoot, ca, secret, user, password
     "Gitlab-Shell-Api-Request": apiToken(secret, nowMs),
     ...(user && password ? { Authorization: `Basic ${Buffer.from(`${user}:${password}`).toString("base64")}` } : {}),
   };
-  return { url: new URL(`${root}${apiPath}${path}`), headers, route };
+  return { url: `${base.replace(/\/+$/, "")}${apiPath}${path}${ownQuery}`, headers, route };
 }
 
 /** Parses a response with status 200 or 300. Errors: `protocol_error`. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Clock, CodedError, displayText, parseJson } from "../base/index.ts";
+import { type Clock, CodedError, displayText, parseJson, startDeadline } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import { type HttpPost, type HttpPostResponse, webhookSignature } from "../policy/auth/index.ts";
 import {
@@ -25,6 +25,9 @@ export interface WebhooksDeps {
   readonly clock: Clock;
 }
 
+/** How long the optional message of a post-receive webhook may follow its status. */
+const messageTimeoutMs = 2000;
+
 const verdictSchema = z.object({ version: z.literal(1), result: z.enum(["allow", "refuse"]), message: messageText.optional() });
 const postReceiveSchema = z.object({ version: z.literal(1), message: messageText.optional() });
 
@@ -36,7 +39,7 @@ export function webhookInspectors({ urls, secret }: WebhooksOptions, deps: Webho
     const ask: Inspector["ask"] = async (push, _directories, writeToClient, signal) => {
       if (!hasUtf8Names(push)) return undecidedRefusal(nonUtf8Reason);
       const { status, body } = await send({ url, secret, moment }, push, deps, signal);
-      if (status !== 200) throw new CodedError("protocol_error", "a hook webhook returned a status other than 200", { status });
+      if (status !== 200) throw statusError(status, "200");
       const verdict = verdictSchema.safeParse(parseJson(body));
       if (!verdict.success) throw new CodedError("protocol_error", "a hook webhook's response does not match the documented schema");
       printLine(verdict.data.message, writeToClient);
@@ -54,8 +57,10 @@ export function webhookListener({ urls, secret }: WebhooksOptions, deps: Webhook
   return {
     name: "webhook",
     notify: async (push, _repository, writeToClient, signal) => {
-      const { status, body } = await send({ url, secret, moment: "post-receive" }, push, deps, signal);
-      if (status < 200 || status > 299) return false;
+      // The status alone decides, so a receiver that streams its work must not hold up the push or get it again.
+      const startBodyDeadline = () => startDeadline(deps.clock, messageTimeoutMs, signal);
+      const { status, body } = await send({ url, secret, moment: "post-receive" }, push, deps, signal, { startBodyDeadline });
+      if (status < 200 || status > 299) throw statusError(status, "2xx");
       printLine(postReceiveSchema.safeParse(parseJson(body)).data?.message, writeToClient);
       return true;
     },
@@ -67,9 +72,18 @@ async function send(
   push: HookedPush,
   { post, clock }: WebhooksDeps,
   signal: AbortSignal,
+  options?: Parameters<HttpPost>[4],
 ): Promise<HttpPostResponse> {
   const body = JSON.stringify(payloadOf(moment, push));
-  return await post(new URL(url), body, webhookSignature(body, secret, clock.now()), signal);
+  return await post(url, body, webhookSignature(body, secret, clock.now()), signal, options);
+}
+
+function statusError(status: number, expected: string): CodedError {
+  const message =
+    status >= 300 && status < 400
+      ? "a hook webhook returned a redirect, which is not followed; configure the final URL"
+      : "a hook webhook returned an unexpected status";
+  return new CodedError("protocol_error", message, { status, expected });
 }
 
 /** The webhook's payload. Fields are added, never renamed. */

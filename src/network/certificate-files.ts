@@ -1,7 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
 import { createSecureContext, type SecureVersion } from "node:tls";
-import { CodedError, errnoOf } from "../base/index.ts";
+import { CodedError, errnoOf, readTextFile } from "../base/index.ts";
 
 /** Paths of a node's certificates and keys. */
 export interface TlsOptions {
@@ -37,7 +36,7 @@ export async function readCertificateFiles(options: TlsOptions): Promise<Certifi
   const read = async (key: string, path: string | undefined) => {
     if (path === undefined) return undefined;
     try {
-      return await readFile(path, "utf8");
+      return await readTextFile(path);
     } catch (error) {
       throw new CodedError("bad_config", `${key}: the file cannot be read`, { path, errno: errnoOf(error) }, { cause: error });
     }

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { decodeTextFile, normalizeText } from "../base/index.ts";
 
 /** The CA bundle paths that Go searches: Debian, Red Hat, SUSE, Alpine and macOS. */
 const bundlePaths = [
@@ -17,7 +18,7 @@ let cached: { readonly named: string | undefined; readonly text: string | undefi
  */
 export function systemCas(named: string | undefined = process.env["SSL_CERT_FILE"] || undefined): string | undefined {
   if (cached?.named !== named || !cached)
-    cached = { named, text: named === undefined ? readFirstExisting(bundlePaths) : readFileSync(named, "utf8") };
+    cached = { named, text: named === undefined ? readFirstExisting(bundlePaths) : normalizeText(decodeTextFile(readFileSync(named))) };
   return cached.text;
 }
 

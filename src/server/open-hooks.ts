@@ -1,7 +1,7 @@
-import { readdir, readFile, rm, stat } from "node:fs/promises";
+import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { rootCertificates } from "node:tls";
-import { CodedError, errnoOf } from "../base/index.ts";
+import { CodedError, errnoOf, readTextFile } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
 import { type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
 import { systemCas } from "../network/index.ts";
@@ -41,25 +41,21 @@ async function isDirectory(path: string): Promise<boolean> {
 export async function gitlabOptions(config: NonNullable<Config["gitlab"]>): Promise<GitlabOptions> {
   const { secret, secretFile, caFile, caPath } = config;
   const own = [
-    ...(caFile === undefined ? [] : [await readConfigured("gitlab.http-settings.ca_file", caFile, readText)]),
+    ...(caFile === undefined ? [] : [await readConfigured("gitlab.http-settings.ca_file", caFile, readTextFile)]),
     ...(caPath === undefined ? [] : await readConfigured("gitlab.http-settings.ca_path", caPath, readFilesIn)),
   ];
   return {
     ...config,
-    secret: secret ?? (await readConfigured("gitlab.secret_file", secretFile ?? "", readText)),
+    secret: secret ?? (await readConfigured("gitlab.secret_file", secretFile ?? "", readTextFile)),
     // As in Gitaly, the system's CAs stay trusted.
     ca: own.length > 0 ? [systemCas() ?? rootCertificates.join("\n"), ...own].join("\n") : undefined,
   };
 }
 
-async function readText(file: string): Promise<string> {
-  return await readFile(file, "utf8");
-}
-
 /** Skips subdirectories, as Gitaly does. */
 async function readFilesIn(dir: string): Promise<readonly string[]> {
   const texts: string[] = [];
-  for (const name of await readdir(dir)) if (!(await isDirectory(join(dir, name)))) texts.push(await readText(join(dir, name)));
+  for (const name of await readdir(dir)) if (!(await isDirectory(join(dir, name)))) texts.push(await readTextFile(join(dir, name)));
   return texts;
 }
 

@@ -29,11 +29,12 @@ async function run(name: string, args: readonly string[], more: Readonly<Record<
 const addr = (i: number) => ["--addr", `http://${facts[i]?.grpc}`];
 
 beforeAll(async () => {
-  writeFileSync(tokenFile, `${secret}\n`, { mode: 0o600 });
+  // As Notepad saves it.
+  writeFileSync(tokenFile, `\uFEFF${secret}\r\n`, { mode: 0o600 });
   nodes.push(startGitaly(join(root, "n1"), ["--token-file", tokenFile, "--processes", "2"], env));
   facts.push((await nodes[0]?.ready()) as ReadyFacts);
   // The other one has the token from its environment.
-  nodes.push(startGitaly(join(root, "n2"), ["--join-addr", `http://${facts[0]?.grpc}`], { ...env, GITALY_AUTH_TOKEN: secret }));
+  nodes.push(startGitaly(join(root, "n2"), ["--join-addr", `${facts[0]?.grpc}`], { ...env, GITALY_AUTH_TOKEN: `${secret}\n` }));
   facts.push((await nodes[1]?.ready()) as ReadyFacts);
 });
 
@@ -52,6 +53,16 @@ test("commands have the token from a file or from the environment, and ask the o
   };
   await until(async () => (await members(["--token-file", tokenFile], {})) === 3);
   expect(await members([], { GITALY_AUTH_TOKEN: secret })).toBe(3);
+});
+
+test("a token file may be UTF-16 or end in blank lines, and --addr takes what members prints", async () => {
+  const file = join(root, "saved");
+  for (const content of [Buffer.from(`\uFEFF${secret}\r\n`, "utf16le"), `${secret} \n\n`, `\uFEFF${secret}`]) {
+    writeFileSync(file, content);
+    const { code, stderr } = await run("saved", ["members", "--addr", `${facts[1]?.grpc}`, "--token-file=~/saved"], { HOME: root });
+    expect([code, stderr]).toEqual([0, ""]);
+  }
+  rmSync(file);
 });
 
 test("without the token, or with another one, a command fails and says what is missing", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { postJson } from "../../src/policy/auth/index.ts";
+import { listenHttp } from "../support/stub-http.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { TlsFiles } from "../support/tls-files.ts";
 
@@ -13,7 +14,7 @@ test("a webhook may have a certificate from an authority that only the system tr
   const { certificate: cert, key } = files.issue();
   const server = createServer({ cert, key }, (request, response) => void request.pipe(response));
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
   vi.stubEnv("SSL_CERT_FILE", join(dir.path, "ca.crt"));
   expect(await postJson(url, "{}", {}, neverAborted)).toEqual({ status: 200, body: "{}" });
   expect(await postJson(url, "{}", {}, neverAborted, { ca: files.authority.certificate })).toEqual({ status: 200, body: "{}" });
@@ -21,4 +22,24 @@ test("a webhook may have a certificate from an authority that only the system tr
   await expect(postJson(url, "{}", {}, neverAborted, { ca: stranger })).rejects.toThrow(/certificate/);
   vi.unstubAllEnvs();
   server.close();
+});
+
+test.each([
+  ["", "", "/", undefined],
+  ["", "/pushed//", "/pushed//", undefined],
+  ["", "?token=a", "/?token=a", undefined],
+  ["", "/a/../{b}/%2e/?q='x'&r=%2F+&", "/a/../{b}/%2e/?q='x'&r=%2F+&", undefined],
+  ["", "/job/My Job/é?", "/job/My%20Job/%C3%A9?", undefined],
+  ["ann:p%40ss%2F@", "/", "/", "ann:p@ss/"],
+  ["ann@example.com:100%@", "/", "/", "ann@example.com:100%"],
+  ["token@", "/", "/", "token:"],
+])("a URL with %j before and %j after its host requests %j as %j", async (userInfo, rest, target, credentials) => {
+  await using receiver = await listenHttp(({ url, headers }, response) => response.end(JSON.stringify([url, headers.authorization])));
+  const { body } = await postJson(`${receiver.url.replace("//", `//${userInfo}`)}${rest}`, "{}", {}, neverAborted);
+  expect(JSON.parse(body)).toEqual([target, credentials ? `Basic ${btoa(credentials)}` : null]);
+});
+
+test("a BOM is not part of a response", async () => {
+  await using receiver = await listenHttp((_request, response) => response.end("\uFEFF{}"));
+  expect((await postJson(receiver.url, "{}", {}, neverAborted)).body).toBe("{}");
 });

@@ -151,6 +151,23 @@ test("a webhook that could not hear of a push is told again", async () => {
   expect(calls[0]?.body).toMatchObject({ moment: "post-receive", repository: s.path, user: "ann", refs: [{ new: oid }] });
 });
 
+test.each<[string, (response: ServerResponse) => void]>([
+  ["no body", (response) => response.writeHead(204).end()],
+  ["a large page", (response) => response.writeHead(201).end("x".repeat(1_000_000))],
+  ["a body that never ends", (response) => response.writeHead(202).write("building")],
+  ["a broken body", (response) => response.writeHead(200, { "content-length": 9 }).write("x", () => response.destroy())],
+])("a 2xx with %s is a delivery of post-receive", async (_, respond) => {
+  answer = ({ moment }, response) => (moment === "post-receive" ? respond(response) : say(response, {}));
+  await node[Symbol.asyncDispose]();
+  // A push that waited for the body would exceed the test's time limit.
+  node = await start(3_600_000);
+  await using s = await scene();
+  await s.work.commit("a.txt", "one\n");
+  await s.work.git("push", "-q", "origin", "main");
+  expect(calls.at(-1)?.body.moment).toBe("post-receive");
+  expect(await readdir(join(node.root, "+gitaly", "notices"))).toEqual([]);
+});
+
 test("a push that cannot be noted for a webhook, on a full disk for example, moves no ref and says so", async () => {
   await using s = await scene();
   await s.work.commit("a.txt", "one\n");

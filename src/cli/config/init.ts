@@ -4,6 +4,7 @@ import { configInput } from "../config-options.ts";
 import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatPairs, plain } from "../output.ts";
+import { userPath } from "../user-files.ts";
 
 /** Writes a configuration file for every host of a new cluster. */
 export async function runConfigInit(
@@ -12,7 +13,7 @@ export async function runConfigInit(
   context: CliContext,
 ): Promise<number> {
   const { deps, io } = context;
-  const path = resolve(io.cwd, file ?? (io.env[configFileVariable] || "gitaly.toml"));
+  const path = resolve(io.cwd, userPath(file ?? (io.env[configFileVariable] || "gitaly.toml"), io));
   const text = deps.initialConfig(configInput(options, context), deps.random);
   try {
     io.createPrivateFile(path, text);

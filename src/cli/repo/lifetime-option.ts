@@ -6,14 +6,13 @@ export const expiresHelp = "remove it automatically after this duration, for exa
 /** The request metadata that gives a new repository the lifetime of `--expires`. */
 export function lifetimeMetadata(expires: string | undefined): { readonly metadata?: Readonly<Record<string, string>> } {
   if (expires === undefined) return {};
-  checkLifetime(expires);
-  return { metadata: { "gitaly-expires-in": expires } };
+  // Nodes of every release parse this form.
+  return { metadata: { "gitaly-expires-in": `${checkLifetime(expires)}ms` } };
 }
 
 /** The lifetime in milliseconds. Errors: `UsageError`. */
 export function checkLifetime(expires: string): number {
   const lifetimeMs = parseLifetime(expires);
-  if (lifetimeMs === undefined)
-    throw new UsageError("--expires must be from a minute to ten years", "for example --expires 12h or --expires 7d");
+  if (typeof lifetimeMs === "string") throw new UsageError(`--expires: ${lifetimeMs}`, "for example --expires 12h or --expires 7d");
   return lifetimeMs;
 }

@@ -1,8 +1,6 @@
-import { configFileVariable } from "../../base/index.ts";
+import { configFileVariable, defaultGrpcPort } from "../../base/index.ts";
 import type { CliConfig, CliIo, CliServer } from "../context.ts";
 import { formatPairs, plain } from "../output.ts";
-
-const defaultGrpcPort = "8075";
 
 /** Describes how to use a node that is ready. */
 export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: CliConfig, env: CliIo["env"]): string {
@@ -13,7 +11,7 @@ export function readyBanner(info: CliServer["info"], { advertiseHost, auth }: Cl
   const plainHttp = reachable(info.http, info.https === undefined ? advertiseHost : undefined);
   // With TLS, a password must not cross the network in plaintext.
   const http = info.https === undefined || isOnLoopback(plainHttp) ? `http://${plainHttp}` : `https://${info.https}`;
-  const addr = !hasScheme && portOf(info.grpc) === defaultGrpcPort && grpcHost === undefined ? "" : ` --addr ${grpc}`;
+  const addr = !hasScheme && portOf(info.grpc) === String(defaultGrpcPort) && grpcHost === undefined ? "" : ` --addr ${grpc}`;
   const findsToken = auth.token === undefined || Boolean(env[configFileVariable] || env["GITALY_AUTH_TOKEN"]);
   const token = findsToken ? "" : " --token-file FILE";
   const joinAddr = info.grpcs === undefined ? grpc : `https://${info.grpcs}`;

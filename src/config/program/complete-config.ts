@@ -4,6 +4,7 @@ import type { KeySpec } from "../key-spec.ts";
 import { type KeyName, keys } from "../keys.ts";
 import { build, checkListeners, crossValidate, deepFreeze } from "../load-config.ts";
 import { type Merged, mergeSources } from "../merge.ts";
+import { withPathsExpanded } from "../paths.ts";
 import type { Problem } from "../problems.ts";
 import { fieldOf, isTable, rawValueOf } from "./fields.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -64,8 +65,11 @@ function settingsOf({ fields, keyOf, isComplete }: ProgramInput, cwd: string): M
   const problems: Problem[] = [];
   for (const [field, key] of keyOf) {
     const value = valueAt(fields, field);
-    const raw = rawValueOf(key, value);
-    if (raw === undefined) continue;
+    const given = rawValueOf(key, value);
+    if (given === undefined) continue;
+    // The values of a complete configuration are used as they are.
+    const { raw, problems: pathProblems } = isComplete ? { raw: given, problems: [] } : withPathsExpanded(key, given, { cwd, env: {} });
+    problems.push(...pathProblems.map((message) => problem(key, message)));
     const { schema, kind } = keys[key] as KeySpec;
     const result = kind === "duration" && typeof value !== "number" ? undefined : schema.safeParse(raw);
     if (result?.success) settings.set(key, { source: "file", from: "", raw, value: result.data });

@@ -1,4 +1,4 @@
-import { formatHostPort, type HostPort, parseListenAddress } from "../addresses.ts";
+import { formatHostPort, type HostPort } from "../addresses.ts";
 import type { JoinAddress } from "../config.ts";
 import type { KeySpec } from "../key-spec.ts";
 import { type KeyName, keys } from "../keys.ts";
@@ -102,7 +102,7 @@ export function isTable(value: unknown): value is Readonly<Record<string, unknow
 }
 
 function addressText(spec: KeySpec, given: Partial<HostPort>): string {
-  const fallback: Partial<HostPort> = typeof spec.default === "string" ? (parseListenAddress(spec.default) as HostPort) : {};
+  const fallback: Partial<HostPort> = typeof spec.default === "string" ? (spec.schema.parse(spec.default) as HostPort) : {};
   return formatHostPort({ host: String(given.host ?? fallback.host ?? "127.0.0.1"), port: given.port ?? fallback.port ?? Number.NaN });
 }
 

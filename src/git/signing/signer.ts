@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { type ByteString, CodedError, errnoOf, toByteString } from "../../base/index.ts";
+import { type ByteString, CodedError, decodeTextFile, errnoOf, normalizeText, toByteString } from "../../base/index.ts";
 import { KeyDirectory, type KeyDirectoryDeps } from "./key-directory.ts";
 import { openPgpKey } from "./openpgp-key.ts";
 import { openKeyring, type Verify } from "./openpgp-keyring.ts";
@@ -40,7 +40,7 @@ export async function openSigner(
   const keys: SigningKey[] = [];
   const add = async (path: string, setting: "git.signing_key" | "git.rotated_signing_keys") => {
     try {
-      const content = await readFile(path, { encoding: "latin1", signal: openSignal });
+      const content = keyIn(await readFile(path, { signal: openSignal }));
       const open = /^\s*-----BEGIN (?!PGP)/.test(content) ? openSshKey : openPgpKey;
       const directory = (use: string) => new KeyDirectory({ path: resolve(options.dir, `${use}-${keys.length}`) }, deps);
       const key = await open(content, { signing: directory("key"), checking: directory("check") }, openSignal);
@@ -64,6 +64,12 @@ export async function openSigner(
       return false;
     },
   };
+}
+
+/** An armored key is text. Any other is a binary OpenPGP key, whose bytes must not change. */
+function keyIn(file: Buffer): ByteString {
+  const text = normalizeText(decodeTextFile(file));
+  return /^\s*-----BEGIN /.test(text) ? toByteString(text) : file.toString("latin1");
 }
 
 function unusableKey(cause: unknown, key: string, path: string): CodedError {

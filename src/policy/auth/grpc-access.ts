@@ -1,6 +1,6 @@
 import { type Clock, CodedError } from "../../base/index.ts";
 import type { Metrics } from "../../observability/index.ts";
-import { checkGrpcToken, grpcToken, type TokenVerdict } from "./grpc-token.ts";
+import { checkGrpcToken, grpcToken, signingSecret, type TokenVerdict } from "./grpc-token.ts";
 
 export interface GrpcAccessOptions {
   /** The secret that callers must know. */
@@ -20,8 +20,11 @@ export interface GrpcAccess {
   isPublic(service: string): boolean;
   /** Checks a call's `authorization` header. Returns the error that ends the call, or undefined if it is admitted. */
   refusalOf(authorization: string | undefined): CodedError | undefined;
-  /** A fresh token for relaying an admitted call, whose own may have expired in a queue. Undefined while authentication is not enforced. */
-  tokenToRelay(): string | undefined;
+  /**
+   * A fresh token for relaying an admitted call, whose own `authorization` may have expired in a queue. It has the same form of the secret.
+   * Undefined while authentication is not enforced.
+   */
+  tokenToRelay(authorization?: string): string | undefined;
 }
 
 /** Load balancers and service managers run health checks without a token. */
@@ -40,7 +43,7 @@ export function createGrpcAccess({ token, transitioning }: GrpcAccessOptions, { 
   };
   return {
     isPublic: (service) => service === publicService,
-    tokenToRelay: () => (transitioning ? undefined : grpcToken(token, clock.now())),
+    tokenToRelay: (authorization) => (transitioning ? undefined : grpcToken(signingSecret(authorization, token) ?? token, clock.now())),
     refusalOf: (authorization) => {
       const verdict = checkGrpcToken(authorization, token, clock.now());
       count(verdict);

@@ -1,7 +1,13 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
+import { secretForms } from "./shared-secret.ts";
 
 /** A token is valid for this long before and after its timestamp. */
 const toleranceMs = 30_000;
+const signatureBytes = 32;
+const tokenPattern = /^bearer ([^.]*)\.((?:[\da-f]{2})*)\.(.*)$/i;
+
+/** The reason for a token that was signed with another secret. */
+export const wrongSignature = "wrong hmac signature";
 
 /** The result of verifying a token. `reason` uses Gitaly's wording. */
 export type TokenVerdict =
@@ -17,13 +23,11 @@ export function grpcToken(secret: string, nowMs: number): string {
 
 /** Checks the value of the header `authorization`, in Gitaly's order. */
 export function checkGrpcToken(authorization: string | undefined, secret: string, nowMs: number): TokenVerdict {
-  const [, version, signature = "", message = ""] = /^bearer ([^.]*)\.((?:[\da-f]{2})*)\.(.*)$/i.exec(authorization ?? "") ?? [];
+  const [, version, , message = ""] = tokenPattern.exec(authorization ?? "") ?? [];
   if (version === undefined) return { kind: "missing" };
   const invalid = (reason: string): TokenVerdict => ({ kind: "wrong", version: version === "v2" ? version : "other", reason });
   if (version !== "v2") return invalid("invalid token version");
-  const given = Buffer.from(signature, "hex");
-  const expected = sign(secret, message);
-  if (given.length !== expected.length || !timingSafeEqual(given, expected)) return invalid("wrong hmac signature");
+  if (signingSecret(authorization, secret) === undefined) return invalid(wrongSignature);
   if (!/^\d{1,15}$/.test(message)) return invalid("cannot parse timestamp");
   const ageMs = nowMs - Number(message) * 1000;
   if (ageMs > toleranceMs) return invalid("token has expired");
@@ -31,9 +35,11 @@ export function checkGrpcToken(authorization: string | undefined, secret: string
   return { kind: "right" };
 }
 
-/** The secret in the text of a token file, which may end in a line break. */
-export function secretInFile(text: string): string {
-  return text.replace(/\r?\n$/, "");
+/** The form of `secret` that signed a token, however old it is. Undefined if none did. */
+export function signingSecret(authorization: string | undefined, secret: string): string | undefined {
+  const [, , signature = "", message = ""] = tokenPattern.exec(authorization ?? "") ?? [];
+  const given = Buffer.from(signature, "hex");
+  return secretForms(secret).find((form) => given.length === signatureBytes && timingSafeEqual(given, sign(form, message)));
 }
 
 function sign(secret: string, message: string): Buffer {

@@ -1,4 +1,4 @@
-import { abortable, CodedError, readWholeBody, sendHttpRequest } from "../../base/index.ts";
+import { abortable, CodedError, type Deadline, decodeUrlPart, readWholeBody, sendHttpRequest } from "../../base/index.ts";
 import { secureContextOf } from "../../network/index.ts";
 
 /** The response to a POST. */
@@ -15,13 +15,21 @@ export interface HttpRoute {
   readonly socketPath?: string;
 }
 
-/** Posts JSON to a URL. Follows no redirect. Rejects if `signal` aborts, or if the response is larger than 64 KiB. */
+interface PostOptions extends HttpRoute {
+  /** Makes the response's body optional: it is "" if it is too large, broken, or incomplete at the deadline that this starts. */
+  readonly startBodyDeadline?: () => Deadline;
+}
+
+/**
+ * Posts JSON to a URL exactly as written, with its user and password as Basic authentication. Follows no redirect. Rejects if `signal`
+ * aborts, or if the response is larger than 64 KiB.
+ */
 export type HttpPost = (
-  url: URL,
+  url: string,
   body: string,
   headers: Readonly<Record<string, string>>,
   signal: AbortSignal,
-  route?: HttpRoute,
+  options?: PostOptions,
 ) => Promise<HttpPostResponse>;
 
 /** A GET in progress. */
@@ -32,16 +40,28 @@ export interface HttpDownload {
 }
 
 /** Starts a GET with a response of any size. Follows no redirect. Closes the connection if `signal` aborts. */
-export type StartDownload = (url: URL, headers: Readonly<Record<string, string>>, signal: AbortSignal, route?: HttpRoute) => HttpDownload;
+export type StartDownload = (
+  url: string,
+  headers: Readonly<Record<string, string>>,
+  signal: AbortSignal,
+  route?: HttpRoute,
+) => HttpDownload;
 
 const maxAnswerBytes = 65_536;
 
-export const postJson: HttpPost = async (url, body, headers, signal, route) => {
+export const postJson: HttpPost = async (url, body, headers, signal, { startBodyDeadline, ...route } = {}) => {
   const sent = send(url, { method: "POST", headers: { ...headers, "Content-Type": "application/json" }, body }, signal, route);
-  const response = await sent.response;
-  const tooLarge = () => new CodedError("protocol_error", "the response is too large", { maxAnswerBytes });
-  const bytes = await abortable(readWholeBody(response, maxAnswerBytes, tooLarge), signal);
-  return { status: response.statusCode ?? 0, body: bytes.toString("utf8") };
+  try {
+    const response = await sent.response;
+    const tooLarge = () => new CodedError("protocol_error", "the response is too large", { maxAnswerBytes });
+    using deadline = startBodyDeadline?.();
+    const reading = abortable(readWholeBody(response, maxAnswerBytes, tooLarge), deadline?.signal ?? signal);
+    const bytes = await (deadline ? reading.catch(() => undefined) : reading);
+    // Unlike `toString`, this drops a BOM.
+    return { status: response.statusCode ?? 0, body: new TextDecoder().decode(bytes) };
+  } finally {
+    sent.close();
+  }
 };
 
 export const startDownload: StartDownload = (url, headers, signal, route) => {
@@ -59,7 +79,15 @@ interface Message {
   readonly body?: string;
 }
 
-function send(url: URL, message: Message, signal: AbortSignal, { ca, ...route }: HttpRoute = {}) {
-  const tls = url.protocol === "https:" && { secureContext: secureContextOf(ca === undefined ? {} : { ca }) };
-  return sendHttpRequest(url, { ...route, ...message, ...tls }, signal);
+function send(written: string, message: Message, signal: AbortSignal, { ca, ...route }: HttpRoute = {}) {
+  const { origin, protocol, username, password } = new URL(written);
+  const auth = username || password ? `${decodeUrlPart(username)}:${decodeUrlPart(password)}` : undefined;
+  const tls = protocol === "https:" && { secureContext: secureContextOf(ca === undefined ? {} : { ca }) };
+  return sendHttpRequest(new URL(origin), { ...route, ...message, ...tls, auth, path: requestTarget(written) }, signal);
+}
+
+/** The path and query as written; `URL` would normalize them. Escapes only what a request line cannot contain. */
+function requestTarget(url: string): string {
+  const target = url.replace(/^https?:\/*[^/?#]*/i, "").replace(/#.*/s, "");
+  return `${target.startsWith("/") ? "" : "/"}${target.replace(/[^!-~]+/g, encodeURI)}`;
 }

@@ -1,5 +1,5 @@
-import { readFile, stat } from "node:fs/promises";
-import { type Clock, CodedError, errnoOf } from "../../base/index.ts";
+import { stat } from "node:fs/promises";
+import { type Clock, CodedError, errnoOf, readTextFile } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
 /** The content of a file that `htpasswd -B` writes. */
@@ -37,7 +37,7 @@ export async function readPasswords(path: string): Promise<PasswordList> {
   try {
     const { size } = await stat(path);
     if (size > maxFileBytes) throw new CodedError("bad_config", "the password file is too large", { path, maxFileBytes });
-    return parsePasswords(await readFile(path, "utf8"));
+    return parsePasswords(await readTextFile(path));
   } catch (error) {
     if (CodedError.is(error)) throw error;
     throw new CodedError("bad_config", "the password file cannot be read", { key: "http.password_file", path, errno: errnoOf(error) });

@@ -109,7 +109,7 @@ export class Webhook implements HttpAuthenticator {
     try {
       using deadline = startDeadline(clock, timeoutMs, signal);
       using _permit = await this.#permits.acquire(deadline.signal);
-      const response = parseResponse(await post(new URL(url), body, webhookSignature(body, secret, clock.now()), deadline.signal));
+      const response = parseResponse(await post(url, body, webhookSignature(body, secret, clock.now()), deadline.signal));
       isWrong = response.result === "authenticate";
       return response;
     } finally {

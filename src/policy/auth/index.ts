@@ -1,5 +1,5 @@
 export { createGrpcAccess, type GrpcAccess } from "./grpc-access.ts";
-export { grpcToken, secretInFile } from "./grpc-token.ts";
+export { grpcToken, wrongSignature } from "./grpc-token.ts";
 export { HttpAccess, type HttpAccessDeps } from "./http-access.ts";
 export type { Operation, Principal } from "./http-authenticator.ts";
 export {
@@ -16,4 +16,5 @@ export { readPasswords } from "./http-password-file.ts";
 export { relayHeader } from "./http-relay-credentials.ts";
 export { RepositoryTokens } from "./http-repository-tokens.ts";
 export type { HttpAuth } from "./open-http-authenticator.ts";
+export { secretForms } from "./shared-secret.ts";
 export { webhookSignature } from "./webhook-signature.ts";

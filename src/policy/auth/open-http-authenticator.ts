@@ -7,6 +7,7 @@ import { tokenUserName } from "./http-credentials.ts";
 import { PasswordFile } from "./http-password-file.ts";
 import { Passwords } from "./http-passwords.ts";
 import { Webhook, type WebhookOptions } from "./http-webhook.ts";
+import { secretForms } from "./shared-secret.ts";
 
 /** The HTTP authentication method. */
 export type HttpAuth =
@@ -47,13 +48,14 @@ function passwordAuthenticator(passwords: Passwords): HttpAuthenticator {
 
 function secretAuthenticator(secret: string): HttpAuthenticator {
   const digest = (text: string) => createHash("sha256").update(text).digest();
-  const expected = digest(secret);
+  const expected = secretForms(secret).map(digest);
   return {
     admit: async ({ credentials, sshUser }) => {
       // The call that names the user has already presented the secret.
       if (sshUser !== undefined) return { user: sshUser };
       if (!credentials) throw new CodedError("unauthenticated", "this node requires a token as the password, with any user name");
-      if (timingSafeEqual(digest(credentials.password), expected)) return { user: tokenUserName(credentials) };
+      const given = digest(credentials.password);
+      if (expected.some((form) => timingSafeEqual(given, form))) return { user: tokenUserName(credentials) };
       throw new CodedError("unauthenticated", "wrong token");
     },
   };

@@ -36,7 +36,7 @@ test("keys of Gitaly's without an effect are accepted and listed", () => {
 
 test("every bad key is listed, with its line, in the order of the file", () => {
   const toml = [
-    'listen_addr = "nowhere"',
+    'listen_addr = "no where"',
     "drain_linger = 3",
     "[cluster]",
     'replicas = "two"',
@@ -51,20 +51,20 @@ test("every bad key is listed, with its line, in the order of the file", () => {
     "[database]",
     'url = "mysql://u:geheim@h"',
   ].join("\n");
-  const found = problems({ toml, env: { GITALY_CLUSTER_WEIGHT: "-1" }, flags: { "http-addr": "x" } });
+  const found = problems({ toml, env: { GITALY_CLUSTER_WEIGHT: "-1" }, flags: { "http-addr": "x:y" } });
   expect(found).toEqual([
-    'bad_config gitaly.toml:1 listen_addr: must be HOST:PORT, not "nowhere"',
+    'bad_config gitaly.toml:1 listen_addr: must be HOST or HOST:PORT, not "no where"',
     'bad_config gitaly.toml:2 drain_linger: must be a duration with its unit, like "10s" or "1m30s", not 3',
     'bad_config gitaly.toml:4 cluster.replicas: must be a whole number from 1 to 1000, not "two"',
     "bad_config gitaly.toml:5 cluster.replicsa: unknown key; did you mean cluster.replicas?",
-    "bad_config gitaly.toml:6 cluster.join_addrs: entry 2 must be http://HOST[:PORT], grpc://HOST[:PORT] or gossip://HOST[:PORT]",
+    "bad_config gitaly.toml:6 cluster.join_addrs: entry 2 must be HOST[:PORT], or https://HOST[:PORT] for TLS",
     "bad_config gitaly.toml:6 cluster.join_addrs: entry 3 must be a string",
     "bad_config gitaly.toml:7 nonsense: unknown table",
     'bad_config gitaly.toml:9 cache.max_bytes: must be a number of bytes, or text like "10GiB"',
     'bad_config gitaly.toml:12 cluster.deep."a b".c: unknown key',
     "bad_config gitaly.toml:14 database.url: must be postgres://[USER[:PASSWORD]@]HOST[:PORT]/NAME",
     "bad_config environment GITALY_CLUSTER_WEIGHT: must be above 0 and at most 1000000, not -1",
-    'bad_config command line --http-addr: must be HOST:PORT, not "x"',
+    'bad_config command line --http-addr: must be HOST or HOST:PORT, not "x:y"',
   ]);
 });
 
@@ -83,7 +83,7 @@ const badValues: readonly [toml: string, message: RegExp][] = [
   ['data_dir = ""', /must not be empty/],
   ['data_dir = "a\\u0000b"', /control characters/],
   ['listen_addr = "127.0.0.1:65536"', /from 0 to 65535/],
-  ['listen_addr = "tcp://h:1"', /must be HOST:PORT/],
+  ['listen_addr = "https://h:1"', /does not serve https:/],
   ['advertise_host = "h:1"', /without a port/],
   ['advertise_http = "http://u@h"', /without a user/],
   ['advertise_http = "ftp://h"', /http:\/\//],
@@ -102,11 +102,11 @@ const badValues: readonly [toml: string, message: RegExp][] = [
   ["cluster.replicas = { a = 1 }", /from 1 to 1000/],
   ['cluster.join_addrs = "http://h"', /must be a list/],
   ['cluster.join_addrs = ["http://h:0"]', /from 1 to 65535/],
-  ['cluster.join_addrs = ["http://h/path"]', /must be http:/],
+  ['cluster.join_addrs = ["http://h/path"]', /without a path/],
   ['cluster.join_addrs = ["http://u:p@h"]', /user or a password/],
   ['object_storage.url = "s3:///p"', /s3:\/\/BUCKET/],
   ['object_storage.url = "file://host/d"', /file:\/\/\/DIRECTORY/],
-  ['object_storage.url = "/d"', /file:\/\/\/DIRECTORY/],
+  ['object_storage.url = "d/e"', /file:\/\/\/DIRECTORY/],
   ['cache.max_bytes = "10 apples"', /10GiB/],
   ["cache.max_bytes = -1", /10GiB/],
   ['object_storage.on_outage = "shrug"', /"fail" or "stale"/],

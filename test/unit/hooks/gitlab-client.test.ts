@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, unknownCaller } from "../../../src/base/index.ts";
-import { GitlabClient, type GitlabOptions } from "../../../src/hooks/gitlab-client.ts";
+import { GitlabClient, type GitlabOptions, gitlabRequest } from "../../../src/hooks/gitlab-client.ts";
 import type { HttpPost } from "../../../src/policy/auth/index.ts";
 
 const options: GitlabOptions = {
@@ -16,7 +16,7 @@ async function sent(change: Partial<GitlabOptions>): Promise<{ url: string; head
   };
   await new GitlabClient({ ...options, ...change }, { post, clock: systemClock }).request("/allowed", {}, unknownCaller, neverAborted);
   const [url, , headers, , route] = requests[0] as Parameters<HttpPost>;
-  return { url: url.href, headers, route };
+  return { url, headers, route };
 }
 
 test("the internal API lies below the URL, or below the root on a socket", async () => {
@@ -30,6 +30,11 @@ test("the internal API lies below the URL, or below the root on a socket", async
     route: { socketPath: "/var/opt/gitlab.socket" },
   });
   expect((await sent({ url: socket, relativeUrlRoot: "/git/" })).url).toBe("http://unix/git/api/v4/internal/allowed");
+});
+
+test("the user and the query of the URL are sent with every request", async () => {
+  expect((await sent({ url: "https://u:p@h/git/?token=a/" })).url).toBe("https://u:p@h/git/api/v4/internal/allowed?token=a/");
+  expect(gitlabRequest({ ...options, url: "http://h?token=a" }, "/lfs?oid=1", 0).url).toBe("http://h/api/v4/internal/lfs?oid=1&token=a");
 });
 
 test("a proxy gets its user, and GitLab's certificate is checked with the given ones", async () => {

@@ -82,7 +82,8 @@ test("a repeated delivery goes only to the listener that failed, with the caller
     {
       ...shared,
       git: { runHook: () => Promise.reject(new Error("not needed")) },
-      post: async ({ host }, body, headers) => {
+      post: async (url, body, headers) => {
+        const { host } = new URL(url);
         requests.push({ host, body: JSON.parse(body), headers });
         return { status: host === "gitlab.test" ? gitlabStatus : 200, body: "{}" };
       },

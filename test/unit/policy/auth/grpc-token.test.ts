@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
-import { checkGrpcToken, grpcToken, secretInFile } from "../../../../src/policy/auth/grpc-token.ts";
+import { systemClock } from "../../../../src/base/index.ts";
+import { noMetrics } from "../../../../src/observability/index.ts";
+import { createGrpcAccess } from "../../../../src/policy/auth/grpc-access.ts";
+import { checkGrpcToken, grpcToken } from "../../../../src/policy/auth/grpc-token.ts";
 
 const secret = "foo";
 const seconds = 1_535_671_615;
@@ -57,7 +60,16 @@ test("the scheme and the signature may be in upper case", () => {
   expect(checkGrpcToken(`BEARER v2.${signature.toUpperCase()}.${seconds}`, secret, nowMs)).toEqual({ kind: "right" });
 });
 
-test("only one line break at the end of a token file does not belong to the secret", () => {
-  expect(["a b", "a b\n", "a b\r\n"].map(secretInFile)).toEqual(["a b", "a b", "a b"]);
-  expect(secretInFile("a\n\n")).toBe("a\n");
+test("a secret with a BOM or blanks verifies with and without them, but never as the empty secret", () => {
+  const kindOf = (signer: string, own: string) => checkGrpcToken(grpcToken(signer, nowMs), own, nowMs).kind;
+  expect([kindOf("\uFEFFa b ", "\uFEFFa b "), kindOf("a b", "\uFEFFa b ")]).toEqual(["right", "right"]);
+  expect([kindOf("ab", "a b "), kindOf("a ", "a"), kindOf("", " ")]).toEqual(["wrong", "wrong", "wrong"]);
+});
+
+test("a relayed call is signed with the caller's form of the secret", () => {
+  const access = createGrpcAccess(
+    { token: "a ", transitioning: false },
+    { clock: { ...systemClock, now: () => nowMs }, metrics: noMetrics },
+  );
+  for (const form of ["a ", "a"]) expect(access.tokenToRelay(grpcToken(form, 0))).toBe(grpcToken(form, nowMs));
 });
