@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
-import { systemClock } from "../../src/base/index.ts";
+import { decodeTextFile, systemClock } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
 import { initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
@@ -16,7 +16,7 @@ const io: CliIo = {
   },
   env: process.env,
   cwd: process.cwd(),
-  readFile: (path) => readFileSync(path, "utf8"),
+  readFile: (path) => decodeTextFile(readFileSync(path)),
   createPrivateFile: (path, text) => writeFileSync(path, text, { flag: "wx", mode: 0o600, flush: true }),
   onStopSignal: (listener) => {
     process.on("SIGTERM", listener).on("SIGINT", listener);

@@ -23,7 +23,7 @@ import type { Warmer } from "../maintenance/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
 import { FileAuditLog } from "../policy/audit/index.ts";
-import { type HttpAccess, RepositoryTokens } from "../policy/auth/index.ts";
+import { type HttpAccess, RepositoryTokens, secretForms } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp, type Repositories } from "../repository/index.ts";
 import { ReadSpread } from "../routing/index.ts";
@@ -273,7 +273,7 @@ function nodeFacts(
 function openAuditLog(config: Config, node: string, deps: Omit<Base, "lock" | "group">): FileAuditLog | undefined {
   const { file, log } = config.audit;
   if (file === undefined && !log) return undefined;
-  const secrets = config.auth.token === undefined ? [] : [config.auth.token];
+  const secrets = config.auth.token === undefined ? [] : secretForms(config.auth.token);
   return deps.closing.use("audit log", new FileAuditLog({ file, log, node, secrets }, deps), (audit) => audit[Symbol.dispose]());
 }
 

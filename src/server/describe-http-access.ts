@@ -1,4 +1,4 @@
-import { CodedError, hostPort } from "../base/index.ts";
+import { CodedError, hostPort, maskWebhookUrl } from "../base/index.ts";
 import { type Config, isLoopback } from "../config/index.ts";
 import { readPasswords } from "../policy/auth/index.ts";
 import { describePrincipals } from "./describe-access.ts";
@@ -36,5 +36,5 @@ function describeWebhook({ url, secret }: { readonly url: string; readonly secre
     ...(isPlaintext ? ["gets passwords without TLS"] : []),
     ...(secret === undefined ? ["cannot tell the node from others without http.webhook_secret"] : []),
   ];
-  return `${url} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
+  return `${maskWebhookUrl(url)} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
 }

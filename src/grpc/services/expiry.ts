@@ -8,7 +8,7 @@ export function expiryOf(call: CallContext, clock: Clock): { readonly expiresAtM
   const text = call.metadata(key);
   if (text === undefined || text === "") return {};
   const lifetimeMs = parseLifetime(text);
-  if (lifetimeMs === undefined) {
+  if (typeof lifetimeMs === "string") {
     throw new CodedError("invalid_argument", `${key} must be a time such as 12h or 7d, from a minute to ten years`, { key });
   }
   return { expiresAtMs: clock.now() + lifetimeMs };

@@ -1,4 +1,4 @@
-import { CodedError, parseGoDuration } from "../../../base/index.ts";
+import { CodedError, parseDuration } from "../../../base/index.ts";
 import { type Interceptor, metadataText } from "../server-call.ts";
 
 const key = "gitaly-max-staleness";
@@ -9,8 +9,8 @@ export function maxStaleness(): Interceptor {
   return (_method, next) => (call) => {
     const text = metadataText(call.metadata, key);
     if (text !== undefined) {
-      const ms = parseGoDuration(text);
-      if (ms === undefined || ms > maxMs) {
+      const ms = parseDuration(text);
+      if (typeof ms === "string" || ms > maxMs) {
         throw new CodedError("invalid_argument", `metadata ${key} is not a duration like 5s, of at most a day`, {
           value: text.slice(0, 40),
         });

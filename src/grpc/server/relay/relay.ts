@@ -4,6 +4,7 @@ import { status } from "@grpc/grpc-js";
 import { abortable, CodedError } from "../../../base/index.ts";
 import { openSidechannel } from "../handler-context.ts";
 import { interruptionError, type RunningCall } from "../running-call.ts";
+import { metadataText } from "../server-call.ts";
 import { dial, openSession, type Peer, type RelayDeps } from "./peer-connection.ts";
 import { type RelayOutcome, relayCall } from "./relayed-call.ts";
 import { SharedSessions } from "./shared-sessions.ts";
@@ -100,7 +101,7 @@ class Attempt {
   async #send(session: ClientHttp2Session): Promise<RelayOutcome> {
     const call = this.#call;
     const relayed = await call.toRelay();
-    const authorization = this.#deps.access?.tokenToRelay();
+    const authorization = this.#deps.access?.tokenToRelay(metadataText(call.metadata, "authorization"));
     const metadata = {
       ...call.metadata,
       ...(authorization !== undefined && { authorization }),
