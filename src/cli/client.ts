@@ -44,6 +44,8 @@ import type { PurgeObjectsRequest } from "../proto/gen/gitaly_gossip/v1/PurgeObj
 import type { PurgeObjectsResponse__Output } from "../proto/gen/gitaly_gossip/v1/PurgeObjectsResponse.ts";
 import type { RestoreRepositoryRequest } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryRequest.ts";
 import type { RestoreRepositoryResponse__Output } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryResponse.ts";
+import type { RevokeRepositoryTokenRequest } from "../proto/gen/gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts";
+import type { RevokeRepositoryTokenResponse__Output } from "../proto/gen/gitaly_gossip/v1/RevokeRepositoryTokenResponse.ts";
 import type { RouteRequest } from "../proto/gen/gitaly_gossip/v1/RouteRequest.ts";
 import type { RouteResponse__Output } from "../proto/gen/gitaly_gossip/v1/RouteResponse.ts";
 import type { SetDefaultBranchRequest } from "../proto/gen/gitaly_gossip/v1/SetDefaultBranchRequest.ts";
@@ -52,6 +54,8 @@ import type { SetExpiryRequest } from "../proto/gen/gitaly_gossip/v1/SetExpiryRe
 import type { SetExpiryResponse__Output } from "../proto/gen/gitaly_gossip/v1/SetExpiryResponse.ts";
 import type { SetPlacementRequest } from "../proto/gen/gitaly_gossip/v1/SetPlacementRequest.ts";
 import type { SetPlacementResponse__Output } from "../proto/gen/gitaly_gossip/v1/SetPlacementResponse.ts";
+import type { SetProtectionRequest } from "../proto/gen/gitaly_gossip/v1/SetProtectionRequest.ts";
+import type { SetProtectionResponse__Output } from "../proto/gen/gitaly_gossip/v1/SetProtectionResponse.ts";
 import type { SetSymbolicRefRequest } from "../proto/gen/gitaly_gossip/v1/SetSymbolicRefRequest.ts";
 import type { SetSymbolicRefResponse__Output } from "../proto/gen/gitaly_gossip/v1/SetSymbolicRefResponse.ts";
 import type { StatusRequest } from "../proto/gen/gitaly_gossip/v1/StatusRequest.ts";
@@ -76,6 +80,8 @@ export interface CliClient extends AsyncDisposable {
     createRepositoryToken(request: CreateRepositoryTokenRequest, options: CallOptions): Promise<CreateRepositoryTokenResponse__Output>;
     setDefaultBranch(request: SetDefaultBranchRequest, options: CallOptions): Promise<SetDefaultBranchResponse__Output>;
     setSymbolicRef(request: SetSymbolicRefRequest, options: CallOptions): Promise<SetSymbolicRefResponse__Output>;
+    revokeRepositoryToken(request: RevokeRepositoryTokenRequest, options: CallOptions): Promise<RevokeRepositoryTokenResponse__Output>;
+    setProtection(request: SetProtectionRequest, options: CallOptions): Promise<SetProtectionResponse__Output>;
     setExpiry(request: SetExpiryRequest, options: CallOptions): Promise<SetExpiryResponse__Output>;
     setPlacement(request: SetPlacementRequest, options: CallOptions): Promise<SetPlacementResponse__Output>;
     restoreRepository(request: RestoreRepositoryRequest, options: CallOptions): Promise<RestoreRepositoryResponse__Output>;

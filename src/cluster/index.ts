@@ -47,6 +47,7 @@ export { type PeerNetwork, peerNetwork } from "./reachability/peer-network.ts";
 export { endpointsMessage } from "./reachability/probe-messages.ts";
 export { ProbeResponder } from "./reachability/probe-responder.ts";
 export { testPaths } from "./reachability/test-paths.ts";
+export { RevokedTokens } from "./revoked-tokens.ts";
 export { belongsToCluster, isMarked, markDataDir } from "./state/cluster-id-file.ts";
 export {
   forgetPort,

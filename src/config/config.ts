@@ -185,6 +185,8 @@ export interface Config {
     /** Maximum uncompressed size of a pushed object. Undefined means no limit. */
     readonly maxNewObjectBytes: number | undefined;
     readonly fsck: Pick<GitSettings, "pushedObjects" | "storedObjects">;
+    /** Git's `receive.denyDeletes` and `receive.denyNonFastForwards`. Default: neither. */
+    readonly pushRestrictions?: GitSettings["pushRestrictions"] | undefined;
     /** Concurrent git processes for requests. Default: 64. */
     readonly maxChildren?: number | undefined;
     /** How long a request may wait for a git process. Default: 1 minute. */

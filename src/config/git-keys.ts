@@ -40,7 +40,7 @@ export const gitKeys = {
   "git.config": key(
     "tables",
     gitSettings,
-    "Git configuration, each a table with `key` and `value`. The node honours `receive.maxInputSize`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
+    "Git configuration, each a table with `key` and `value`. The node honours `receive.maxInputSize`, `receive.denyDeletes`, `receive.denyNonFastForwards`, `receive.fsck.…` for objects that are pushed, and `fsck.…` for `gitaly repo fsck`. Only in the file.",
     [],
   ),
   "git.signing_key": key(

@@ -3,12 +3,13 @@ import type { KeyName, Values } from "./keys.ts";
 
 /** The git settings. Of the two push size limits, the smaller one applies. */
 export function gitConfig(value: <K extends KeyName>(name: K) => Values[K]): Config["git"] {
-  const { maxPackBytes, ...fsck } = value("git.config");
+  const { maxPackBytes, pushRestrictions, ...fsck } = value("git.config");
   return {
     binPath: value("git.bin_path"),
     maxPackBytes: Math.min(value("git.max_push_bytes"), maxPackBytes || Number.POSITIVE_INFINITY),
     maxNewObjectBytes: value("git.max_object_bytes"),
     fsck,
+    pushRestrictions,
     maxChildren: value("git.max_processes"),
     maxWaitMs: value("git.max_process_wait"),
     maxProcessBytes: value("git.max_process_bytes"),

@@ -19,7 +19,7 @@ import { ObjectReader } from "./objects/object-reader.ts";
 import { peelTags } from "./objects/peel-tags.ts";
 import { fsck, historyBytes, holdsExactly, packHistory } from "./objects/reachable.ts";
 import { TreeDepths } from "./objects/tree-depths.ts";
-import { gc, unsetConfig } from "./packing/gc.ts";
+import { gc } from "./packing/gc.ts";
 import { Packer } from "./packing/packer.ts";
 import { Cgroups, type CgroupsOptions } from "./processes/cgroups.ts";
 import { commandOutput } from "./processes/command-output.ts";
@@ -38,6 +38,7 @@ import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
 import { RemoteSession } from "./remote/remote-session.ts";
+import { setConfig } from "./set-config.ts";
 import { openSigner, type SignerOptions } from "./signing/signer.ts";
 
 export interface GitOptions extends SignerOptions, ProcessGateOptions, UploadPackLimits, ReceivePackLimits {
@@ -152,7 +153,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       push: (view, push, pushOptions) => receivePack.push(view, push, pushOptions),
       takePack: (view, quarantineDir, pack, signal, how) => receivePack.takePack(view, quarantineDir, pack, signal, how),
       disconnected: (view, quarantineDir, commands, signal) => receivePack.disconnected(view, quarantineDir, commands, signal),
-      isAncestor: (view, quarantineDir, commits, signal) => receivePack.isAncestor(view, quarantineDir, commits, signal),
+      isFastForward: (view, quarantineDir, update, signal) => receivePack.isFastForward(view, quarantineDir, update, signal),
       readObject: (view, revision, options, signal) => objects.read(view, revision, options, signal),
       readMany: (view, revisions, as, signal) => objects.readMany(view, revisions, as, signal),
       describeObject: (view, revision, options, signal) => objects.describe(view, revision, options, signal),
@@ -168,7 +169,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),
       gc: (directories, options, signal) => gc(gate, directories, options, signal),
-      unsetConfig: (directories, name, signal) => unsetConfig(gate, directories, name, signal),
+      setConfig: (directories, name, value, signal) => setConfig(gate, directories, name, value, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),
       parseConfig: (text, signal) => parseConfig(gate, text, signal),
       listRefs: (directories, signal) => listRefs(gate, directories, signal),

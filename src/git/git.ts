@@ -29,6 +29,8 @@ export interface CheckedPush {
   readonly pushOptions?: readonly ByteString[];
   /** Default true. If false, the repository's push restrictions do not apply, and creating the first branch does not change HEAD. */
   readonly isPush?: boolean;
+  /** Whether `receive.denyDeletes` and `receive.denyNonFastForwards` apply although it is no push. Default false. */
+  readonly isRestricted?: boolean;
   /** Whether hooks saw which refs it moves. Then it fails if a symbolic ref would redirect it since. Default false. */
   readonly isInspected?: boolean;
 }
@@ -51,6 +53,8 @@ export interface SmallPush {
   readonly pushOptions?: readonly ByteString[];
   /** As in `CheckedPush`. */
   readonly isPush?: boolean;
+  /** As in `CheckedPush`. */
+  readonly isRestricted?: boolean;
 }
 
 /** A batch of pushes to check. */
@@ -143,6 +147,8 @@ export interface ReceivePackOptions {
   readonly hideRefs?: readonly ByteString[] | undefined;
   /** See `CheckedPush.isPush`. If false, HEAD's branch may be deleted, and a failure to publish fails the call. */
   readonly isPush?: boolean | undefined;
+  /** See `CheckedPush.isRestricted`. */
+  readonly isRestricted?: boolean | undefined;
   /** Default: nothing. */
   readonly known?: KnownObjects | undefined;
   /** Whether the repository is known to contain every object that its objects reference. This shortens the connectivity check. */
@@ -290,13 +296,8 @@ export interface Git extends AsyncDisposable {
     signal: AbortSignal,
   ): Promise<readonly ByteString[]>;
 
-  /** Whether `newer`, which may be in the quarantine, has `older` in its history. Errors: `git_failed`. */
-  isAncestor(
-    view: RepositoryView,
-    quarantineDir: string,
-    commits: { readonly older: string; readonly newer: string },
-    signal: AbortSignal,
-  ): Promise<boolean>;
+  /** Whether an update's new commit, which may be in the quarantine, has its old one in its history. Errors: `git_failed`. */
+  isFastForward(view: RepositoryView, quarantineDir: string, update: RefUpdate, signal: AbortSignal): Promise<boolean>;
 
   /**
    * Reads the object that a revision names: an object id, a full or short ref name, HEAD, or one of these with `^`, `~n`, `^{}` suffixes.
@@ -362,8 +363,8 @@ export interface Git extends AsyncDisposable {
   /** Runs `git gc` in a standalone repository, and updates its commit-graph. Errors: `git_failed`. */
   gc(directories: RepositorySnapshot, options: GcOptions, signal: AbortSignal): Promise<void>;
 
-  /** Removes a value from the configuration file of a standalone repository. Errors: `git_failed`. */
-  unsetConfig(directories: RepositorySnapshot, name: string, signal: AbortSignal): Promise<void>;
+  /** Sets a value in the configuration file of a standalone repository; undefined removes it. Errors: `git_failed`. */
+  setConfig(directories: RepositorySnapshot, name: string, value: ByteString | undefined, signal: AbortSignal): Promise<void>;
 
   /** Runs a hook until it ends, or until `signal` has ended it. Errors, if it does not start: `git_failed`, `limit_exceeded`, the signal's reason. */
   runHook(hook: HookRun, signal: AbortSignal): Promise<ChildExit>;

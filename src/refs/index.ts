@@ -1,4 +1,5 @@
 export { BlockRefTable } from "./block-ref-table.ts";
+export { type FastForwardCheck, forbiddenUpdates, type PushRestrictions } from "./forbidden-updates.ts";
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack, PackLayer } from "./local-pack.ts";
@@ -14,6 +15,14 @@ export {
   parseRefTable,
   type SortedRefs,
 } from "./packed-refs.ts";
+export {
+  changedProtection,
+  isBranchPattern,
+  isProtected,
+  maxProtectedBranches,
+  type ProtectedBranches,
+  type ProtectionChange,
+} from "./protected-branches.ts";
 export { isFullOid, isRefName, maxRefNameBytes, otherMeaningOf, refNameExcess, shortRefName } from "./ref-name.ts";
 export { RefOverlay } from "./ref-overlay.ts";
 export { atomicFailure, badName, missingObjects, otherRejection, type RefProblem, type Rejection } from "./ref-problem.ts";

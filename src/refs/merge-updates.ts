@@ -12,6 +12,8 @@ export interface UpdatesToMerge {
   readonly atomic: boolean;
   /** The refs whose new value is not connected on this base. */
   readonly disconnected: ReadonlySet<ByteString>;
+  /** The result of `forbiddenUpdates` on this base. Default: none. */
+  readonly forbidden?: ReadonlyMap<ByteString, Rejection>;
 }
 
 /**
@@ -34,7 +36,7 @@ export function* mergeUpdates(
   const tryApply = (update: RefUpdate) => {
     const reason = repeated.has(update.ref)
       ? otherRejection("multiple updates for this ref in one push")
-      : rejectionReason(overlay, zero, update, disconnected);
+      : (rejectionReason(overlay, zero, update, disconnected) ?? push.forbidden?.get(update.ref));
     if (reason !== undefined) reasons.set(update, reason);
     else if (overlay.oid(update.ref) !== update.newOid) undo.push(overlay.set(update));
     return 2 + (update.ref.length >> 3);

@@ -20,8 +20,8 @@ export type RefProblem =
 
 /** Why an update is rejected. */
 export interface Rejection {
-  /** "atomic": only because another update of the same atomic write is. */
-  readonly problem: RefProblem | "atomic";
+  /** "atomic": only because another update of the same atomic write is. "forbidden": by the rules of its branch. */
+  readonly problem: RefProblem | "atomic" | "forbidden";
   /** What git's client shows beside the ref. */
   readonly reason: string;
   /** What to throw at a caller who is no git client, if that says more than `problem`. */

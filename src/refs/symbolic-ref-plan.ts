@@ -1,5 +1,6 @@
 import { type ByteString, CodedError } from "../base/index.ts";
 import { zeroOid } from "./object-format.ts";
+import { isProtected, type ProtectedBranches } from "./protected-branches.ts";
 import { isRefName } from "./ref-name.ts";
 import { RefOverlay } from "./ref-overlay.ts";
 import type { RefEntry, RefSnapshot, SymbolicRefs } from "./ref-table.ts";
@@ -17,15 +18,22 @@ export interface SymbolicRefPlan {
 /**
  * Plans to point the symbolic ref `name` at `target`, or to delete it if there is no target. A symbolic target is resolved first. Undefined
  * if there is nothing to change. Errors: `invalid_argument`, `not_found`; `failed_precondition` if the name belongs to a ref whose value
- * differs from the target's, or has a directory/file conflict with another ref.
+ * differs from the target's, has a directory/file conflict with another ref, or is a protected symbolic ref already.
  */
-export function planSymbolicRef(before: RefSnapshot, name: ByteString, target: ByteString | undefined): SymbolicRefPlan | undefined {
+export function planSymbolicRef(
+  before: RefSnapshot & { readonly protectedBranches: ProtectedBranches },
+  name: ByteString,
+  target: ByteString | undefined,
+): SymbolicRefPlan | undefined {
   const { symbolicRefs, head } = before;
-  if (target === undefined) {
+  const resolved = target === undefined ? undefined : (symbolicRefs.get(target) ?? target);
+  if (symbolicRefs.has(name) && symbolicRefs.get(name) !== resolved && isProtected(before.protectedBranches, name)) {
+    throw new CodedError("failed_precondition", "protected branch: its symbolic ref cannot be changed or removed", { ref: name });
+  }
+  if (resolved === undefined) {
     if (!symbolicRefs.has(name)) throw new CodedError("not_found", "the repository has no such symbolic ref", { ref: name });
     return { symbolicRefs: new Map([...symbolicRefs].filter(([other]) => other !== name)), head, replaced: undefined };
   }
-  const resolved = symbolicRefs.get(target) ?? target;
   checkNames(name, resolved);
   if (symbolicRefs.get(name) === resolved) return undefined;
   const replaced = symbolicRefs.has(name) ? undefined : refToReplace(before, name, resolved);

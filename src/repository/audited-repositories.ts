@@ -9,6 +9,7 @@ import {
 } from "../base/index.ts";
 import type { CatalogCaller, CatalogToken } from "../catalog/index.ts";
 import type { AuditEvent, AuditLog } from "../policy/audit/index.ts";
+import type { ProtectionChange } from "../refs/index.ts";
 import { AuditedWrite } from "./audited-write.ts";
 import type { CustomHooks } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
@@ -105,6 +106,15 @@ export class AuditedRepositories implements Repositories {
   ): Promise<void> {
     const details = { symbolic_ref: displayText(ref), target: target && displayText(target) };
     await this.#change({ name, caller, details }, () => this.#repositories.setSymbolicRef(name, ref, target, signal), signal);
+  }
+
+  async setProtection(name: RepositoryName, change: ProtectionChange, signal: AbortSignal, caller?: Caller): Promise<void> {
+    const [protect, unprotect] = [change.protect, change.unprotect].map((patterns) => displayText(patterns.join(" ")) || undefined);
+    await this.#change(
+      { name, caller, details: { protect, unprotect } },
+      () => this.#repositories.setProtection(name, change, signal),
+      signal,
+    );
   }
 
   optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {

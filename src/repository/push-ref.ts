@@ -11,6 +11,8 @@ export interface PushRefOptions {
   readonly known?: KnownObjects | undefined;
   /** Whether hooks run, GitLab's among them. Default true. */
   readonly runsHooks?: boolean;
+  /** See `PushOptions.isRestricted`. */
+  readonly isRestricted?: boolean;
   /** As with `git push -o`. Default: none. */
   readonly pushOptions?: readonly ByteString[];
 }
@@ -25,8 +27,11 @@ export async function pushRef(
   update: RefUpdate,
   objects: readonly (NewObject | LargeObject)[],
   signal: AbortSignal,
-  { others, known, runsHooks = true, pushOptions = [] }: PushRefOptions = {},
+  { others, known, runsHooks = true, isRestricted = false, pushOptions = [] }: PushRefOptions = {},
 ): Promise<void> {
   const pack = isZeroOid(update.newOid) ? undefined : makePack(objects, write.base.objectFormat, others);
-  checkMoved([update], await write.push({ updates: [update], pack, pushOptions }, signal, { isPush: false, known, runsHooks }));
+  checkMoved(
+    [update],
+    await write.push({ updates: [update], pack, pushOptions }, signal, { isPush: false, isRestricted, known, runsHooks }),
+  );
 }

@@ -1,4 +1,4 @@
-import { CodedError } from "../base/index.ts";
+import { CodedError, displayText } from "../base/index.ts";
 import { outcomeUnknownError } from "../git/index.ts";
 import { isZeroOid, type RefProblem, type RefResult, type RefUpdate, refNameExcess } from "../refs/index.ts";
 
@@ -21,11 +21,17 @@ export class RefRefused extends CodedError {
   }
 }
 
-/** Throws unless all updates of an atomic write succeeded. Errors: `RefRefused`, a rejection's own such as `HooksRefused`, `outcome_unknown`. */
+/**
+ * Throws unless all updates of an atomic write succeeded. Errors: `RefRefused`, a rejection's own such as `HooksRefused`, `outcome_unknown`,
+ * `failed_precondition` if the rules of a branch forbid its update.
+ */
 export function checkMoved(updates: readonly RefUpdate[], results: readonly RefResult[]): void {
   if (results.some(({ status }) => status === "unknown")) throw outcomeUnknownError();
   for (const [index, result] of results.entries()) {
     if (result.status !== "rejected" || result.problem === "atomic") continue;
+    if (result.problem === "forbidden") {
+      throw new CodedError("failed_precondition", `${result.reason} (${displayText(result.ref)})`, { ref: result.ref });
+    }
     throw result.error ?? new RefRefused(result.problem, updates[index] as RefUpdate, { reason: result.reason });
   }
   if (results.some(({ status }) => status !== "ok")) throw new CodedError("internal", "an atomic write was rejected without a cause");

@@ -18,7 +18,7 @@ import type {
   ServerPush,
   UploadPackOptions,
 } from "../git/index.ts";
-import type { ObjectFormat, RefResult, RefSnapshot } from "../refs/index.ts";
+import type { ObjectFormat, ProtectedBranches, ProtectionChange, RefResult, RefSnapshot } from "../refs/index.ts";
 import type { CustomHooks, HookFile } from "./custom-hooks/custom-hooks.ts";
 import type { Generations } from "./generations.ts";
 import type { ObjectPools } from "./object-pools.ts";
@@ -45,6 +45,8 @@ export interface RepositoryVersion extends RefSnapshot, AsyncDisposable {
 
   /** The repository's id. Undefined in standalone mode. */
   readonly repoId?: string;
+
+  readonly protectedBranches: ProtectedBranches;
 
   info(signal: AbortSignal): Promise<RepositoryInfo>;
 
@@ -120,6 +122,8 @@ export interface PushOptions {
    * is unchanged.
    */
   readonly isPush?: boolean;
+  /** Whether `receive.denyDeletes` and `receive.denyNonFastForwards` apply although `isPush` is false. Default false. */
+  readonly isRestricted?: boolean | undefined;
   /** Whether the objects are existing history, from a backup for example, whose malformed metadata is accepted. Default false. */
   readonly isImport?: boolean;
   /** What is known of the objects without checking them. Default: nothing. */
@@ -269,6 +273,12 @@ export interface Repositories {
     signal: AbortSignal,
     caller?: Caller,
   ): Promise<void>;
+
+  /**
+   * Changes which branches no write may rewind or delete. Errors: those of `changedProtection`, `repository_not_found`,
+   * `store_refuses_writes`, `outcome_unknown`.
+   */
+  setProtection(name: RepositoryName, change: ProtectionChange, signal: AbortSignal, caller?: Caller): Promise<void>;
 
   /**
    * Runs housekeeping: with `all` a full repack, else only what is worthwhile, which may happen later. Errors: `repository_not_found`,

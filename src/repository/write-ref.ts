@@ -1,7 +1,7 @@
 import { type ByteString, type Caller, CodedError, type RepositoryName } from "../base/index.ts";
 import { isZeroOid, type RefUpdate, zeroOid } from "../refs/index.ts";
 import { checkHistory } from "./check-history.ts";
-import { checkNewName } from "./ref-refused.ts";
+import { checkMoved, checkNewName } from "./ref-refused.ts";
 import type { Repositories, RepositoryVersion } from "./repositories.ts";
 
 /** A new value for one ref, outside a push. Revisions of zeros stand for "no ref". */
@@ -18,7 +18,7 @@ const maxRaces = 10;
 /**
  * Moves a ref without a push: no hooks run, and the rules for pushes do not apply. Errors: those of `Repositories.write`,
  * `invalid_argument`, `not_found` with the field `revision` if the repository has no such object, `failed_precondition` if that lacks a
- * part of its history, `conflict` if the ref has another value than the caller names or is locked, `outcome_unknown`.
+ * part of its history or the branch is protected, `conflict` if the ref has another value than the caller names or is locked, `outcome_unknown`.
  */
 export async function writeRef(
   repositories: Repositories,
@@ -37,6 +37,7 @@ export async function writeRef(
     if (result?.status === "ok") return;
     const fields = { ref: options.ref, reason: result?.reason };
     if (result?.status !== "rejected") throw new CodedError("outcome_unknown", "the ref may or may not have moved", fields);
+    if (result.problem === "forbidden") checkMoved([update], [result]);
     // Without an expected old value, a lost race is retried.
     const lostRace = options.oldRevision === undefined && update.oldOid !== lastOldOid;
     if (!lostRace || races === maxRaces) throw new CodedError("conflict", `the ref cannot be written: ${result.reason}`, fields);

@@ -17,9 +17,9 @@ export interface WantedRef {
 const maxRaces = 10;
 
 /**
- * Moves all the refs that `choose` wants, or none, without a push: no hooks run, and the rules for pushes do not count. `choose` is asked again if
- * others were faster. It yields undefined for a ref that it skips, so that a long search can pause. Errors: those of `choose` and `Repositories.write`, `RefRefused`, `limit_exceeded`, `failed_precondition` if an object lacks a part of its
- * history, `outcome_unknown`.
+ * Moves all the refs that `choose` yields, or none, without a push: no hooks run, and the rules for pushes do not apply. `choose` is called
+ * again after a lost race. It yields undefined for a ref that it skips, so that a long search can pause. Errors: those of `choose`,
+ * `Repositories.write` and `checkMoved`, `limit_exceeded`, `failed_precondition` if an object lacks a part of its history.
  */
 export async function writeRefs(
   repositories: Repositories,

@@ -33,6 +33,8 @@ export interface MemberInfo {
   readonly httpOnLoopback?: boolean | undefined;
   /** Whether it supports the reachability probes between nodes. */
   readonly supportsProbe?: boolean | undefined;
+  /** Whether its version enforces neither branch protection nor token revocations. */
+  readonly ignoresProtection?: boolean | undefined;
   /** The cluster-wide settings in which a live member differs from this node. */
   readonly conflicts?: readonly SettingConflict[] | undefined;
 }
@@ -48,6 +50,11 @@ export interface SettingConflict {
 export function fullNote({ note, conflicts = [] }: MemberInfo): string {
   const texts = conflicts.map(({ setting, theirs, ours }) => `${setting} differs: ${theirs}, here ${ours}`);
   return (note === "" ? texts : [note, ...texts]).join("; ");
+}
+
+/** The names of the nodes that enforce neither branch protection nor token revocations. A failed one counts, since it may come back. */
+export function nodesWithoutProtection({ members }: MemberView): readonly string[] {
+  return members.filter(({ status, ignoresProtection }) => ignoresProtection && status !== "left").map(({ name }) => name);
 }
 
 /** An immutable view of the cluster. Requests read it; gossip events replace it. */

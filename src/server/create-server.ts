@@ -23,7 +23,7 @@ import type { Warmer } from "../maintenance/index.ts";
 import { NodeTls } from "../network/index.ts";
 import { createLogger, createMetrics, type Logger, type MetricsRegistry, openTracer } from "../observability/index.ts";
 import { FileAuditLog } from "../policy/audit/index.ts";
-import { type HttpAccess, RepositoryTokens, secretForms } from "../policy/auth/index.ts";
+import { type HttpAccess, RepositoryTokens, secretForms, type TokenRevocations } from "../policy/auth/index.ts";
 import { CallLimits } from "../policy/limits/index.ts";
 import { createGitSessions, createSmartHttp, type Repositories } from "../repository/index.ts";
 import { ReadSpread } from "../routing/index.ts";
@@ -150,10 +150,10 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   const status = new NodeStatus();
   const views = new MemberViews(name);
   const repositories = new LateInit<Repositories>();
-  const late = lateParts();
   const limits = new CallLimits(config.limits, parts);
   const audit = openAuditLog(config, name, { ...parts, closing });
   const standalone = config.storages.length > 0;
+  const late = lateParts(standalone);
   const storageNames = standalone ? config.storages.map((storage) => storage.name) : [config.cluster.storageName];
   // Circular dependency: the services query the node, and the node, which is created below, needs the services.
   let node: RunningNode | undefined;
@@ -161,7 +161,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
   closing.use("disk watch", disks, disposeAsync);
   const services: ServicesDeps = {
     ...parts,
-    tokens: new RepositoryTokens(config.httpAccess.tokenKeys, clock),
+    tokens: new RepositoryTokens(config.httpAccess.tokenKeys, { clock, random, revocations: () => late.revocations.value }),
     audit,
     repositories,
     signer: git.signer,
@@ -209,8 +209,10 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
 }
 
 /** Holders for the components that a node creates after it starts listening. */
-function lateParts() {
+function lateParts(standalone: boolean) {
+  const noTokens = { code: "failed_precondition", message: "repository tokens are not available in standalone mode" } as const;
   return {
+    revocations: new LateInit<TokenRevocations>(standalone ? noTokens : undefined),
     lfsService: new LateInit<LfsService>(),
     httpAccess: new LateInit<HttpAccess>(),
     publicObjects: new LateInit<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),

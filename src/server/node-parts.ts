@@ -9,6 +9,7 @@ import type { Warmer } from "../maintenance/index.ts";
 import type { NodeTls } from "../network/index.ts";
 import type { Logger, MetricsRegistry, Tracer } from "../observability/index.ts";
 import type { FileAuditLog } from "../policy/audit/index.ts";
+import type { TokenRevocations } from "../policy/auth/index.ts";
 import type { Repositories } from "../repository/index.ts";
 import type { PublicObjects } from "../storage/index.ts";
 import type { CloseStack } from "./close-stack.ts";
@@ -40,5 +41,6 @@ export interface NodeParts {
   readonly publicObjects: LateInit<PublicObjects>;
   readonly database: LateInit<LoadBalancer>;
   readonly warmer: LateInit<Warmer>;
+  readonly revocations: LateInit<TokenRevocations>;
   readonly probes: LateInit<PeerProbes>;
 }

@@ -15,7 +15,8 @@ export async function startStandalone(config: Config, node: NodeParts, signal: A
   const { clock, random, logger, closing, git, status } = node;
   status.waitingFor = "the storages";
   const hooks = await openHooks(config, { git, clock, logger, tracer: node.tracer });
-  const repositories = new StandaloneRepositories({ storages: config.storages }, { git, clock, random, logger, hooks });
+  const { pushRestrictions } = config.git;
+  const repositories = new StandaloneRepositories({ storages: config.storages }, { git, clock, random, logger, hooks, pushRestrictions });
   closing.use("repositories", repositories, disposeAsync);
   await repositories.prepare(signal);
   status.storageError = () => (repositories.storages.some(({ readable }) => readable) ? "" : "no storage can be read");

@@ -9,6 +9,7 @@ import {
   sharedAbortController,
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
+import type { ProtectionChange } from "../refs/index.ts";
 import type { ArtifactDeps } from "./artifacts/artifacts.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
@@ -26,7 +27,15 @@ import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
 import { type CommitGraphReplacement, replaceCommitGraph } from "./commit/replace-commit-graph.ts";
 import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
 import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
-import { changeExpiry, changeHead, changeSettings, createRepository, draftRepository, removeRepository } from "./lifecycle/lifecycle.ts";
+import {
+  changeExpiry,
+  changeHead,
+  changeProtection,
+  changeSettings,
+  createRepository,
+  draftRepository,
+  removeRepository,
+} from "./lifecycle/lifecycle.ts";
 import { type RestoreRequest, restoreRepository } from "./lifecycle/restore.ts";
 import type { ObjectStore } from "./object-store.ts";
 import { type ProbeOptions, probeStore } from "./probe.ts";
@@ -187,6 +196,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
 
   setSymbolicRef(path: string, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<Generation> {
     return this.#write(path, signal, (linked) => changeSymbolicRef(path, { ref, target }, this.#options, this.#deps, linked));
+  }
+
+  setProtection(path: string, change: ProtectionChange, signal: AbortSignal): Promise<Generation> {
+    return this.#write(path, signal, (linked) => changeProtection(path, change, this.#options, this.#deps, linked));
   }
 
   setExpiry(path: string, expiresAtMs: number, signal: AbortSignal): Promise<Generation> {

@@ -33,9 +33,9 @@ export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { attachmentKey } from "./records/attachment-key.ts";
 export type { Artifact, Generation, Pack } from "./records/generation.ts";
 export { artifactsOf } from "./records/generation-artifacts.ts";
-export { canStoreCommitGraph, newestRecordFormat } from "./records/generation-codec.ts";
+export { canStoreCommitGraph, newestRecordFormat, protectionFormat } from "./records/generation-codec.ts";
 export type { HistoryEntry, UnreadableEntry } from "./records/history.ts";
-export { type ArtifactExt, outboxPrefix, parseArtifactName } from "./records/keys.ts";
+export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";
 export { coveredObjects, layerOf } from "./records/labels.ts";
 export { objectsFromBase, packRoles, packsInRoles } from "./records/pack-roles.ts";
 export { type ChainRecord, RecordChain } from "./records/record-chain.ts";
@@ -52,4 +52,5 @@ export type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
+export { listAll } from "./scan/list-all.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

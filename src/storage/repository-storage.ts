@@ -1,5 +1,14 @@
 import type { ByteString, Code } from "../base/index.ts";
-import type { LocalPack, ObjectFormat, PackedRefTable, RefResult, RefStack, RefUpdate } from "../refs/index.ts";
+import type {
+  LocalPack,
+  ObjectFormat,
+  PackedRefTable,
+  ProtectionChange,
+  PushRestrictions,
+  RefResult,
+  RefStack,
+  RefUpdate,
+} from "../refs/index.ts";
 import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
 import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
@@ -39,6 +48,10 @@ export interface PublishRequest {
    * if that one has since lost packs or was pruned.
    */
   readonly disconnected: (base: Generation, updates: readonly RefUpdate[], signal: AbortSignal) => Promise<readonly ByteString[]>;
+  /** What is forbidden on all branches, not only on protected ones. Default: nothing. */
+  readonly restrictions?: PushRestrictions | undefined;
+  /** Whether an update's new commit has its old one in its history. Called only if a rule depends on that. Default: none has. */
+  readonly isFastForward?: (update: RefUpdate, signal: AbortSignal) => Promise<boolean>;
 }
 
 export interface PublishResult {
@@ -124,6 +137,9 @@ export interface RepositoryStorage extends AsyncDisposable {
    * `repository_not_found`, `store_refuses_writes`, `outcome_unknown`.
    */
   setSymbolicRef(path: string, ref: ByteString, target: ByteString | undefined, signal: AbortSignal): Promise<Generation>;
+
+  /** Changes the protected branches. Errors: those of `changedProtection`, `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
+  setProtection(path: string, change: ProtectionChange, signal: AbortSignal): Promise<Generation>;
 
   /** Changes when the repository expires; 0 means never. Errors: `repository_not_found`, `store_refuses_writes`, `outcome_unknown`. */
   setExpiry(path: string, expiresAtMs: number, signal: AbortSignal): Promise<Generation>;

@@ -232,6 +232,15 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     await client.cluster.setSymbolicRef({ repository, symbolicRef: { name: symbolicRef.name } });
     expect((await client.cluster.getRepository({ repository })).symbolicRefs).toEqual([]);
   },
+  "gitaly_gossip.v1.ClusterService/RevokeRepositoryToken": async ({ client, inCluster }) => {
+    const refusal = inCluster ? "not a whole token" : "not available in standalone mode";
+    await expect(client.cluster.revokeRepositoryToken({ token: "x" })).rejects.toThrow(refusal);
+  },
+  "gitaly_gossip.v1.ClusterService/SetProtection": async ({ client }) => {
+    const patterns = [Buffer.from("refs/heads/main")];
+    expect(await client.cluster.setProtection({ repository, protect: patterns })).toEqual({ protectedBranches: patterns, unmatched: [] });
+    expect(await client.cluster.setProtection({ repository, unprotect: patterns })).toEqual({ protectedBranches: [], unmatched: [] });
+  },
   "gitaly_gossip.v1.ClusterService/SetExpiry": (scene) =>
     onlyWithGenerations(scene, scene.client.cluster.setExpiry({ repository, expiresAtMs: Date.now() + 3_600_000 }), {}),
   "gitaly_gossip.v1.ClusterService/SetPlacement": (scene) =>

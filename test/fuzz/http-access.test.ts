@@ -9,8 +9,8 @@ import { parsePasswords } from "../../src/policy/auth/http-password-file.ts";
 import { RelayCredentials } from "../../src/policy/auth/http-relay-credentials.ts";
 import { checkSite } from "../../src/policy/auth/http-site.ts";
 import { Webhook } from "../../src/policy/auth/http-webhook.ts";
-import { RepositoryTokens } from "../../src/policy/auth/index.ts";
 import { basic } from "../support/http-users.ts";
+import { repositoryTokens } from "../support/repository-tokens.ts";
 
 const runs = { numRuns: 3000, interruptAfterTimeLimit: 15_000 };
 const bytes = fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString("latin1"));
@@ -43,7 +43,7 @@ test("any user and password arrive as they were sent", () => {
 });
 
 test("any password is a valid token, no token, or refused", () => {
-  const tokens = new RepositoryTokens(["k1", "k2"], systemClock);
+  const tokens = repositoryTokens(["k1", "k2"], systemClock);
   const valid = tokens.create({ repositoryId: "ab", write: false, expiresAtMs: systemClock.now() + 3_600_000 });
   const pieces = textOf("gitaly-token-1.", "w.", "r.", "99999999999.", "ab", ".", valid, valid.slice(-43));
   fc.assert(

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { systemClock } from "../../src/base/index.ts";
-import { RepositoryTokens } from "../../src/policy/auth/index.ts";
 import { type GuardedNodes, startGuardedNodes } from "../support/guarded-nodes.ts";
 import { basic } from "../support/http-users.ts";
+import { repositoryTokens } from "../support/repository-tokens.ts";
 import type { ServerNode } from "../support/server-fixture.ts";
 import { git, runGit } from "../support/stock-git.ts";
 
@@ -31,7 +31,7 @@ beforeAll(async () => {
   await client.repository.createRepository({ repository: repository("a.git") });
   const repositoryId = (await client.cluster.getRepository({ repository: repository("a.git") })).repository?.id ?? "";
   const grant = { repositoryId, write: true, expiresAtMs: systemClock.now() + 3_600_000 };
-  const signedWith = (...keys: string[]) => new RepositoryTokens(keys, systemClock);
+  const signedWith = (...keys: string[]) => repositoryTokens(keys, systemClock);
   Object.assign(passwords, {
     nothing: undefined,
     "a wrong password": "wrong",

@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { systemClock } from "../../src/base/index.ts";
-import { RepositoryTokens } from "../../src/policy/auth/index.ts";
 import { type GuardedNodes, startGuardedNodes } from "../support/guarded-nodes.ts";
+import { repositoryTokens } from "../support/repository-tokens.ts";
 import { git, runGit } from "../support/stock-git.ts";
 import { listenHttp } from "../support/stub-http.ts";
 
@@ -67,7 +67,7 @@ describe.each(Object.entries(guards))('http.auth = "%s"', (auth, rows) => {
     Object.assign(tokens, {
       "%read": await nodes.token(path, false),
       "%write": await nodes.token(path, true),
-      "%expired": new RepositoryTokens([tokenKey], systemClock).create(expired),
+      "%expired": repositoryTokens([tokenKey], systemClock).create(expired),
     });
   });
   afterAll(() => nodes?.[Symbol.asyncDispose]());

@@ -157,3 +157,29 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
     await expect(advertisedRefs(cluster.url(node, "old.git"))).rejects.toThrow(refusal);
   });
 });
+
+test(`beside ${previous.commit}, protection and revocation are refused, and afterwards that release cannot push`, async () => {
+  await using cluster = new ScratchCluster();
+  const release = await releaseBuild(previous.commit);
+  const env = { GITALY_HTTP_TOKEN_KEYS: Buffer.alloc(32, 7).toString("base64") };
+  await startNodes(cluster, release, 2);
+  await replace(cluster, 1, release, env);
+  await replace(cluster, 0, currentBuild, env);
+  const at = (i: number) => ["--addr", `http://${cluster.nodes[i]?.facts.grpc}`];
+  await release.json(["repo", "create", "a.git", ...at(1)]);
+  const { token } = await release.json<{ token: string }>(["token", "create", "a.git", ...at(1)]);
+  const protect = () => currentBuild.json(["repo", "set", "a.git", "--protect", "main", ...at(0)]);
+  const revoke = () => currentBuild.json(["token", "revoke", token, ...at(0)]);
+  await expect(protect()).rejects.toThrow("do not enforce branch protection: n1");
+  await expect(revoke()).rejects.toThrow("do not enforce token revocations: n1");
+
+  await replace(cluster, 1, currentBuild, env);
+  expect(await protect()).toMatchObject({ protected_branches: ["main"] });
+  expect(await revoke()).toMatchObject({ write: false });
+
+  await replace(cluster, 1, release, env);
+  await expect(currentBuild.json(["status", ...at(0)])).rejects.toMatchObject({ stdout: expect.stringContaining("accept revoked tokens") });
+  expect(await cluster.nodes[0]?.stop()).toBe(0);
+  const work = await workTree(join(cluster.root, "work"));
+  await expect(git("-C", work, "push", cluster.url(cluster.nodes[1] as ClusterNode, "a.git"), "main")).rejects.toThrow("upgrade this node");
+});

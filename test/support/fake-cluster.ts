@@ -95,7 +95,7 @@ export function fakeConnect(
         databaseStatus: unexpected,
         route: unexpected,
         ...{ getRepository: unexpected, createRepositoryToken: unexpected, authenticateLargeFiles: unexpected },
-        ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected },
+        ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected, setProtection: unexpected, revokeRepositoryToken: unexpected },
         ...{ setExpiry: unexpected, setPlacement: unexpected, listGenerations: unexpected, restoreRepository: unexpected },
         ...{ checkRepository: unexpected, collectGarbage: unexpected, purgeObjects: unexpected },
         ...{ listRepositories: unexpected, warmRepositories: unexpected, previewRing: unexpected, drain: unexpected },

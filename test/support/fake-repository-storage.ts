@@ -65,6 +65,7 @@ export class FakeRepositoryStorage implements Pick<RepositoryStorage, "newest" |
       head: "refs/heads/main",
       headChosen: false,
       symbolicRefs: new Map(),
+      protectedBranches: [],
       refTables: [],
       inlineRefTable: Buffer.from(JSON.stringify(refs)),
       packs: [...(content.keep ?? before?.packs ?? []), ...added],

@@ -166,6 +166,7 @@ export class JointScene implements AsyncDisposable {
       linkedPacks: this.linkedPacks,
       git: {
         disconnected: (...args) => this.#parts.git.disconnected(...args),
+        isFastForward: (...args) => this.#parts.git.isFastForward(...args),
         checkTogether: async (...args) => {
           const before = this.beforeCheck;
           this.beforeCheck = undefined;

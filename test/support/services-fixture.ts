@@ -6,7 +6,7 @@ import { type CallContext, rpcNamesOf } from "../../src/grpc/server/index.ts";
 import { createServices, type DrainProgress, type NodeCheck, type PeerProbes, type ServicesDeps } from "../../src/grpc/services/index.ts";
 import { Hooks } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
-import { postJson, RepositoryTokens } from "../../src/policy/auth/index.ts";
+import { postJson } from "../../src/policy/auth/index.ts";
 import type { Repository__Output } from "../../src/proto/gen/gitaly/Repository.ts";
 import type { RefEntry } from "../../src/refs/index.ts";
 import { ClusteredRepositories, createGitSessions, createSmartHttp, LinkedPacks, type Repositories } from "../../src/repository/index.ts";
@@ -23,6 +23,7 @@ import type {
 import { memberInfo } from "./member-view.ts";
 import { MemoryObjectStore } from "./memory-object-store.ts";
 import { refTableOf } from "./ref-tables.ts";
+import { repositoryTokens } from "./repository-tokens.ts";
 
 /** A repository as a test describes it. */
 export interface FakeRepository {
@@ -57,6 +58,7 @@ export function fakeGeneration(path: string, content: Partial<Generation> = {}):
     bumpGen: 0,
     headChosen: false,
     symbolicRefs: new Map(),
+    protectedBranches: [],
     trash: {},
     digest: `digest-of-${path}-${content.n ?? 1}`,
     ...content,
@@ -153,7 +155,7 @@ export class ServicesFixture {
     const repositories = new LateInit<Repositories>();
     repositories.set(this.clustered());
     return {
-      tokens: new RepositoryTokens(this.tokenKeys, this.clock),
+      tokens: repositoryTokens(this.tokenKeys, this.clock),
       clock: this.clock,
       logger: silentLogger,
       repositories,
@@ -262,6 +264,7 @@ export class ServicesFixture {
       changeSettings: notFaked,
       draft: notFaked,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
+      setProtection: notFaked,
       historyPastDamage: notFaked,
       repair: {
         ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },
@@ -345,7 +348,7 @@ export class ServicesFixture {
       describeObject: async (_view, revision) => this.objects.get(revision),
       output: none,
       commitGraph: none,
-      isAncestor: none,
+      isFastForward: none,
       peel: none,
       packer: { merge: none, repack: none, copyHistory: none, packRemainder: none, packRecent: none, writeCommitGraph: none },
       ...{ holdsExactly: none, historyBytes: none, packHistory: none, fsck: none, indexPackFile: none },
@@ -354,7 +357,7 @@ export class ServicesFixture {
       listRefs: none,
       writeSymbolicRef: none,
       startRefTransaction: none,
-      ...{ gc: none, openRemote: none, filterHistory: none, unsetConfig: none },
+      ...{ gc: none, openRemote: none, filterHistory: none, setConfig: none },
       [Symbol.asyncDispose]: async () => {},
       ...this.git,
     };

@@ -3,19 +3,25 @@ import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, formatPairs } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
+import { formatPattern } from "./protection-options.ts";
 import { formatRepository } from "./repository-info.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Prints the details of one repository. */
 export async function runRepoInfo(path: string, options: RepoOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
-  const { repository: info, symbolicRefs } = await withClient(options, context, async (client, signal) => {
+  const {
+    repository: info,
+    symbolicRefs,
+    protectedBranches,
+  } = await withClient(options, context, async (client, signal) => {
     const { name: storageName } = await resolveStorage(options, client, signal);
     return await client.cluster.getRepository({ repository: { storageName, relativePath } }, { signal });
   });
   if (!info) throw new CodedError("protocol_error", "the node's response has no repository", { relativePath: path });
   const symbolicPairs = symbolicRefs.map(({ name, target }): [string, string] => [name.toString("utf8"), target.toString("utf8")]);
-  const formatted = { ...formatRepository(info), symbolic_refs: Object.fromEntries(symbolicPairs) };
+  const patterns = protectedBranches.map(formatPattern);
+  const formatted = { ...formatRepository(info), symbolic_refs: Object.fromEntries(symbolicPairs), protected_branches: patterns };
   if (options.json) context.io.stdout(formatJson(formatted));
   else {
     // A standalone repository has none of these.
@@ -33,6 +39,7 @@ export async function runRepoInfo(path: string, options: RepoOptions, context: C
       ["object format", formatted.object_format],
       ["default branch", formatted.default_branch],
       ...symbolicPairs.map(([name, target]): [string, string] => ["symbolic ref", `${name} -> ${target}`]),
+      ...patterns.map((pattern): [string, string] => ["protected", pattern]),
       ["size", formatBytes(formatted.size_bytes)],
       ["refs", formatted.refs],
       ["packs", formatted.packs],

@@ -50,6 +50,8 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
     .argument("<repo>", repoHelp)
     .option("--default-branch <name>", "branch that HEAD points to, and that a clone checks out")
     .option("--symbolic-ref <name=target>", "make a name an alias of another branch, for example master=main; master= removes the alias")
+    .option("--protect <branch>", "refuse force-pushes to this branch and its deletion; * matches any text; repeatable", collect)
+    .option("--unprotect <branch>", "remove a pattern that --protect added; repeatable", collect)
     .option("--expires <time>", `${expiresHelp}, or never`)
     .option("--replicas <number>", "number of nodes that serve it, or default")
     .option("--zone <name>", "pin it to this zone, as long as a node there is available")

@@ -6,10 +6,11 @@ import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { checkLifetime } from "./lifetime-option.ts";
 import { describePlacement, type PlacementOptions, placementChange } from "./placement-options.ts";
+import { formatPattern, type ProtectionOptions, type ProtectionPatterns, protectionChange } from "./protection-options.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo set`. */
-export interface SetOptions extends RepoOptions, PlacementOptions {
+export interface SetOptions extends RepoOptions, PlacementOptions, ProtectionOptions {
   readonly defaultBranch?: string;
   readonly symbolicRef?: string;
   readonly expires?: string;
@@ -27,29 +28,32 @@ interface RepositoryCall {
   readonly signal: AbortSignal;
 }
 
-/** Changes settings of a repository: the branch that HEAD names, a symbolic ref, where it is served, and when it is removed. */
+/** Changes settings of a repository: the branch that HEAD names, a symbolic ref, its protected branches, where it is served, and when it is removed. */
 export async function runRepoSet(path: string, options: SetOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(path);
   const branch = options.defaultBranch?.replace(/^refs\/heads\//, "");
   if (branch === "") throw new UsageError("--default-branch must not be empty");
   const symbolicRef = options.symbolicRef === undefined ? undefined : checkSymbolicRef(options.symbolicRef);
   const placement = placementChange(options);
+  const protection = protectionChange(options);
   const { expires } = options;
-  if (branch === undefined && symbolicRef === undefined && expires === undefined && placement === undefined) {
+  if ([branch, symbolicRef, protection, expires, placement].every((setting) => setting === undefined)) {
     throw new UsageError(
       "nothing to set",
-      "add --default-branch NAME, --symbolic-ref NAME=TARGET, --replicas 3, --zone NAME or --expires 7d",
+      "add --default-branch NAME, --protect BRANCH, --symbolic-ref NAME=TARGET, --replicas 3, --zone NAME or --expires 7d",
     );
   }
   const { clock } = context.deps;
   const expiresAtMs = expires === undefined ? undefined : expires === "never" ? 0 : clock.now() + checkLifetime(expires);
   const changed = await withClient(options, context, async (client, signal) => {
     const call = { client, repository: { storageName: (await resolveStorage(options, client, signal)).name, relativePath }, signal };
-    // The placement comes first: a cluster without a shared database refuses it, and then nothing else is changed.
+    // These two come first: a cluster may refuse them, and then nothing else is changed.
     const placed = placement === undefined ? [] : [await setPlacement(call, placement)];
+    const protectedBranches = protection === undefined ? [] : [await setProtection(call, protection)];
     return [
       ...(branch === undefined ? [] : [await setBranch(call, branch)]),
       ...(symbolicRef === undefined ? [] : [await setSymbolicRef(call, symbolicRef)]),
+      ...protectedBranches,
       ...placed,
       ...(expiresAtMs === undefined ? [] : [await setExpiry(call, expiresAtMs)]),
     ];
@@ -75,6 +79,15 @@ async function setSymbolicRef({ client, repository, signal }: RepositoryCall, { 
   if (target === "") return { json: { symbolic_ref: name, target: null }, line: `${where} is no longer a symbolic ref` };
   const note = exists ? "" : "; that does not exist yet, and neither is listed until it is pushed";
   return { json: { symbolic_ref: name, target, target_exists: exists }, line: `${where} points to ${plain(target)}${note}` };
+}
+
+async function setProtection({ client, repository, signal }: RepositoryCall, change: ProtectionPatterns): Promise<Changed> {
+  const response = await client.cluster.setProtection({ repository, ...change }, { signal });
+  const patterns = response.protectedBranches.map(formatPattern);
+  const unmatched = response.unmatched.map(formatPattern);
+  const note = unmatched.length === 0 ? "" : `; no branch matches ${unmatched.join(" or ")} yet`;
+  const state = patterns.length === 0 ? "has no protected branches" : `protects ${patterns.join(" ")}${note}`;
+  return { json: { protected_branches: patterns, unmatched_patterns: unmatched }, line: plain(`${repository.relativePath} ${state}`) };
 }
 
 async function setPlacement(

@@ -23,9 +23,3 @@ export async function gc(
   if (exit.code !== 0) throw gitFailed("gc", exit);
   await updateCommitGraphChain(gate, directories, { rewrites: all || prunes === true }, signal);
 }
-
-/** Removes a value from a repository's configuration file. Errors: `git_failed`. */
-export async function unsetConfig(gate: ProcessGate, directories: RepositorySnapshot, name: string, signal: AbortSignal): Promise<void> {
-  const { exit } = await readOutput(gate, { command: "config", flags: ["--file=config", "--unset-all", name], directories }, "", signal);
-  if (exit.code !== 0) throw gitFailed("config", exit);
-}

@@ -190,7 +190,12 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
       "pack.threads": "1",
     },
   },
-  config: { flags: ["--file=-", "--null", "--list", "--file=config", "--unset-all", /^http\.[^\0]+\.extraheader$/] },
+  config: {
+    flags: [
+      ...["--file=-", "--null", "--list", "--file=config", "--unset-all", "--replace-all"],
+      ...[/^http\.[^\0]+\.extraheader$/, "gitaly.protectedbranches", /^refs\/heads\/[^\0]+$/],
+    ],
+  },
   gc: {
     flags: ["--quiet", "--no-prune", "--prune=30.minutes.ago", "--auto"],
     config: { "gc.auto": "6700", "gc.autoDetach": "false", "gc.cruftPacks": "true", "gc.writeCommitGraph": "false" },
@@ -272,7 +277,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   // Both write into files whose paths they get.
   mailinfo: { flags: [/^\/[^\0]+$/], isFilter: true },
   mailsplit: { flags: ["-b", "-d8", /^-o\/[^\0]+$/], isFilter: true },
-  "merge-base": { flags: [], operands: "revisions" },
+  "merge-base": { flags: ["--is-ancestor"], operands: "revisions" },
   "upload-archive": {
     flags: [],
     path: "bare",

@@ -125,7 +125,7 @@ export class Push {
 
   /** Serves a small push in a batch. Undefined if it must be served alone: then the body is unconsumed. */
   async #serveBatched(body: PushBody): Promise<PushOutcome | undefined> {
-    const { join, signal, isPush = true } = this.#options;
+    const { join, signal, isPush = true, isRestricted = false } = this.#options;
     const pending = this.#pending;
     // Everything else needs further checks, and is rare.
     const isPlain = pending.length === this.#changes.length && this.#request.shallowOids.length === 0 && !this.#options.isImport;
@@ -137,7 +137,7 @@ export class Push {
     if (!pack) return undefined;
     const commands = pending.map(({ ref, oldOid, newOid }): RefUpdate => ({ ref, oldOid, newOid }));
     const { atomic, pushOptions } = this.#request;
-    const results = await this.#awaitPublish(join({ commands, atomic, pack, pushOptions, isPush }, signal), commands);
+    const results = await this.#awaitPublish(join({ commands, atomic, pack, pushOptions, isPush, isRestricted }, signal), commands);
     return results && this.#outcome(results);
   }
 
@@ -294,6 +294,7 @@ export class Push {
       ...(this.#options.inspection ? { isInspected: true } : {}),
       ...(pushOptions.length > 0 ? { pushOptions } : {}),
       ...(this.#options.isPush === false ? { isPush: false } : {}),
+      ...(this.#options.isRestricted ? { isRestricted: true } : {}),
     };
   }
 

@@ -2,7 +2,8 @@ import { abortable, type ByteString, CodedError } from "../../base/index.ts";
 import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
 import { emptyPack } from "../fetch/clone-response.ts";
 import type { ReceivePackOptions, ServerPush } from "../git.ts";
-import { gitFailed } from "../processes/process-gate.ts";
+import { type GitInvocation, gitFailed } from "../processes/process-gate.ts";
+import { readOutput } from "../processes/read-output.ts";
 import { abortOnReturn } from "../protocol/abort-on-return.ts";
 import { flushPkt, PktReader } from "../protocol/pkt-line.ts";
 import { untilAborted } from "../protocol/until-aborted.ts";
@@ -96,23 +97,21 @@ export class ReceivePack {
     return await connectivity.disconnected(view, commands, signal);
   }
 
-  async isAncestor(
-    view: RepositoryView,
-    quarantineDir: string,
-    { older, newer }: { readonly older: string; readonly newer: string },
-    signal: AbortSignal,
-  ): Promise<boolean> {
+  async isFastForward(view: RepositoryView, quarantineDir: string, { oldOid, newOid }: RefUpdate, signal: AbortSignal): Promise<boolean> {
     const quarantine = new Quarantine(quarantineDir, await view.snapshot(signal), this.#deps);
     await quarantine.prepare();
     const { directories } = quarantine;
-    await using child = await this.#deps.gate.start({ command: "rev-list", flags: ["--stdin", "--max-count=1"], directories }, signal);
-    child.stdin.end(`${older}\n^${newer}\n`);
-    let found = false;
-    for await (const _chunk of child.stdout.iterator({ destroyOnReturn: false })) found = true;
-    const exit = await child.exited;
-    signal.throwIfAborted();
-    if (exit.code !== 0) throw gitFailed("rev-list", exit);
-    return !found;
+    const invocation: GitInvocation = {
+      command: "merge-base",
+      flags: ["--is-ancestor"],
+      operands: { revisions: [oldOid, newOid] },
+      directories,
+    };
+    const { exit } = await readOutput(this.#deps.gate, invocation, "", signal);
+    // A client can name any old value, also one that is no commit of the repository.
+    if (exit.code === 1 || /^fatal: Not a valid commit name/m.test(exit.stderr)) return false;
+    if (exit.code !== 0) throw gitFailed("merge-base", exit);
+    return true;
   }
 
   async *#run(

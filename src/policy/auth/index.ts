@@ -14,7 +14,7 @@ export {
 export { readCredentials } from "./http-credentials.ts";
 export { readPasswords } from "./http-password-file.ts";
 export { relayHeader } from "./http-relay-credentials.ts";
-export { RepositoryTokens } from "./http-repository-tokens.ts";
+export { RepositoryTokens, type TokenRevocations } from "./http-repository-tokens.ts";
 export type { HttpAuth } from "./open-http-authenticator.ts";
 export { secretForms } from "./shared-secret.ts";
 export { webhookSignature } from "./webhook-signature.ts";

@@ -61,6 +61,8 @@ import type { PushPullState as _gitaly_gossip_v1_PushPullState, PushPullState__O
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from './gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from './gitaly_gossip/v1/RestoreRepositoryResponse.ts';
+import type { RevokeRepositoryTokenRequest as _gitaly_gossip_v1_RevokeRepositoryTokenRequest, RevokeRepositoryTokenRequest__Output as _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output } from './gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts';
+import type { RevokeRepositoryTokenResponse as _gitaly_gossip_v1_RevokeRepositoryTokenResponse, RevokeRepositoryTokenResponse__Output as _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output } from './gitaly_gossip/v1/RevokeRepositoryTokenResponse.ts';
 import type { RouteRequest as _gitaly_gossip_v1_RouteRequest, RouteRequest__Output as _gitaly_gossip_v1_RouteRequest__Output } from './gitaly_gossip/v1/RouteRequest.ts';
 import type { RouteResponse as _gitaly_gossip_v1_RouteResponse, RouteResponse__Output as _gitaly_gossip_v1_RouteResponse__Output } from './gitaly_gossip/v1/RouteResponse.ts';
 import type { SetDefaultBranchRequest as _gitaly_gossip_v1_SetDefaultBranchRequest, SetDefaultBranchRequest__Output as _gitaly_gossip_v1_SetDefaultBranchRequest__Output } from './gitaly_gossip/v1/SetDefaultBranchRequest.ts';
@@ -69,6 +71,8 @@ import type { SetExpiryRequest as _gitaly_gossip_v1_SetExpiryRequest, SetExpiryR
 import type { SetExpiryResponse as _gitaly_gossip_v1_SetExpiryResponse, SetExpiryResponse__Output as _gitaly_gossip_v1_SetExpiryResponse__Output } from './gitaly_gossip/v1/SetExpiryResponse.ts';
 import type { SetPlacementRequest as _gitaly_gossip_v1_SetPlacementRequest, SetPlacementRequest__Output as _gitaly_gossip_v1_SetPlacementRequest__Output } from './gitaly_gossip/v1/SetPlacementRequest.ts';
 import type { SetPlacementResponse as _gitaly_gossip_v1_SetPlacementResponse, SetPlacementResponse__Output as _gitaly_gossip_v1_SetPlacementResponse__Output } from './gitaly_gossip/v1/SetPlacementResponse.ts';
+import type { SetProtectionRequest as _gitaly_gossip_v1_SetProtectionRequest, SetProtectionRequest__Output as _gitaly_gossip_v1_SetProtectionRequest__Output } from './gitaly_gossip/v1/SetProtectionRequest.ts';
+import type { SetProtectionResponse as _gitaly_gossip_v1_SetProtectionResponse, SetProtectionResponse__Output as _gitaly_gossip_v1_SetProtectionResponse__Output } from './gitaly_gossip/v1/SetProtectionResponse.ts';
 import type { SetSymbolicRefRequest as _gitaly_gossip_v1_SetSymbolicRefRequest, SetSymbolicRefRequest__Output as _gitaly_gossip_v1_SetSymbolicRefRequest__Output } from './gitaly_gossip/v1/SetSymbolicRefRequest.ts';
 import type { SetSymbolicRefResponse as _gitaly_gossip_v1_SetSymbolicRefResponse, SetSymbolicRefResponse__Output as _gitaly_gossip_v1_SetSymbolicRefResponse__Output } from './gitaly_gossip/v1/SetSymbolicRefResponse.ts';
 import type { StatusRequest as _gitaly_gossip_v1_StatusRequest, StatusRequest__Output as _gitaly_gossip_v1_StatusRequest__Output } from './gitaly_gossip/v1/StatusRequest.ts';
@@ -177,6 +181,8 @@ export interface ProtoGrpcType {
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>
       RestoreRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryRequest__Output>
       RestoreRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
+      RevokeRepositoryTokenRequest: MessageTypeDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output>
+      RevokeRepositoryTokenResponse: MessageTypeDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenResponse, _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>
       RouteRequest: MessageTypeDefinition<_gitaly_gossip_v1_RouteRequest, _gitaly_gossip_v1_RouteRequest__Output>
       RouteResponse: MessageTypeDefinition<_gitaly_gossip_v1_RouteResponse, _gitaly_gossip_v1_RouteResponse__Output>
       SetDefaultBranchRequest: MessageTypeDefinition<_gitaly_gossip_v1_SetDefaultBranchRequest, _gitaly_gossip_v1_SetDefaultBranchRequest__Output>
@@ -185,6 +191,8 @@ export interface ProtoGrpcType {
       SetExpiryResponse: MessageTypeDefinition<_gitaly_gossip_v1_SetExpiryResponse, _gitaly_gossip_v1_SetExpiryResponse__Output>
       SetPlacementRequest: MessageTypeDefinition<_gitaly_gossip_v1_SetPlacementRequest, _gitaly_gossip_v1_SetPlacementRequest__Output>
       SetPlacementResponse: MessageTypeDefinition<_gitaly_gossip_v1_SetPlacementResponse, _gitaly_gossip_v1_SetPlacementResponse__Output>
+      SetProtectionRequest: MessageTypeDefinition<_gitaly_gossip_v1_SetProtectionRequest, _gitaly_gossip_v1_SetProtectionRequest__Output>
+      SetProtectionResponse: MessageTypeDefinition<_gitaly_gossip_v1_SetProtectionResponse, _gitaly_gossip_v1_SetProtectionResponse__Output>
       SetSymbolicRefRequest: MessageTypeDefinition<_gitaly_gossip_v1_SetSymbolicRefRequest, _gitaly_gossip_v1_SetSymbolicRefRequest__Output>
       SetSymbolicRefResponse: MessageTypeDefinition<_gitaly_gossip_v1_SetSymbolicRefResponse, _gitaly_gossip_v1_SetSymbolicRefResponse__Output>
       StatusRequest: MessageTypeDefinition<_gitaly_gossip_v1_StatusRequest, _gitaly_gossip_v1_StatusRequest__Output>

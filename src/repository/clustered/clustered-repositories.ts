@@ -14,6 +14,7 @@ import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../c
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
+import type { ProtectionChange, PushRestrictions } from "../../refs/index.ts";
 import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import type { Generations } from "../generations.ts";
@@ -71,6 +72,8 @@ export interface ClusteredRepositoriesDeps extends Pick<PurgeDeps, "purgeOtherCa
   readonly logger: Logger;
   readonly tracer?: Tracer | undefined;
   readonly hooks: Hooks;
+  /** Default: none. */
+  readonly pushRestrictions?: PushRestrictions | undefined;
   /** Where stored custom hooks are unpacked to run. Default: this node does not run them. */
   readonly storedHooksDir?: string | undefined;
   readonly random: Random;
@@ -235,6 +238,10 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     signal: AbortSignal,
   ): Promise<void> {
     this.#updateCatalog(await this.#deps.storage.setSymbolicRef(relativePath, ref, target, signal), Promise.resolve());
+  }
+
+  async setProtection({ relativePath }: RepositoryName, change: ProtectionChange, signal: AbortSignal): Promise<void> {
+    this.#updateCatalog(await this.#deps.storage.setProtection(relativePath, change, signal), Promise.resolve());
   }
 
   async optimize({ relativePath }: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {

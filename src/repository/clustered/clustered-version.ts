@@ -16,7 +16,7 @@ import type {
   UploadPackOptions,
 } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { ObjectFormat, RefView, SymbolicRefs } from "../../refs/index.ts";
+import type { ObjectFormat, ProtectedBranches, RefView, SymbolicRefs } from "../../refs/index.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
 import { bareConfig, type RepositoryLayout } from "../repository-layout.ts";
 import { CacheRepair } from "./cache-repair.ts";
@@ -69,6 +69,10 @@ export class ClusteredVersion implements RepositoryVersion {
 
   get symbolicRefs(): SymbolicRefs {
     return this.#pin.symbolicRefs;
+  }
+
+  get protectedBranches(): ProtectedBranches {
+    return this.#pin.generation.protectedBranches;
   }
 
   get repoId(): string {

@@ -2,8 +2,9 @@ import { type ByteString, type Caller, CodedError, type TaskTracker, unknownCall
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { CheckedPush, ReceivePackOptions, ServerPush, SmallPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
-import type { LocalPack, RefResult, RefUpdate } from "../../refs/index.ts";
+import type { LocalPack, PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
+import { isRestricted } from "../is-restricted.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
@@ -21,6 +22,7 @@ export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   /** Tracks the cleanup that continues after a write has ended. */
   readonly releasing: TaskTracker;
   readonly pushHooks: PushHooks;
+  readonly pushRestrictions?: PushRestrictions | undefined;
   readonly storageName: string;
   readonly caller?: Caller | undefined;
   /** Called after a commit, before the caller gets its result. `cached` resolves when the cache has adopted the write's packs. */
@@ -118,7 +120,7 @@ export class ClusteredWrite implements RepositoryWrite {
   }
 
   async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
-    const { storage, cache, linkedPacks, caller = unknownCaller } = this.#deps;
+    const { storage, cache, git, linkedPacks, pushRestrictions, caller = unknownCaller } = this.#deps;
     const base = this.#pin.generation;
     const packs = await this.packsToStore(push, base.headChosen || push.isPush === false ? base.head : undefined, signal);
     const staysComplete = push.pack?.linksExist === true && this.#isComplete();
@@ -133,6 +135,8 @@ export class ClusteredWrite implements RepositoryWrite {
         keepsTargets: push.isInspected === true,
         actor: caller.user,
         disconnected: (newer, updates, newerSignal) => this.#disconnected(newer, updates, newerSignal),
+        restrictions: isRestricted(push) ? pushRestrictions : undefined,
+        isFastForward: async (update, limited) => await git.isFastForward(this.#pin, await this.quarantineDir(), update, limited),
       },
       signal,
     );

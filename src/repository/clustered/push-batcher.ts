@@ -2,15 +2,17 @@ import { abortable, BatchQueue, type Clock, CodedError, sharedAbortController, s
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { CheckedTogether, Git, SmallPush } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { RefResult } from "../../refs/index.ts";
+import type { PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
+import { isRestricted } from "../is-restricted.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { planBatch } from "./plan-batch.ts";
 
 export interface PushBatcherDeps {
   readonly storage: Pick<RepositoryStorage, "publish" | "lastKnown">;
   readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine">;
-  readonly git: Pick<Git, "checkTogether" | "disconnected">;
+  readonly git: Pick<Git, "checkTogether" | "disconnected" | "isFastForward">;
+  readonly pushRestrictions?: PushRestrictions | undefined;
   readonly linkedPacks: LinkedPacks;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -174,14 +176,17 @@ export class PushBatcher implements AsyncDisposable {
         await using newer = await cache.acquireGeneration(base, signal);
         return await git.disconnected(newer, quarantineDir, updates, signal);
       },
+      restrictions: members.some(({ push }) => isRestricted(push)) ? this.#deps.pushRestrictions : undefined,
+      isFastForward: (update: RefUpdate, signal: AbortSignal) => git.isFastForward(pin, quarantineDir, update, signal),
     };
     try {
       const published = await storage.publish(request, this.#closing.signal);
       const { generation, results } = published;
       if (isBatch && results.some(({ status }) => status === "rejected")) {
         for (const member of members) member.generation = generation;
-        if (generation.n > pin.generation.n) return members;
-        // The same refs would give the same result again.
+        const isForbidden = results.some((result) => result.status === "rejected" && result.problem === "forbidden");
+        if (generation.n > pin.generation.n && !isForbidden) return members;
+        // The same batch would get the same result again.
         serveAlone(members);
         return [];
       }

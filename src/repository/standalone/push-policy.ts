@@ -1,37 +1,70 @@
 import type { CheckedPush, Git } from "../../git/index.ts";
-import { hiddenRefMatcher, isZeroOid, type RefUpdate } from "../../refs/index.ts";
+import {
+  forbiddenUpdates,
+  hiddenRefMatcher,
+  isZeroOid,
+  otherRejection,
+  type PushRestrictions,
+  type RefUpdate,
+  type Rejection,
+} from "../../refs/index.ts";
+import { isRestricted } from "../is-restricted.ts";
+import type { RepositoryConfig } from "./config-reader.ts";
 import type { DiskView } from "./disk-repository.ts";
 import { hideRefsValues } from "./hidden-refs.ts";
+import { protectedBranchesOf } from "./protection-config.ts";
 
-/** Finds the updates that the repository's configuration forbids. The reasons are those of `git receive-pack`. */
-export async function forbiddenUpdates(
-  git: Git,
+export interface PushPolicyDeps {
+  readonly git: Git;
+  /** The node's restrictions, which add to those of each repository. Default: none. */
+  readonly pushRestrictions?: PushRestrictions | undefined;
+}
+
+/** Finds the updates that the repository's configuration or the node's forbids. The symbolic refs of `push` must be dereferenced. */
+export async function policyRejections(
+  { git, pushRestrictions }: PushPolicyDeps,
   view: DiskView,
   push: CheckedPush,
   quarantineDir: string,
   signal: AbortSignal,
-): Promise<ReadonlyMap<RefUpdate, string>> {
-  const find = (name: string) => view.config.entries.findLast((candidate) => candidate.name === name);
-  const isOn = (name: string) => {
-    const entry = find(name);
-    return entry !== undefined && (entry.value === undefined || /^(?:true|yes|on|[1-9]\d*)$/i.test(entry.value));
+): Promise<ReadonlyMap<RefUpdate, Rejection>> {
+  const { config, symbolicRefs } = view;
+  const restrictions = {
+    denyDeletes: pushRestrictions?.denyDeletes || isOn(config, "receive.denydeletes"),
+    denyNonFastForwards: pushRestrictions?.denyNonFastForwards || isOn(config, "receive.denynonfastforwards"),
   };
-  const isHidden = hiddenRefMatcher(hideRefsValues(view.config.entries, "receive"));
-  const denyDeletes = isOn("receive.denydeletes");
-  const denyRewinds = isOn("receive.denynonfastforwards");
-  // A push does not change the files of a work tree, whose owner would then commit the opposite of the push.
-  const hasWorkTree = find("core.bare") !== undefined && !isOn("core.bare");
-  const protectsWorkTree = hasWorkTree && !/^(?:ignore|warn|false|no|off|0)$/i.test(find("receive.denycurrentbranch")?.value ?? "");
-  const forbidden = new Map<RefUpdate, string>();
+  const rules = {
+    protectedBranches: protectedBranchesOf(config),
+    symbolicRefs,
+    restrictions: isRestricted(push) ? restrictions : undefined,
+  };
+  const forbidden = await forbiddenUpdates(push.commands, rules, (update) => git.isFastForward(view, quarantineDir, update, signal));
+  const receivePackRejection = push.isPush === false ? undefined : receivePackRules(view);
+  const rejections = new Map<RefUpdate, Rejection>();
   for (const update of push.commands) {
-    const { ref, oldOid, newOid } = update;
-    const [creates, deletes] = [isZeroOid(oldOid), isZeroOid(newOid)];
-    if (isHidden?.(ref)) forbidden.set(update, deletes ? "deny deleting a hidden ref" : "deny updating a hidden ref");
-    else if (protectsWorkTree && ref === view.head) forbidden.set(update, "branch is currently checked out");
-    else if (denyDeletes && deletes && ref.startsWith("refs/heads/")) forbidden.set(update, "deletion prohibited");
-    else if (denyRewinds && !creates && !deletes && ref.startsWith("refs/heads/")) {
-      if (!(await git.isAncestor(view, quarantineDir, { older: oldOid, newer: newOid }, signal))) forbidden.set(update, "non-fast-forward");
-    }
+    const rejection = receivePackRejection?.(update) ?? forbidden.get(update.ref);
+    if (rejection) rejections.set(update, rejection);
   }
-  return forbidden;
+  return rejections;
+}
+
+/** The rules that only pushes are subject to. The reasons are those of `git receive-pack`. */
+function receivePackRules({ config, head }: DiskView): (update: RefUpdate) => Rejection | undefined {
+  const isHidden = hiddenRefMatcher(hideRefsValues(config.entries, "receive"));
+  // A push does not change the files of a work tree, whose owner would then commit the opposite of the push.
+  const hasWorkTree = find(config, "core.bare") !== undefined && !isOn(config, "core.bare");
+  const protectsWorkTree = hasWorkTree && !/^(?:ignore|warn|false|no|off|0)$/i.test(find(config, "receive.denycurrentbranch")?.value ?? "");
+  return ({ ref, newOid }) => {
+    if (isHidden?.(ref)) return otherRejection(isZeroOid(newOid) ? "deny deleting a hidden ref" : "deny updating a hidden ref");
+    return protectsWorkTree && ref === head ? otherRejection("branch is currently checked out") : undefined;
+  };
+}
+
+function find({ entries }: RepositoryConfig, name: string): RepositoryConfig["entries"][number] | undefined {
+  return entries.findLast((entry) => entry.name === name);
+}
+
+function isOn(config: RepositoryConfig, name: string): boolean {
+  const entry = find(config, name);
+  return entry !== undefined && (entry.value === undefined || /^(?:true|yes|on|[1-9]\d*)$/i.test(entry.value));
 }

@@ -1,6 +1,8 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
 import { planSymbolicRef, zeroOid } from "../../refs/index.ts";
+import type { DiskView } from "./disk-repository.ts";
 import { writeHead } from "./head-file.ts";
+import { protectedBranchesOf } from "./protection-config.ts";
 import type { PushSettlementTarget } from "./push-settlement.ts";
 import { RefMove, type RefMoveDeps } from "./ref-move.ts";
 import { writeSymbolicRef } from "./symbolic-ref-file.ts";
@@ -13,14 +15,15 @@ export async function setSymbolicRef(
   signal: AbortSignal,
 ): Promise<void> {
   const view = await moveTarget.repository.read(signal);
-  const plan = planSymbolicRef(view, ref, target);
+  const planOn = (now: DiskView) => planSymbolicRef({ ...now, protectedBranches: protectedBranchesOf(now.config) }, ref, target);
+  const plan = planOn(view);
   if (!plan) return;
   // HEAD keeps its branch, whatever becomes of the name.
   if (plan.head !== view.namedByHead) await writeHead(moveTarget, plan.head, deps, signal);
   const end = plan.symbolicRefs.get(ref);
   if (end !== undefined) {
     // Another program may have changed the ref until it was locked.
-    const check = async () => void planSymbolicRef(await moveTarget.repository.read(signal), ref, target);
+    const check = async () => void planOn(await moveTarget.repository.read(signal));
     return await writeSymbolicRef(moveTarget, { ref, target: end, check }, deps, signal);
   }
   const none = zeroOid(view.objectFormat);

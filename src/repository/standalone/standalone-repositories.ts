@@ -19,7 +19,7 @@ import {
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { isRefName, type RefUpdate } from "../../refs/index.ts";
+import { isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
@@ -47,6 +47,7 @@ import { markHeadChosen, writeHead } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
 import { listRepositories } from "./list-repositories.ts";
+import { setProtection } from "./protection-config.ts";
 import { merge } from "./push-settlement.ts";
 import { recoverRefUpdates } from "./recover.ts";
 import { RefMove, type RefMoveTarget } from "./ref-move.ts";
@@ -69,6 +70,8 @@ export interface StandaloneRepositoriesDeps {
   readonly random: Random;
   readonly logger: Logger;
   readonly hooks: Hooks;
+  /** Default: none. */
+  readonly pushRestrictions?: PushRestrictions | undefined;
 }
 
 /** Number of repositories whose parsed refs are cached. Each needs about as much memory as its `packed-refs`. */
@@ -230,6 +233,13 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     };
     const change = () => setSymbolicRef(settlementTarget, { ref, target }, this.#deps, signal);
     await this.#writing(name, () => this.#moving.run(repository.gitDir, change, signal));
+  }
+
+  async setProtection(name: RepositoryName, change: ProtectionChange, signal: AbortSignal): Promise<void> {
+    const { storage, repository } = await this.#find(name);
+    storage.checkWriteable();
+    const write = () => setProtection(repository, change, this.#deps.git, signal);
+    await this.#writing(name, () => this.#moving.run(repository.gitDir, write, signal));
   }
 
   async optimize(name: RepositoryName, options: { readonly all: boolean }, signal: AbortSignal): Promise<void> {

@@ -17,13 +17,14 @@ import {
   type RepositoryView,
   type UploadPackOptions,
 } from "../../git/index.ts";
-import { type ObjectFormat, type RefView, type SymbolicRefs, visibleRefs } from "../../refs/index.ts";
+import { type ObjectFormat, type ProtectedBranches, type RefView, type SymbolicRefs, visibleRefs } from "../../refs/index.ts";
 import type { RepositoryInfo, RepositoryVersion } from "../repositories.ts";
 import type { RepositoryLayout } from "../repository-layout.ts";
 import { diskLayout } from "./disk-layout.ts";
 import type { DiskView } from "./disk-repository.ts";
 import { undefinedIfNotFound } from "./file-stamp.ts";
 import { hideRefsValues } from "./hidden-refs.ts";
+import { protectedBranchesOf } from "./protection-config.ts";
 import { repositoryInfo } from "./repository-info.ts";
 
 /** A repository on the disk, with its refs as they were at one moment. */
@@ -54,6 +55,10 @@ export class StandaloneVersion implements RepositoryVersion {
 
   get symbolicRefs(): SymbolicRefs {
     return this.#view.symbolicRefs;
+  }
+
+  get protectedBranches(): ProtectedBranches {
+    return protectedBranchesOf(this.#view.config);
   }
 
   async info(signal: AbortSignal): Promise<RepositoryInfo> {

@@ -2,25 +2,17 @@ import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
 import type { CheckedPush, PublishPush, ReceivePackOptions, ServerPush } from "../../git/index.ts";
 import type { PushHooks } from "../../hooks/index.ts";
-import {
-  atomicFailure,
-  checkSameTargets,
-  followSymbolicRefs,
-  isZeroOid,
-  otherRejection,
-  type RefResult,
-  type RefUpdate,
-} from "../../refs/index.ts";
+import { atomicFailure, checkSameTargets, followSymbolicRefs, isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
 import type { DiskRepository, DiskView } from "./disk-repository.ts";
 import { writeHead } from "./head-file.ts";
 import type { KeyedMutex } from "./keyed-mutex.ts";
-import { forbiddenUpdates } from "./push-policy.ts";
+import { type PushPolicyDeps, policyRejections } from "./push-policy.ts";
 import { merge, PushSettlement } from "./push-settlement.ts";
 import { RefMove, type RefMoveDeps, type RefMoveTarget } from "./ref-move.ts";
 
-export interface StandaloneWriteDeps extends RefMoveDeps {
+export interface StandaloneWriteDeps extends RefMoveDeps, PushPolicyDeps {
   readonly pushHooks: PushHooks;
   /** Lets one push at a time move refs of a repository. */
   readonly moving: KeyedMutex;
@@ -118,13 +110,13 @@ export class StandaloneWrite implements RepositoryWrite {
   }
 
   async #change(view: DiskView, push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
-    if (push.isPush === false) return await this.#moveRefs(view, push, signal);
-    const forbidden = await forbiddenUpdates(this.#deps.git, view, push, this.#target.quarantineDir, signal);
+    const forbidden = await policyRejections(this.#deps, view, push, this.#target.quarantineDir, signal);
     if (forbidden.size === 0) return await this.#moveRefs(view, push, signal);
-    const refused = (update: RefUpdate): RefResult => {
-      const reason = forbidden.get(update);
-      return { ref: update.ref, status: "rejected", ...(reason === undefined ? atomicFailure : otherRejection(reason)) };
-    };
+    const refused = (update: RefUpdate): RefResult => ({
+      ref: update.ref,
+      status: "rejected",
+      ...(forbidden.get(update) ?? atomicFailure),
+    });
     if (push.atomic) return push.commands.map(refused);
     const allowed = push.commands.filter((update) => !forbidden.has(update));
     const results = await this.#moveRefs(view, { ...push, commands: allowed }, signal);

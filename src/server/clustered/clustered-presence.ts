@@ -1,7 +1,7 @@
 import type { Clock, Placement } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
-import type { ClusterLocation, DatabaseLocation, MemberViews, NodeState, Takeover } from "../../cluster/index.ts";
+import type { ClusterLocation, DatabaseLocation, MemberViews, NodeState, RevokedTokens, Takeover } from "../../cluster/index.ts";
 import { confirmDrain, endpointsMessage, grpcPeerOf, type PeerCredentials, parsePeerAddress, peerClient } from "../../cluster/index.ts";
 import type { Compactor } from "../../maintenance/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
@@ -26,6 +26,7 @@ export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" 
   readonly cache: RepositoryCache;
   readonly catalog: Catalog;
   readonly background: readonly Promise<unknown>[];
+  readonly revokedTokens: Pick<RevokedTokens, "checks">;
   readonly compactor: Pick<Compactor, "check">;
   readonly takeover: Pick<Takeover, "check" | "whenWarm" | "handOver">;
 }
@@ -67,7 +68,7 @@ export class ClusteredPresence implements NodePresence {
   }
 
   get checks(): readonly RepositoryCheck[] {
-    return [this.#deps.check.check, this.#deps.compactor.check, this.#deps.takeover.check];
+    return [this.#deps.check.check, this.#deps.compactor.check, this.#deps.takeover.check, ...this.#deps.revokedTokens.checks];
   }
 
   placementOf(relativePath: string): Placement {

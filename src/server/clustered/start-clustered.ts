@@ -19,6 +19,7 @@ import {
   persistPeers,
   purgeOtherCaches,
   queryOnce,
+  RevokedTokens,
   readPersistedPeers,
   reportWrite,
   StoreWatch,
@@ -96,6 +97,12 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const { membership } = gossip;
   const expected = readPersistedPeers(dataDir, clusterId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
+  const revokedTokens = new RevokedTokens(
+    { acceptsTokens: config.httpAccess.tokenKeys.length > 0, maxRecordFormat: config.storage.maxRecordFormat },
+    { clock, logger, store, recordFormat, view: () => node.views.current },
+  );
+  await revokedTokens.refresh(signal);
+  node.revocations.set(revokedTokens);
 
   const databaseLocation = locateDatabase(config, dataDir, location, contact.response);
   const servers = closing.use("database", new CloseStack(logger), (stack) => stack.close());
@@ -128,6 +135,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     ...content,
     ...hooked,
     ...purging,
+    pushRestrictions: config.git.pushRestrictions,
   });
   closing.use("repositories", repositories, disposeAsync);
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
@@ -157,6 +165,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     settleRing({ clock, membership }, signal),
     cacheWatch.run(signal),
     storeWatch.run(signal),
+    revokedTokens.run(signal),
     createWithdrawal(config, node, { ...gossip, storeWatch, takeover }).run(signal),
     watchLoad(config.cluster, { node, membership, takeover }, signal),
     takeover.run(signal),
@@ -176,6 +185,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     background,
     compactor,
     takeover,
+    revokedTokens,
   });
 }
 

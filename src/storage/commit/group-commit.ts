@@ -156,7 +156,7 @@ export class GroupCommit {
         try {
           const { keepsTargets, updates, base: seen } = member.request;
           if (keepsTargets) checkSameTargets(updates, seen.symbolicRefs, base.symbolicRefs);
-          return { member, disconnected: await member.disconnectedOn(base, signal) };
+          return { member, disconnected: await member.disconnectedOn(base, signal), forbidden: await member.forbiddenOn(base, signal) };
         } catch (error) {
           signal.throwIfAborted();
           member.fail(error);
@@ -169,7 +169,7 @@ export class GroupCommit {
     const merged = await runInSlices(
       mergeGroup(
         { refs, symbolicRefs: base.symbolicRefs, objectFormat: base.objectFormat },
-        remaining.map(({ member: { request }, disconnected }) => ({ updates: request.updates, atomic: request.atomic, disconnected })),
+        remaining.map(({ member: { request }, ...findings }) => ({ updates: request.updates, atomic: request.atomic, ...findings })),
       ),
     );
     const isEmpty = merged.isEmpty && !this.#members.some(({ isObjectsOnly }) => isObjectsOnly);

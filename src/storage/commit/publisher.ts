@@ -6,6 +6,7 @@ import { idByteCount } from "../records/keys.ts";
 import type { PublishRequest, PublishResult } from "../repository-storage.ts";
 import { GroupCommit, type GroupCommitDeps, type GroupCommitOptions } from "./group-commit.ts";
 import { PushMember } from "./push-member.ts";
+import { PushRules } from "./push-rules.ts";
 
 export interface PublisherOptions extends GroupCommitOptions {
   /** Maximum pushes in one generation. Default 64. */
@@ -44,7 +45,10 @@ export class Publisher implements AsyncDisposable {
         limit: this.#options.maxUpdates,
       });
     }
-    const member = new PushMember(request, await this.#upload(request, linked.signal), linked.signal);
+    const rules = new PushRules(request);
+    // This walks the history before the push is in a group, where it would delay the others.
+    await rules.forbiddenOn(request.base, linked.signal);
+    const member = new PushMember(request, await this.#upload(request, linked.signal), rules, linked.signal);
     if (!this.#queue.add(request.path, member)) {
       const fields = { relativePath: request.path };
       throw new CodedError("limit_exceeded", "too many pushes to this repository wait", fields, { retryAfterMs: 1000 });

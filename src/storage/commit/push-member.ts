@@ -1,9 +1,10 @@
 import { type ByteString, type CodedError, linkSignals } from "../../base/index.ts";
-import type { RefResult } from "../../refs/index.ts";
+import type { RefResult, Rejection } from "../../refs/index.ts";
 import type { Generation, Pack } from "../records/generation.ts";
 import { artifactNames } from "../records/generation-artifacts.ts";
 import type { PublishRequest, PublishResult } from "../repository-storage.ts";
 import { commitBlocker } from "./commit-blocker.ts";
+import type { PushRules } from "./push-rules.ts";
 
 /** One push that is being committed: its uploads are confirmed, its result is pending. */
 export class PushMember {
@@ -11,15 +12,17 @@ export class PushMember {
   readonly packs: readonly Pack[];
   readonly signal: AbortSignal;
   readonly result: Promise<PublishResult>;
+  readonly #rules: PushRules;
   #resolve: (result: PublishResult) => void = () => {};
   #reject: (error: unknown) => void = () => {};
   /** The generation in which connectivity was checked last, and the refs that were not connected there. */
   #checked: Generation;
   #disconnected: ReadonlySet<ByteString> = new Set();
 
-  constructor(request: PublishRequest, packs: readonly Pack[], signal: AbortSignal) {
+  constructor(request: PublishRequest, packs: readonly Pack[], rules: PushRules, signal: AbortSignal) {
     this.request = request;
     this.packs = packs;
+    this.#rules = rules;
     this.signal = signal;
     this.#checked = request.base;
     this.result = new Promise((resolve, reject) => {
@@ -52,6 +55,12 @@ export class PushMember {
   /** Why the push can never be committed on this base. */
   blocker(base: Generation): CodedError | undefined {
     return commitBlocker(this.request.base, base);
+  }
+
+  /** The updates that the branch rules of this base forbid. */
+  async forbiddenOn(base: Generation, signal: AbortSignal): Promise<ReadonlyMap<ByteString, Rejection>> {
+    using linked = linkSignals(signal, this.signal);
+    return await this.#rules.forbiddenOn(base, linked.signal);
   }
 
   /**

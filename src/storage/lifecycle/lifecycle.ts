@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../base/index.ts";
-import { isRefName, noSymbolicRefs, RefStack } from "../../refs/index.ts";
+import { changedProtection, isRefName, noSymbolicRefs, type ProtectionChange, RefStack } from "../../refs/index.ts";
 import { allOrAbort } from "../all-or-abort.ts";
 import { type UploadScope, uploadPack } from "../artifacts/artifacts.ts";
 import type { RefTables } from "../artifacts/ref-tables.ts";
@@ -106,6 +106,21 @@ export async function changeSettings(
     return settings.replicas === known.replicas && settings.placement === known.placement ? undefined : { settings };
   };
   return (await changeRepository({ path, kind: "set placement", change }, options, deps, signal)).generation;
+}
+
+/** Adds and removes protected patterns. Errors: those of `changedProtection`. */
+export async function changeProtection(
+  path: string,
+  patterns: ProtectionChange,
+  options: ChangeOptions,
+  deps: ChangeDeps,
+  signal: AbortSignal,
+): Promise<Generation> {
+  const change = (base: Generation) => {
+    const protectedBranches = changedProtection(base.protectedBranches, patterns);
+    return protectedBranches && { protectedBranches };
+  };
+  return (await changeRepository({ path, kind: "set protection", change }, options, deps, signal)).generation;
 }
 
 /** Points HEAD to a branch, which need not exist, or to the target of a symbolic ref. From then on HEAD counts as chosen. */

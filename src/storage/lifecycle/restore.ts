@@ -67,6 +67,7 @@ export async function restoreRepository(
       head,
       headChosen,
       symbolicRefs,
+      protectedBranches: (newest?.repoId === earlier.repoId ? newest : earlier).protectedBranches,
       ...(hasLfsObjects ? { ancestors: await inheritRemoved(earlier, newest, scope, options, deps, limited) } : {}),
       ...(await upload(refs, earlier.packs, scope, request, options, deps, limited)),
     });

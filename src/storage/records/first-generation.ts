@@ -24,6 +24,7 @@ export function firstGeneration(incarnation: NewIncarnation, transaction: Transa
     head: defaultHead,
     headChosen: false,
     symbolicRefs: noSymbolicRefs,
+    protectedBranches: [],
     refTables: [],
     inlineRefTable: new Uint8Array(),
     packs: [],

@@ -7,7 +7,17 @@ import type {
 } from "../../proto/gen/gitaly_gossip/v1/Generation.ts";
 import type { Pack__Output } from "../../proto/gen/gitaly_gossip/v1/Pack.ts";
 import { messageCodec } from "../../proto/index.ts";
-import { defaultHead, isRefName, maxSymbolicRefs, mayPointAt, noSymbolicRefs, type SymbolicRefs } from "../../refs/index.ts";
+import {
+  defaultHead,
+  isBranchPattern,
+  isRefName,
+  maxProtectedBranches,
+  maxSymbolicRefs,
+  mayPointAt,
+  noSymbolicRefs,
+  type ProtectedBranches,
+  type SymbolicRefs,
+} from "../../refs/index.ts";
 import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
 import { damageError } from "./damage-error.ts";
 import type { Artifact, Generation, Pack, UnknownFields } from "./generation.ts";
@@ -21,10 +31,13 @@ const codec = messageCodec<Message, Generation__Output>("gitaly_gossip.v1.Genera
  * The newest record format that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may hold
  * further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
  * requires that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
+ * A record of format 6 may have protected branches.
  */
-export const newestRecordFormat = 5;
+export const newestRecordFormat = 6;
 /** The first format with a checksum. */
 export const checksumFormat = 5;
+/** The first format with protected branches. The nodes that read it also enforce token revocations. */
+export const protectionFormat = 6;
 const symbolicRefsFormat = 4;
 
 /** Limits of a record, which writers and readers check. */
@@ -65,7 +78,7 @@ export function encodeGeneration(
 ): { bytes: Uint8Array; generation: Generation } {
   const limits = generationLimits;
   const writableFormat = Math.min(sharedFormat, pinnedFormat);
-  const { headChosen, later, change, lastDrop, expiresAtMs, commitGraph, ancestors, symbolicRefs, ...known } = draft;
+  const { headChosen, later, change, lastDrop, expiresAtMs, commitGraph, ancestors, symbolicRefs, protectedBranches, ...known } = draft;
   if (symbolicRefs.size > maxSymbolicRefs) {
     throw new CodedError("limit_exceeded", "the repository has too many symbolic refs", { limit: maxSymbolicRefs });
   }
@@ -77,18 +90,19 @@ export function encodeGeneration(
     ...(commitGraph ? { commitGraph } : {}),
     ...(ancestors.length > 0 ? { ancestors: ancestors.map((id) => Buffer.from(id, "hex")) } : {}),
     ...(symbolicRefs.size > 0 ? { symbolicRefs: Array.from(symbolicRefs, symbolicRefMessage) } : {}),
+    ...(protectedBranches.length > 0 ? { protectedBranches: protectedBranches.map((pattern) => Buffer.from(pattern, "latin1")) } : {}),
   };
   // Once a repository has a record of some format, all its readers support that format.
   const readableFormat = Math.max(draft.format, writableFormat);
   const extensible = readableFormat >= 2;
-  const neededFormat = symbolicRefs.size > 0 ? symbolicRefsFormat : expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
+  const neededFormat = formatNeededBy(draft);
   if (neededFormat > readableFormat) throw unsupportedFormatError(draft.path, neededFormat, pinnedFormat);
   const extended = extensible && Object.keys(extension).length > 0;
   const hasChecksum = readableFormat >= checksumFormat;
   const encoded = codec.encode({
     ...known,
     ...(extended ? { ...extension, format: Math.max(draft.format, neededFormat, 2) } : {}),
-    ...(hasChecksum ? { format: Math.max(draft.format, checksumFormat) } : {}),
+    ...(hasChecksum ? { format: Math.max(draft.format, neededFormat, checksumFormat) } : {}),
     parentDigest: Buffer.from(draft.parentDigest, "hex"),
     state: draft.state === "live" ? "STATE_LIVE" : "STATE_DELETED",
     objectFormat: draft.objectFormat === "sha1" ? "OBJECT_FORMAT_SHA1" : "OBJECT_FORMAT_SHA256",
@@ -113,6 +127,13 @@ export function encodeGeneration(
     const problem = CodedError.is(cause) ? cause.fields["problem"] : undefined;
     throw new CodedError("internal", "a generation record that no one could read was not written", { problem }, { cause });
   }
+}
+
+/** The lowest format that can hold the fields which must not be left out. */
+function formatNeededBy({ protectedBranches, symbolicRefs, expiresAtMs, ancestors }: GenerationDraft): number {
+  if (protectedBranches.length > 0) return protectionFormat;
+  if (symbolicRefs.size > 0) return symbolicRefsFormat;
+  return expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
 }
 
 function unsupportedFormatError(relativePath: string, neededFormat: number, pinnedFormat: number): CodedError {
@@ -189,6 +210,7 @@ export function decodeGeneration(
     head,
     headChosen: message.headChosen ?? impliesChosen(head),
     symbolicRefs: symbolicRefs(message.symbolicRefs),
+    protectedBranches: protectedBranches(message.protectedBranches),
     refTables: message.refTables.map((table) => artifact(table, "refs")),
     inlineRefTable: new Uint8Array(message.inlineRefTable),
     packs: message.packs.map(pack),
@@ -205,6 +227,7 @@ export function decodeGeneration(
 
 /** The lowest format that allows all fields of a record. */
 function lowestFormat(message: Generation__Output, later: UnknownFields | undefined): number {
+  if (message.protectedBranches.length > 0) return protectionFormat;
   if (message.checksum.length > 0) return checksumFormat;
   if (message.symbolicRefs.length > 0) return symbolicRefsFormat;
   const extended = later || message.headChosen !== undefined || message.change || message.commitGraph || message.ancestors.length > 0;
@@ -248,6 +271,12 @@ function symbolicRefs(messages: readonly _gitaly_gossip_v1_Generation_SymbolicRe
   const isSorted = names.length === messages.length && names.every((name, at) => at === 0 || (names[at - 1] as ByteString) < name);
   ensure(isSorted && [...refs].every(([name, target]) => mayPointAt(name, target) && !refs.has(target)), "symbolic refs are malformed");
   return refs;
+}
+
+function protectedBranches(encoded: readonly Buffer[]): ProtectedBranches {
+  const patterns = encoded.map((pattern) => pattern.toString("latin1"));
+  ensure(patterns.length <= maxProtectedBranches && patterns.every(isBranchPattern), "protected branches are malformed");
+  return patterns;
 }
 
 function pack(message: Pack__Output): Pack {

@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import type { ObjectFormat, SymbolicRefs } from "../../refs/index.ts";
+import type { ObjectFormat, ProtectedBranches, SymbolicRefs } from "../../refs/index.ts";
 
 /** An immutable object of a pool. Its name holds repository, epoch, transaction and digest. */
 export interface Artifact {
@@ -58,6 +58,8 @@ export interface Generation {
   readonly headChosen: boolean;
   /** Sorted by name. They are in no ref table. */
   readonly symbolicRefs: SymbolicRefs;
+  /** A removal keeps them, for a restore. */
+  readonly protectedBranches: ProtectedBranches;
   /** Oldest first; a newer table's entry wins. */
   readonly refTables: readonly Artifact[];
   /** The newest ref table, if it fits into the record. */

@@ -36,6 +36,9 @@ export const markersCheckedKey = "markers-checked";
 /** The prefix of the hooks' outbox: pushes of which hooks have yet to be notified. */
 export const outboxPrefix = "notices/";
 
+/** The prefix of the revoked tokens. Each is an empty object, named `<expiry in seconds>.<SHA-256 of the token>`. */
+export const revokedTokensPrefix = "revoked-tokens/";
+
 /** The prefix of all repositories' records. */
 export const repositoriesPrefix = "repos/";
 

@@ -10,7 +10,7 @@ const artifact: MessageFields = { 1: "value", 2: "value" };
 const pack: MessageFields = { 1: artifact, 2: artifact, 3: artifact, 4: artifact, 5: "value" };
 const pair: MessageFields = { 1: "value", 2: "value" };
 const generation: MessageFields = {
-  ...Object.fromEntries(Array.from({ length: 28 }, (_, i) => [i + 1, "value"])),
+  ...Object.fromEntries(Array.from({ length: 29 }, (_, i) => [i + 1, "value"])),
   14: artifact,
   16: pack,
   17: pair,

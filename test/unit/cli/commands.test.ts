@@ -104,7 +104,7 @@ test("the repo commands work on the storage that --storage names, else on the no
       getRepository: async (request) => {
         if (request.repository?.relativePath !== "r") throw new CodedError("not_found", "repository not found");
         await note(request);
-        return { repository: fakeRepository("r"), symbolicRefs: [] };
+        return { repository: fakeRepository("r"), protectedBranches: [], symbolicRefs: [] };
       },
       setDefaultBranch: async (request) => note(request).then(() => ({ exists: true })),
       async *listRepositories(request) {
@@ -168,6 +168,7 @@ test("repo info --json has the documented shape; the branch is shown without ref
     cluster: {
       getRepository: async () => ({
         repository: fakeRepository("a", { defaultBranch: Buffer.from("refs/heads/tränk"), zone: "eu", zonePinned: true }),
+        protectedBranches: [],
         symbolicRefs: [{ name: Buffer.from("refs/heads/ält"), target: Buffer.from("refs/heads/tränk") }],
       }),
     },
@@ -184,6 +185,7 @@ test("repo info --json has the documented shape; the branch is shown without ref
     refs: 3,
     packs: 2,
     expires_at: null,
+    protected_branches: [],
     symbolic_refs: { "refs/heads/ält": "refs/heads/tränk" },
   });
   const { stdout: text } = await runFakeCli("repo info a", { deps: { connect } });

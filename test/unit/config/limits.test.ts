@@ -40,6 +40,7 @@ test("limits of pushes and severities of fsck come from Gitaly's [[git.config]] 
   expect(git("")).toEqual({
     binPath: "git",
     cgroups: expect.objectContaining({ repositories: expect.objectContaining({ count: 0 }) }),
+    pushRestrictions: { denyDeletes: false, denyNonFastForwards: false },
     maxChildren: 64,
     maxWaitMs: 60_000,
     rotatedSigningKeys: [],
@@ -103,4 +104,13 @@ test("git's processes are limited by keys of [git] and by Gitaly's [cgroups]", (
     cpuQuotaUs: 400_000,
     repositories: { count: 1000, maxCgroupsPerRepo: 2, memoryBytes: 32_212_254_720, cpuShares: 512, cpuQuotaUs: 200_000 },
   });
+});
+
+test("receive.denyDeletes and receive.denyNonFastForwards take git's booleans, and the last value counts", () => {
+  const entry = (key: string, value: string) => `[[git.config]]\nkey = "receive.${key}"\nvalue = ${value}\n`;
+  const restrictions = (toml: string) => load(toml).git.pushRestrictions;
+  expect(restrictions(entry("denydeletes", '"Yes"'))).toEqual({ denyDeletes: true, denyNonFastForwards: false });
+  expect(restrictions(entry("denyNonFastForwards", "true"))).toEqual({ denyDeletes: false, denyNonFastForwards: true });
+  expect(restrictions(entry("denyDeletes", '"1"') + entry("denyDeletes", '"off"'))?.denyDeletes).toBe(false);
+  expect(() => restrictions(entry("denyDeletes", '"ture"'))).toThrow(expect.objectContaining({ code: "bad_config" }));
 });

@@ -8,7 +8,7 @@ function planIn(refs: readonly string[], name: string, target?: string) {
   const updates = pairs.filter(([, to]) => /^\d$/.test(to)).map(([ref, to]) => ({ ref: full(ref), oldOid: "", newOid: to.repeat(40) }));
   const symbolicRefs = new Map(pairs.filter(([, to]) => !/^\d$/.test(to)).map(([ref, to]) => [full(ref), full(to)]));
   const before = { refs: applyUpdates(emptyRefTable("sha1"), updates, "sha1"), symbolicRefs, objectFormat: "sha1" } as const;
-  const plan = planSymbolicRef({ ...before, head: "refs/heads/main" }, full(name), target && full(target));
+  const plan = planSymbolicRef({ ...before, head: "refs/heads/main", protectedBranches: [] }, full(name), target && full(target));
   const short = (ref: string) => ref.replace("refs/heads/", "");
   if (!plan) return undefined;
   const leads = [...plan.symbolicRefs].map(([ref, to]) => `${short(ref)} ${short(to)}`);

@@ -42,6 +42,7 @@ const draft: GenerationDraft = {
   expiresAtMs: 0,
   commitGraph: undefined,
   ancestors: [],
+  protectedBranches: [],
   symbolicRefs: new Map(),
 };
 
@@ -108,7 +109,7 @@ const damages: Readonly<Record<string, Message>> = {
 };
 
 test.each(Object.entries(damages))("a record with %s is corrupt", (_, damage) => {
-  const { change, lastDrop, commitGraph, symbolicRefs, ...known } = draft;
+  const { change, lastDrop, commitGraph, symbolicRefs, protectedBranches, ...known } = draft;
   const message: Message = {
     ...known,
     ancestors: [],

@@ -19,10 +19,12 @@ import { probe } from "./probe.ts";
 import { purgeCache } from "./purge-cache.ts";
 import { purgeObjects } from "./purge-objects.ts";
 import { restoreRepository } from "./restore-repository.ts";
+import { revokeRepositoryToken } from "./revoke-repository-token.ts";
 import { route } from "./route.ts";
 import { setDefaultBranch } from "./set-default-branch.ts";
 import { setExpiry } from "./set-expiry.ts";
 import { setPlacement } from "./set-placement.ts";
+import { setProtection } from "./set-protection.ts";
 import { setSymbolicRef } from "./set-symbolic-ref.ts";
 import { status } from "./status.ts";
 import { warmRepositories } from "./warm-repositories.ts";
@@ -41,9 +43,11 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     ListRepositories: listRepositories(deps),
     GetRepository: getRepository(deps),
     CreateRepositoryToken: createRepositoryToken(deps),
+    RevokeRepositoryToken: revokeRepositoryToken(deps),
     AuthenticateLargeFiles: authenticateLargeFiles(deps),
     SetDefaultBranch: setDefaultBranch(deps),
     SetSymbolicRef: setSymbolicRef(deps),
+    SetProtection: setProtection(deps),
     SetExpiry: setExpiry(deps),
     SetPlacement: setPlacement(deps),
     ListGenerations: listGenerations(deps),

@@ -16,6 +16,7 @@ export function getRepository(deps: Pick<ServicesDeps, "repositories" | "storage
         name: Buffer.from(ref, "latin1"),
         target: Buffer.from(target, "latin1"),
       })),
+      protectedBranches: version.protectedBranches.map((pattern) => Buffer.from(pattern, "latin1")),
     };
   };
 }

@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { HttpAccess, RepositoryTokens } from "../../../../src/policy/auth/index.ts";
+import { HttpAccess } from "../../../../src/policy/auth/index.ts";
 import { openAccess } from "../../../support/http-users.ts";
+import { repositoryTokens } from "../../../support/repository-tokens.ts";
 
 test("a token that somebody gives for a user's name as well is not kept as a name", async () => {
-  const tokens = new RepositoryTokens(["the key that signs tokens"], systemClock);
+  const tokens = repositoryTokens(["the key that signs tokens"], systemClock);
   const post = () => Promise.reject(new Error("not needed"));
   const access = await HttpAccess.open(
     { names: [], auth: { method: "token", secret: "the secret" }, relayKeys: [] },

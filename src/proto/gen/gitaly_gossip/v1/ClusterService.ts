@@ -38,6 +38,8 @@ import type { PurgeObjectsRequest as _gitaly_gossip_v1_PurgeObjectsRequest, Purg
 import type { PurgeObjectsResponse as _gitaly_gossip_v1_PurgeObjectsResponse, PurgeObjectsResponse__Output as _gitaly_gossip_v1_PurgeObjectsResponse__Output } from '../../gitaly_gossip/v1/PurgeObjectsResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
 import type { RestoreRepositoryResponse as _gitaly_gossip_v1_RestoreRepositoryResponse, RestoreRepositoryResponse__Output as _gitaly_gossip_v1_RestoreRepositoryResponse__Output } from '../../gitaly_gossip/v1/RestoreRepositoryResponse.ts';
+import type { RevokeRepositoryTokenRequest as _gitaly_gossip_v1_RevokeRepositoryTokenRequest, RevokeRepositoryTokenRequest__Output as _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output } from '../../gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts';
+import type { RevokeRepositoryTokenResponse as _gitaly_gossip_v1_RevokeRepositoryTokenResponse, RevokeRepositoryTokenResponse__Output as _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output } from '../../gitaly_gossip/v1/RevokeRepositoryTokenResponse.ts';
 import type { RouteRequest as _gitaly_gossip_v1_RouteRequest, RouteRequest__Output as _gitaly_gossip_v1_RouteRequest__Output } from '../../gitaly_gossip/v1/RouteRequest.ts';
 import type { RouteResponse as _gitaly_gossip_v1_RouteResponse, RouteResponse__Output as _gitaly_gossip_v1_RouteResponse__Output } from '../../gitaly_gossip/v1/RouteResponse.ts';
 import type { SetDefaultBranchRequest as _gitaly_gossip_v1_SetDefaultBranchRequest, SetDefaultBranchRequest__Output as _gitaly_gossip_v1_SetDefaultBranchRequest__Output } from '../../gitaly_gossip/v1/SetDefaultBranchRequest.ts';
@@ -46,6 +48,8 @@ import type { SetExpiryRequest as _gitaly_gossip_v1_SetExpiryRequest, SetExpiryR
 import type { SetExpiryResponse as _gitaly_gossip_v1_SetExpiryResponse, SetExpiryResponse__Output as _gitaly_gossip_v1_SetExpiryResponse__Output } from '../../gitaly_gossip/v1/SetExpiryResponse.ts';
 import type { SetPlacementRequest as _gitaly_gossip_v1_SetPlacementRequest, SetPlacementRequest__Output as _gitaly_gossip_v1_SetPlacementRequest__Output } from '../../gitaly_gossip/v1/SetPlacementRequest.ts';
 import type { SetPlacementResponse as _gitaly_gossip_v1_SetPlacementResponse, SetPlacementResponse__Output as _gitaly_gossip_v1_SetPlacementResponse__Output } from '../../gitaly_gossip/v1/SetPlacementResponse.ts';
+import type { SetProtectionRequest as _gitaly_gossip_v1_SetProtectionRequest, SetProtectionRequest__Output as _gitaly_gossip_v1_SetProtectionRequest__Output } from '../../gitaly_gossip/v1/SetProtectionRequest.ts';
+import type { SetProtectionResponse as _gitaly_gossip_v1_SetProtectionResponse, SetProtectionResponse__Output as _gitaly_gossip_v1_SetProtectionResponse__Output } from '../../gitaly_gossip/v1/SetProtectionResponse.ts';
 import type { SetSymbolicRefRequest as _gitaly_gossip_v1_SetSymbolicRefRequest, SetSymbolicRefRequest__Output as _gitaly_gossip_v1_SetSymbolicRefRequest__Output } from '../../gitaly_gossip/v1/SetSymbolicRefRequest.ts';
 import type { SetSymbolicRefResponse as _gitaly_gossip_v1_SetSymbolicRefResponse, SetSymbolicRefResponse__Output as _gitaly_gossip_v1_SetSymbolicRefResponse__Output } from '../../gitaly_gossip/v1/SetSymbolicRefResponse.ts';
 import type { StatusRequest as _gitaly_gossip_v1_StatusRequest, StatusRequest__Output as _gitaly_gossip_v1_StatusRequest__Output } from '../../gitaly_gossip/v1/StatusRequest.ts';
@@ -202,6 +206,15 @@ export interface ClusterServiceClient extends grpc.Client {
   restoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   restoreRepository(argument: _gitaly_gossip_v1_RestoreRepositoryRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RestoreRepositoryResponse__Output>): grpc.ClientUnaryCall;
   
+  RevokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  RevokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  RevokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  RevokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  revokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  revokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  revokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  revokeRepositoryToken(argument: _gitaly_gossip_v1_RevokeRepositoryTokenRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>): grpc.ClientUnaryCall;
+  
   Route(argument: _gitaly_gossip_v1_RouteRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RouteResponse__Output>): grpc.ClientUnaryCall;
   Route(argument: _gitaly_gossip_v1_RouteRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RouteResponse__Output>): grpc.ClientUnaryCall;
   Route(argument: _gitaly_gossip_v1_RouteRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RouteResponse__Output>): grpc.ClientUnaryCall;
@@ -237,6 +250,15 @@ export interface ClusterServiceClient extends grpc.Client {
   setPlacement(argument: _gitaly_gossip_v1_SetPlacementRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_SetPlacementResponse__Output>): grpc.ClientUnaryCall;
   setPlacement(argument: _gitaly_gossip_v1_SetPlacementRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetPlacementResponse__Output>): grpc.ClientUnaryCall;
   setPlacement(argument: _gitaly_gossip_v1_SetPlacementRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_SetPlacementResponse__Output>): grpc.ClientUnaryCall;
+  
+  SetProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  SetProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  SetProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  SetProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  setProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  setProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  setProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
+  setProtection(argument: _gitaly_gossip_v1_SetProtectionRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_SetProtectionResponse__Output>): grpc.ClientUnaryCall;
   
   SetSymbolicRef(argument: _gitaly_gossip_v1_SetSymbolicRefRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_SetSymbolicRefResponse__Output>): grpc.ClientUnaryCall;
   SetSymbolicRef(argument: _gitaly_gossip_v1_SetSymbolicRefRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_SetSymbolicRefResponse__Output>): grpc.ClientUnaryCall;
@@ -305,6 +327,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
   
+  RevokeRepositoryToken: grpc.handleUnaryCall<_gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse>;
+  
   Route: grpc.handleUnaryCall<_gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse>;
   
   SetDefaultBranch: grpc.handleUnaryCall<_gitaly_gossip_v1_SetDefaultBranchRequest__Output, _gitaly_gossip_v1_SetDefaultBranchResponse>;
@@ -312,6 +336,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   SetExpiry: grpc.handleUnaryCall<_gitaly_gossip_v1_SetExpiryRequest__Output, _gitaly_gossip_v1_SetExpiryResponse>;
   
   SetPlacement: grpc.handleUnaryCall<_gitaly_gossip_v1_SetPlacementRequest__Output, _gitaly_gossip_v1_SetPlacementResponse>;
+  
+  SetProtection: grpc.handleUnaryCall<_gitaly_gossip_v1_SetProtectionRequest__Output, _gitaly_gossip_v1_SetProtectionResponse>;
   
   SetSymbolicRef: grpc.handleUnaryCall<_gitaly_gossip_v1_SetSymbolicRefRequest__Output, _gitaly_gossip_v1_SetSymbolicRefResponse>;
   
@@ -342,10 +368,12 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   PurgeCache: MethodDefinition<_gitaly_gossip_v1_PurgeCacheRequest, _gitaly_gossip_v1_PurgeCacheResponse, _gitaly_gossip_v1_PurgeCacheRequest__Output, _gitaly_gossip_v1_PurgeCacheResponse__Output>
   PurgeObjects: MethodDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
+  RevokeRepositoryToken: MethodDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenResponse, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>
   Route: MethodDefinition<_gitaly_gossip_v1_RouteRequest, _gitaly_gossip_v1_RouteResponse, _gitaly_gossip_v1_RouteRequest__Output, _gitaly_gossip_v1_RouteResponse__Output>
   SetDefaultBranch: MethodDefinition<_gitaly_gossip_v1_SetDefaultBranchRequest, _gitaly_gossip_v1_SetDefaultBranchResponse, _gitaly_gossip_v1_SetDefaultBranchRequest__Output, _gitaly_gossip_v1_SetDefaultBranchResponse__Output>
   SetExpiry: MethodDefinition<_gitaly_gossip_v1_SetExpiryRequest, _gitaly_gossip_v1_SetExpiryResponse, _gitaly_gossip_v1_SetExpiryRequest__Output, _gitaly_gossip_v1_SetExpiryResponse__Output>
   SetPlacement: MethodDefinition<_gitaly_gossip_v1_SetPlacementRequest, _gitaly_gossip_v1_SetPlacementResponse, _gitaly_gossip_v1_SetPlacementRequest__Output, _gitaly_gossip_v1_SetPlacementResponse__Output>
+  SetProtection: MethodDefinition<_gitaly_gossip_v1_SetProtectionRequest, _gitaly_gossip_v1_SetProtectionResponse, _gitaly_gossip_v1_SetProtectionRequest__Output, _gitaly_gossip_v1_SetProtectionResponse__Output>
   SetSymbolicRef: MethodDefinition<_gitaly_gossip_v1_SetSymbolicRefRequest, _gitaly_gossip_v1_SetSymbolicRefResponse, _gitaly_gossip_v1_SetSymbolicRefRequest__Output, _gitaly_gossip_v1_SetSymbolicRefResponse__Output>
   Status: MethodDefinition<_gitaly_gossip_v1_StatusRequest, _gitaly_gossip_v1_StatusResponse, _gitaly_gossip_v1_StatusRequest__Output, _gitaly_gossip_v1_StatusResponse__Output>
   WarmRepositories: MethodDefinition<_gitaly_gossip_v1_WarmRepositoriesRequest, _gitaly_gossip_v1_WarmRepositoriesResponse, _gitaly_gossip_v1_WarmRepositoriesRequest__Output, _gitaly_gossip_v1_WarmRepositoriesResponse__Output>

@@ -81,6 +81,7 @@ export interface Generation {
   'ancestors'?: (Buffer | Uint8Array | string)[];
   'symbolicRefs'?: (_gitaly_gossip_v1_Generation_SymbolicRef)[];
   'checksum'?: (Buffer | Uint8Array | string);
+  'protectedBranches'?: (Buffer | Uint8Array | string)[];
   '_headChosen'?: "headChosen";
 }
 
@@ -113,5 +114,6 @@ export interface Generation__Output {
   'ancestors': (Buffer)[];
   'symbolicRefs': (_gitaly_gossip_v1_Generation_SymbolicRef__Output)[];
   'checksum': (Buffer);
+  'protectedBranches': (Buffer)[];
   '_headChosen'?: "headChosen";
 }

@@ -6,9 +6,11 @@ import type { SymbolicRef as _gitaly_gossip_v1_SymbolicRef, SymbolicRef__Output 
 export interface GetRepositoryResponse {
   'repository'?: (_gitaly_gossip_v1_RepositoryInfo | null);
   'symbolicRefs'?: (_gitaly_gossip_v1_SymbolicRef)[];
+  'protectedBranches'?: (Buffer | Uint8Array | string)[];
 }
 
 export interface GetRepositoryResponse__Output {
   'repository': (_gitaly_gossip_v1_RepositoryInfo__Output | null);
   'symbolicRefs': (_gitaly_gossip_v1_SymbolicRef__Output)[];
+  'protectedBranches': (Buffer)[];
 }

@@ -1,0 +1,10 @@
+// Original file: proto/gitaly_gossip/v1/cluster.proto
+
+
+export interface RevokeRepositoryTokenRequest {
+  'token'?: (string);
+}
+
+export interface RevokeRepositoryTokenRequest__Output {
+  'token': (string);
+}
