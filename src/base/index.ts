@@ -26,6 +26,7 @@ export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.
 export { type LongArray, outlineJson } from "./json-outline.ts";
 export { checkRepositoryId, type KnownRepository, wrongRepositoryError } from "./known-repository.ts";
 export { LateInit } from "./late-init.ts";
+export { decodeLfsPointer, encodeLfsPointer, type LfsObjectId, lfsPointerCutoffBytes } from "./lfs-pointer.ts";
 export { parseLifetime } from "./lifetime.ts";
 export { makeDir } from "./make-dir.ts";
 export { maskWebhookUrl } from "./mask-url.ts";

@@ -220,6 +220,8 @@ export interface ReadCommand {
   readonly trees?: readonly Uint8Array[];
   /** Objects that the command sees besides the repository's, and where it writes new ones. Default: it writes none. */
   readonly draft?: Pick<ObjectDraft, "objectDir">;
+  /** The path of an attributes file that applies instead of the default branch's `.gitattributes`. */
+  readonly attributesFile?: string | undefined;
   /** Exit codes that mean success. Default: 0. */
   readonly goodExits?: readonly number[];
 }

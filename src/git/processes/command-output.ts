@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import type { ReadCommand } from "../git.ts";
 import { ObjectDraft } from "../objects/object-draft.ts";
+import { objectIdOf } from "../push/make-pack.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { feed } from "./feed.ts";
 import type { GitDirectories } from "./git-environment.ts";
-import { gitFailed, type ProcessGate } from "./process-gate.ts";
+import { type GitInvocation, gitFailed, type ProcessGate } from "./process-gate.ts";
 
 export interface CommandOutputDeps {
   readonly gate: ProcessGate;
@@ -16,7 +17,7 @@ export interface CommandOutputDeps {
 export async function* commandOutput(
   { gate, dir }: CommandOutputDeps,
   view: RepositoryView,
-  { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft }: ReadCommand,
+  { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft, attributesFile }: ReadCommand,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const source = typeof input === "string" || input instanceof Uint8Array ? undefined : input[Symbol.asyncIterator]();
@@ -27,8 +28,8 @@ export async function* commandOutput(
     await using own = trees.length > 0 ? await ObjectDraft.create(dir, view.objectFormat) : undefined;
     for (const content of trees) await own?.add({ type: "tree", content });
     const directories = withDraft(snapshot, draft ?? own);
-    const attributesOid = view.refs.get(view.head)?.oid;
-    await using child = await gate.start({ command, flags, operands: { revisions, paths }, directories, attributesOid }, signal);
+    const attributes = attributeSettings(view, attributesFile);
+    await using child = await gate.start({ command, flags, operands: { revisions, paths }, directories, ...attributes }, signal);
     const feeding = source && first ? feed(after(first, source), child.stdin, child.exited) : undefined;
     if (!source) child.stdin.end(input);
     yield* child.stdout.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>;
@@ -40,6 +41,13 @@ export async function* commandOutput(
   } finally {
     await source?.return?.();
   }
+}
+
+function attributeSettings(view: RepositoryView, file: string | undefined): Pick<GitInvocation, "attributesOid" | "config"> {
+  if (file === undefined) return { attributesOid: view.refs.get(view.head)?.oid };
+  // A tree's attributes take precedence over the file, and some versions of git default to HEAD's.
+  const emptyTree = objectIdOf({ type: "tree", content: new Uint8Array() }, view.objectFormat);
+  return { attributesOid: emptyTree, config: { "core.attributesFile": file } };
 }
 
 /** Git writes new objects into the first directory and reads from all. */

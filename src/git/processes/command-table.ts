@@ -268,7 +268,7 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
     readsAttributes: true,
   },
   "merge-tree": {
-    flags: ["--write-tree", "-z", "--allow-unrelated-histories"],
+    flags: ["--write-tree", "-z", "--messages", "--allow-unrelated-histories"],
     operands: "revisions",
     // `src/operations/write/conflicts` parses conflict markers of this style.
     config: { ...draftConfig, "merge.conflictStyle": "merge" },
