@@ -20,6 +20,7 @@ import {
   readPointer,
   readUnlock,
 } from "./messages.ts";
+import { copyObject, missingObjects, storeObject } from "./store-writer.ts";
 import { UploadSpool } from "./upload-spool.ts";
 import { damagedObject, verifiedContent } from "./verified-content.ts";
 
@@ -156,6 +157,27 @@ export class LfsService implements AsyncDisposable {
     if (!started) await unlink(file).catch(() => {});
     await this.#jobs.join(jobName(lfsStore, oid), signal);
     return sizeBytes;
+  }
+
+  /** The ids among `oids` whose objects the repository lacks, and that the caller is about to add. */
+  async missing(name: KnownRepository, oids: readonly string[], signal: AbortSignal): Promise<readonly string[]> {
+    return await missingObjects(await this.#open(name, true, signal), oids, signal);
+  }
+
+  /** Like `receive` for a whole object, but waits until the store has it, however long that takes. */
+  async add(name: KnownRepository, pointer: Pointer, content: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
+    this.#checkSize(pointer);
+    const lfsStore = await this.#open(name, true, signal);
+    if (!(await this.#find(lfsStore, pointer, signal))) await storeObject(this.#spool, lfsStore, pointer, content, signal);
+  }
+
+  /** Copies those of the objects that `source` has and `target` lacks. Errors: `corrupt` if one is damaged. */
+  async copy(source: KnownRepository, target: KnownRepository, pointers: AsyncIterable<Pointer>, signal: AbortSignal): Promise<void> {
+    const from = await this.#open(source, false, signal);
+    if (await from.isEmpty(signal)) return;
+    const to = await this.#open(target, true, signal);
+    if (from.id === to.id) return;
+    for await (const { oid } of pointers) await copyObject(this.#spool, from, to, oid, signal);
   }
 
   /** Locks a path for `owner`. If it is already locked, returns the existing lock with `created` false. */

@@ -15,6 +15,9 @@ export interface LfsStore {
   readonly store: ObjectStore;
   readonly locks: RecordChain;
 
+  /** True only if the repository can read no object. Errors: `store_unavailable`. */
+  isEmpty(signal: AbortSignal): Promise<boolean>;
+
   /** Finds an object that the repository may read. Errors: `store_unavailable`. */
   find(oid: string, signal: AbortSignal): Promise<LfsObjectLocation | undefined>;
 

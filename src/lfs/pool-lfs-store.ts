@@ -36,6 +36,7 @@ export function poolLfsStores(options: PoolLfsStoresOptions, deps: PoolLfsStores
       store,
       locks: new RecordChain(lfsLocksPrefix(incarnation), deps),
       direct: options.direct ? directLfsStore(incarnation, lfsObjects, store) : undefined,
+      isEmpty: async (signal) => !(await lfsObjects.hasAny(incarnation, signal)),
       async find(oid, signal) {
         const found = await lfsObjects.find(incarnation, oid, signal);
         // A client does not upload an existing object, so this is the last chance to complete an upload that a crash interrupted.

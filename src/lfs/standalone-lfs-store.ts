@@ -29,6 +29,7 @@ export function standaloneLfsStores(deps: StandaloneLfsStoresDeps): OpenLfsStore
       store,
       locks: new RecordChain("lfs/gitaly-locks/", { ...deps, store }),
       direct: undefined,
+      isEmpty: async (signal) => (await store.list({ prefix: "lfs/objects/", maxKeys: 1 }, signal)).objects.length === 0,
       async find(oid, signal) {
         const key = keyOf(oid);
         const { objects } = await store.list({ prefix: key, maxKeys: 1 }, signal);

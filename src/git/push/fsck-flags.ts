@@ -21,6 +21,19 @@ export const toleratedInImports: Readonly<Record<string, Severity>> = Object.fro
   ].map((name) => [name, "ignore"]),
 );
 
+/**
+ * The settings for `git fsck`: whatever a push or an import may bring is no error in a stored repository. `pushed` and `stored` come from
+ * the operator, and `stored` takes precedence.
+ */
+export function storedFsckConfig(
+  pushed: Readonly<Record<string, Severity>>,
+  stored: Readonly<Record<string, Severity>>,
+): Readonly<Record<string, Severity>> {
+  const accepted = Object.entries(pushed).filter(([, severity]) => severity !== "error");
+  const all = [...Object.entries(harmless), ...Object.entries(toleratedInImports), ...accepted, ...Object.entries(stored)];
+  return Object.fromEntries(all.map(([name, severity]) => [`fsck.${name.toLowerCase()}`, severity]));
+}
+
 /** The flags with which `index-pack` checks objects. */
 export interface FsckFlags {
   /** Also follows the links between objects. */

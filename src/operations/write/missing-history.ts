@@ -10,11 +10,16 @@ export async function* missingHistory(
   excluded: ReadonlySet<string>,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const input = [...tips, ...Array.from(knownTips(target), (oid) => `^${oid}`), ""].join("\n");
+  const input = revListInput(tips, target);
   // The source may lack some of these tips.
   const objects = source.output({ command: "rev-list", flags: ["--objects", "--ignore-missing", "--stdin"], input }, signal);
   const flags = ["--stdout", "--delta-base-offset", "--quiet"];
   yield* source.output({ command: "pack-objects", flags, input: withoutOids(objects, excluded) }, signal);
+}
+
+/** The input for `rev-list --stdin` that selects the history of `tips`, except most of what `target` has. */
+export function revListInput(tips: readonly string[], target: RepositoryVersion): string {
+  return [...tips, ...Array.from(knownTips(target), (oid) => `^${oid}`), ""].join("\n");
 }
 
 /** Drops lines that start with one of these ids. */

@@ -4,21 +4,19 @@ import { type AttributeFile, type AttributeState, parseAttributeFile } from "./a
 
 const binary: readonly AttributeState[] = ["diff", "merge", "text"].map((name) => ({ name, state: "unset" }));
 
-/** The attributes that the `.gitattributes` files of a tree give its files. Reads each of these files once. */
-export class Attributes {
-  readonly #version: Pick<RepositoryVersion, "readObject">;
-  readonly #treeOid: string;
-  readonly #existing: ReadonlySet<ByteString> | undefined;
+/** Reads the `.gitattributes` file at a path. Undefined if there is none. */
+type ReadAttributeFile = (path: ByteString, signal: AbortSignal) => Promise<Uint8Array | undefined>;
+
+/** The attributes that a hierarchy of `.gitattributes` files gives to paths. Reads each of these files once. */
+export class AttributeLookup {
+  readonly #read: ReadAttributeFile;
   readonly #files = new Map<ByteString, Promise<AttributeFile>>();
 
-  /** `existing` has the paths of all `.gitattributes` files, if the caller knows them. That saves a lookup in each directory. */
-  constructor(version: Pick<RepositoryVersion, "readObject">, treeOid: string, existing?: ReadonlySet<ByteString>) {
-    this.#existing = existing;
-    this.#version = version;
-    this.#treeOid = treeOid;
+  constructor(read: ReadAttributeFile) {
+    this.#read = read;
   }
 
-  /** The state of each attribute that is specified for `path`, by its name. Errors: those of `RepositoryVersion.readObject`. */
+  /** The state of each attribute that is specified for `path`, by its name. Errors: those of reading the files. */
   async of(path: ByteString, signal: AbortSignal): Promise<ReadonlyMap<ByteString, ByteString>> {
     const found = new Map<ByteString, ByteString>();
     const root = await this.#file("", signal);
@@ -45,13 +43,21 @@ export class Attributes {
     const cached = this.#files.get(directory);
     if (cached) return await cached;
     const path = directory === "" ? ".gitattributes" : `${directory}/.gitattributes`;
-    const mayExist = this.#existing?.has(path) ?? true;
-    const lookup = mayExist ? this.#version.readObject(this.#treeOid, { as: "tree", path }, signal) : Promise.resolve(undefined);
-    const reading = lookup.then((blob) => {
-      const text = blob?.type === "blob" ? Buffer.from(blob.content).toString("latin1") : "";
-      return parseAttributeFile(text, directory === "");
-    });
+    const reading = this.#read(path, signal).then((content) =>
+      parseAttributeFile(content ? Buffer.from(content).toString("latin1") : "", directory === ""),
+    );
     this.#files.set(directory, reading);
     return await reading;
+  }
+}
+
+/** The attributes of the files in a stored tree. */
+export class Attributes extends AttributeLookup {
+  /** `existing` has the paths of all `.gitattributes` files, if the caller knows them. That saves a lookup in each directory. */
+  constructor(version: Pick<RepositoryVersion, "readObject">, treeOid: string, existing?: ReadonlySet<ByteString>) {
+    super(async (path, signal) => {
+      const blob = (existing?.has(path) ?? true) ? await version.readObject(treeOid, { as: "tree", path }, signal) : undefined;
+      return blob?.type === "blob" ? blob.content : undefined;
+    });
   }
 }
