@@ -30,6 +30,8 @@ import type { DatabaseStatusRequest } from "../proto/gen/gitaly_gossip/v1/Databa
 import type { DatabaseStatusResponse__Output } from "../proto/gen/gitaly_gossip/v1/DatabaseStatusResponse.ts";
 import type { DrainRequest } from "../proto/gen/gitaly_gossip/v1/DrainRequest.ts";
 import type { DrainResponse__Output } from "../proto/gen/gitaly_gossip/v1/DrainResponse.ts";
+import type { FindMissingLfsObjectsRequest } from "../proto/gen/gitaly_gossip/v1/FindMissingLfsObjectsRequest.ts";
+import type { FindMissingLfsObjectsResponse__Output } from "../proto/gen/gitaly_gossip/v1/FindMissingLfsObjectsResponse.ts";
 import type { GetRepositoryRequest } from "../proto/gen/gitaly_gossip/v1/GetRepositoryRequest.ts";
 import type { GetRepositoryResponse__Output } from "../proto/gen/gitaly_gossip/v1/GetRepositoryResponse.ts";
 import type { ListGenerationsRequest } from "../proto/gen/gitaly_gossip/v1/ListGenerationsRequest.ts";
@@ -60,6 +62,7 @@ import type { SetSymbolicRefRequest } from "../proto/gen/gitaly_gossip/v1/SetSym
 import type { SetSymbolicRefResponse__Output } from "../proto/gen/gitaly_gossip/v1/SetSymbolicRefResponse.ts";
 import type { StatusRequest } from "../proto/gen/gitaly_gossip/v1/StatusRequest.ts";
 import type { StatusResponse__Output } from "../proto/gen/gitaly_gossip/v1/StatusResponse.ts";
+import type { UploadLfsObjectRequest } from "../proto/gen/gitaly_gossip/v1/UploadLfsObjectRequest.ts";
 import type { WarmRepositoriesRequest } from "../proto/gen/gitaly_gossip/v1/WarmRepositoriesRequest.ts";
 import type { WarmRepositoriesResponse__Output } from "../proto/gen/gitaly_gossip/v1/WarmRepositoriesResponse.ts";
 
@@ -78,6 +81,8 @@ export interface CliClient extends AsyncDisposable {
     getRepository(request: GetRepositoryRequest, options: CallOptions): Promise<GetRepositoryResponse__Output>;
     authenticateLargeFiles(request: AuthenticateLargeFilesRequest, options: CallOptions): Promise<AuthenticateLargeFilesResponse__Output>;
     createRepositoryToken(request: CreateRepositoryTokenRequest, options: CallOptions): Promise<CreateRepositoryTokenResponse__Output>;
+    findMissingLfsObjects(request: FindMissingLfsObjectsRequest, options: CallOptions): Promise<FindMissingLfsObjectsResponse__Output>;
+    uploadLfsObject(requests: AsyncIterable<UploadLfsObjectRequest>, options: CallOptions): Promise<unknown>;
     setDefaultBranch(request: SetDefaultBranchRequest, options: CallOptions): Promise<SetDefaultBranchResponse__Output>;
     setSymbolicRef(request: SetSymbolicRefRequest, options: CallOptions): Promise<SetSymbolicRefResponse__Output>;
     revokeRepositoryToken(request: RevokeRepositoryTokenRequest, options: CallOptions): Promise<RevokeRepositoryTokenResponse__Output>;

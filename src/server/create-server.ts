@@ -171,6 +171,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     filterHistory: (view, filter, signal) => git.filterHistory(view, filter, signal),
     backupSink: await openBackupSink(config.backup?.goCloudUrl, gitOptions.tempDir, { ...parts, closing }),
     gitalyVersion: config.gitlab?.gitalyVersion,
+    lfs: late.lfsService,
     openLfsObject: await lfsObjectFinder(config, late.lfsService, clock),
     smartHttp: createSmartHttp(repositories, { limits }),
     requiresHttpAuth: () => late.httpAccess.value.requiresAuth,

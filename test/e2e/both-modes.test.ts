@@ -217,6 +217,15 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
     if (inCluster) expect(await warmed).toMatchObject([{ relativePath: repository.relativePath, problem: "" }]);
     else await expect(warmed).rejects.toThrow();
   },
+  "gitaly_gossip.v1.ClusterService/FindMissingLfsObjects": async ({ client }) => {
+    const oids = ["0".repeat(64)];
+    expect(await client.cluster.findMissingLfsObjects({ repository, oids })).toEqual({ oids });
+  },
+  "gitaly_gossip.v1.ClusterService/UploadLfsObject": async ({ client }) => {
+    const oid = "ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb";
+    await client.cluster.uploadLfsObject({ repository, oid, size: "1", data: Buffer.from("a") });
+    expect(await client.cluster.findMissingLfsObjects({ repository, oids: [oid] })).toEqual({ oids: [] });
+  },
   "gitaly_gossip.v1.ClusterService/AuthenticateLargeFiles": async ({ client }) => {
     // These nodes ask for no password.
     expect(await client.cluster.authenticateLargeFiles({ repository, write: true })).toEqual({ authorization: "", lifetimeMs: "3600000" });

@@ -94,6 +94,8 @@ export function fakeConnect(
         listMembers: unexpected,
         databaseStatus: unexpected,
         route: unexpected,
+        findMissingLfsObjects: unexpected,
+        uploadLfsObject: unexpected,
         ...{ getRepository: unexpected, createRepositoryToken: unexpected, authenticateLargeFiles: unexpected },
         ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected, setProtection: unexpected, revokeRepositoryToken: unexpected },
         ...{ setExpiry: unexpected, setPlacement: unexpected, listGenerations: unexpected, restoreRepository: unexpected },

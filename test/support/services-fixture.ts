@@ -160,6 +160,7 @@ export class ServicesFixture {
       logger: silentLogger,
       repositories,
       smartHttp: createSmartHttp(repositories),
+      lfs: new LateInit(),
       openLfsObject: async () => undefined,
       requiresHttpAuth: () => this.requiresHttpAuth,
       sessions: createGitSessions(repositories, { clock: this.clock }),

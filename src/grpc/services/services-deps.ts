@@ -3,6 +3,7 @@ import type { Clock, CodedError, LateInit, MemoryBudget, Placement, RepositoryNa
 import type { Git, Signer } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { LfsObject } from "../../operations/read/index.ts";
+import type { LfsWriter } from "../../operations/write/index.ts";
 import type { AuditLog } from "../../policy/audit/index.ts";
 import type { RepositoryTokens } from "../../policy/auth/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
@@ -106,6 +107,8 @@ export interface ServicesDeps {
   readonly memory?: MemoryBudget | undefined;
   /** Set once the node has found its store. */
   readonly repositories: LateInit<Repositories>;
+  /** Set together with `repositories`. */
+  readonly lfs: Pick<LateInit<LfsWriter>, "value">;
   /** Opens a repository's LFS object by its SHA-256. Undefined if there is none. */
   openLfsObject(
     name: RepositoryName & { readonly glRepository: string },

@@ -3,7 +3,7 @@ export type { LfsObject } from "./archives/archived-files.ts";
 export { bundle } from "./archives/bundle.ts";
 export { hookArchive, readHookArchive } from "./archives/hook-archive.ts";
 export { snapshotArchive } from "./archives/snapshot-archive.ts";
-export { Attributes } from "./attributes/attributes.ts";
+export { AttributeLookup, Attributes } from "./attributes/attributes.ts";
 export { maxLfsPointerBytes, parseLfsPointer } from "./blobs/lfs-pointer.ts";
 export { listAll, listReachable } from "./blobs/list-objects.ts";
 export { type OpenObject, openObject } from "./blobs/open-object.ts";

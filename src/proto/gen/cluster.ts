@@ -39,6 +39,8 @@ import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackRe
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from './gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from './gitaly_gossip/v1/DrainResponse.ts';
 import type { Endpoints as _gitaly_gossip_v1_Endpoints, Endpoints__Output as _gitaly_gossip_v1_Endpoints__Output } from './gitaly_gossip/v1/Endpoints.ts';
+import type { FindMissingLfsObjectsRequest as _gitaly_gossip_v1_FindMissingLfsObjectsRequest, FindMissingLfsObjectsRequest__Output as _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output } from './gitaly_gossip/v1/FindMissingLfsObjectsRequest.ts';
+import type { FindMissingLfsObjectsResponse as _gitaly_gossip_v1_FindMissingLfsObjectsResponse, FindMissingLfsObjectsResponse__Output as _gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output } from './gitaly_gossip/v1/FindMissingLfsObjectsResponse.ts';
 import type { GetRepositoryRequest as _gitaly_gossip_v1_GetRepositoryRequest, GetRepositoryRequest__Output as _gitaly_gossip_v1_GetRepositoryRequest__Output } from './gitaly_gossip/v1/GetRepositoryRequest.ts';
 import type { GetRepositoryResponse as _gitaly_gossip_v1_GetRepositoryResponse, GetRepositoryResponse__Output as _gitaly_gossip_v1_GetRepositoryResponse__Output } from './gitaly_gossip/v1/GetRepositoryResponse.ts';
 import type { ListGenerationsRequest as _gitaly_gossip_v1_ListGenerationsRequest, ListGenerationsRequest__Output as _gitaly_gossip_v1_ListGenerationsRequest__Output } from './gitaly_gossip/v1/ListGenerationsRequest.ts';
@@ -78,6 +80,8 @@ import type { SetSymbolicRefResponse as _gitaly_gossip_v1_SetSymbolicRefResponse
 import type { StatusRequest as _gitaly_gossip_v1_StatusRequest, StatusRequest__Output as _gitaly_gossip_v1_StatusRequest__Output } from './gitaly_gossip/v1/StatusRequest.ts';
 import type { StatusResponse as _gitaly_gossip_v1_StatusResponse, StatusResponse__Output as _gitaly_gossip_v1_StatusResponse__Output } from './gitaly_gossip/v1/StatusResponse.ts';
 import type { SymbolicRef as _gitaly_gossip_v1_SymbolicRef, SymbolicRef__Output as _gitaly_gossip_v1_SymbolicRef__Output } from './gitaly_gossip/v1/SymbolicRef.ts';
+import type { UploadLfsObjectRequest as _gitaly_gossip_v1_UploadLfsObjectRequest, UploadLfsObjectRequest__Output as _gitaly_gossip_v1_UploadLfsObjectRequest__Output } from './gitaly_gossip/v1/UploadLfsObjectRequest.ts';
+import type { UploadLfsObjectResponse as _gitaly_gossip_v1_UploadLfsObjectResponse, UploadLfsObjectResponse__Output as _gitaly_gossip_v1_UploadLfsObjectResponse__Output } from './gitaly_gossip/v1/UploadLfsObjectResponse.ts';
 import type { WarmRepositoriesRequest as _gitaly_gossip_v1_WarmRepositoriesRequest, WarmRepositoriesRequest__Output as _gitaly_gossip_v1_WarmRepositoriesRequest__Output } from './gitaly_gossip/v1/WarmRepositoriesRequest.ts';
 import type { WarmRepositoriesResponse as _gitaly_gossip_v1_WarmRepositoriesResponse, WarmRepositoriesResponse__Output as _gitaly_gossip_v1_WarmRepositoriesResponse__Output } from './gitaly_gossip/v1/WarmRepositoriesResponse.ts';
 import type { WatchRingRequest as _gitaly_gossip_v1_WatchRingRequest, WatchRingRequest__Output as _gitaly_gossip_v1_WatchRingRequest__Output } from './gitaly_gossip/v1/WatchRingRequest.ts';
@@ -159,6 +163,8 @@ export interface ProtoGrpcType {
       DrainRequest: MessageTypeDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainRequest__Output>
       DrainResponse: MessageTypeDefinition<_gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainResponse__Output>
       Endpoints: MessageTypeDefinition<_gitaly_gossip_v1_Endpoints, _gitaly_gossip_v1_Endpoints__Output>
+      FindMissingLfsObjectsRequest: MessageTypeDefinition<_gitaly_gossip_v1_FindMissingLfsObjectsRequest, _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output>
+      FindMissingLfsObjectsResponse: MessageTypeDefinition<_gitaly_gossip_v1_FindMissingLfsObjectsResponse, _gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>
       GetRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_GetRepositoryRequest, _gitaly_gossip_v1_GetRepositoryRequest__Output>
       GetRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_GetRepositoryResponse, _gitaly_gossip_v1_GetRepositoryResponse__Output>
       ListGenerationsRequest: MessageTypeDefinition<_gitaly_gossip_v1_ListGenerationsRequest, _gitaly_gossip_v1_ListGenerationsRequest__Output>
@@ -198,6 +204,8 @@ export interface ProtoGrpcType {
       StatusRequest: MessageTypeDefinition<_gitaly_gossip_v1_StatusRequest, _gitaly_gossip_v1_StatusRequest__Output>
       StatusResponse: MessageTypeDefinition<_gitaly_gossip_v1_StatusResponse, _gitaly_gossip_v1_StatusResponse__Output>
       SymbolicRef: MessageTypeDefinition<_gitaly_gossip_v1_SymbolicRef, _gitaly_gossip_v1_SymbolicRef__Output>
+      UploadLfsObjectRequest: MessageTypeDefinition<_gitaly_gossip_v1_UploadLfsObjectRequest, _gitaly_gossip_v1_UploadLfsObjectRequest__Output>
+      UploadLfsObjectResponse: MessageTypeDefinition<_gitaly_gossip_v1_UploadLfsObjectResponse, _gitaly_gossip_v1_UploadLfsObjectResponse__Output>
       WarmRepositoriesRequest: MessageTypeDefinition<_gitaly_gossip_v1_WarmRepositoriesRequest, _gitaly_gossip_v1_WarmRepositoriesRequest__Output>
       WarmRepositoriesResponse: MessageTypeDefinition<_gitaly_gossip_v1_WarmRepositoriesResponse, _gitaly_gossip_v1_WarmRepositoriesResponse__Output>
       WatchRingRequest: MessageTypeDefinition<_gitaly_gossip_v1_WatchRingRequest, _gitaly_gossip_v1_WatchRingRequest__Output>

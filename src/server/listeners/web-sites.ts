@@ -27,7 +27,7 @@ export function createWebSites({ auth }: Pick<Config, "auth">, deps: WebSitesDep
   const cluster = new ClusterOverview({ token: auth.token, tls: tls.forCalls }, { services, clock });
   closing.use("cluster overview", cluster, disposeAsync);
   return [
-    createApi({ repositories, storageNames, clock, memory }),
+    createApi({ repositories, lfs: services.lfs, storageNames, clock, memory }),
     createPages({ repositories, storageNames, cluster, text, lastCommits, clock, random, logger }),
   ];
 }

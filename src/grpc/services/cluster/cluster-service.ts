@@ -9,6 +9,7 @@ import { createRepositoryToken } from "./create-repository-token.ts";
 import { databaseStatus } from "./database-status.ts";
 import { dialBack } from "./dial-back.ts";
 import { drain } from "./drain.ts";
+import { findMissingLfsObjects } from "./find-missing-lfs-objects.ts";
 import { getRepository } from "./get-repository.ts";
 import { listGenerations } from "./list-generations.ts";
 import { listMembers } from "./list-members.ts";
@@ -27,6 +28,7 @@ import { setPlacement } from "./set-placement.ts";
 import { setProtection } from "./set-protection.ts";
 import { setSymbolicRef } from "./set-symbolic-ref.ts";
 import { status } from "./status.ts";
+import { uploadLfsObject } from "./upload-lfs-object.ts";
 import { warmRepositories } from "./warm-repositories.ts";
 import { watchRing } from "./watch-ring.ts";
 
@@ -45,6 +47,8 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     CreateRepositoryToken: createRepositoryToken(deps),
     RevokeRepositoryToken: revokeRepositoryToken(deps),
     AuthenticateLargeFiles: authenticateLargeFiles(deps),
+    FindMissingLfsObjects: findMissingLfsObjects(deps),
+    UploadLfsObject: uploadLfsObject(deps),
     SetDefaultBranch: setDefaultBranch(deps),
     SetSymbolicRef: setSymbolicRef(deps),
     SetProtection: setProtection(deps),

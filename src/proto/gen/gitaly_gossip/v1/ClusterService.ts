@@ -20,6 +20,8 @@ import type { DialBackRequest as _gitaly_gossip_v1_DialBackRequest, DialBackRequ
 import type { DialBackResponse as _gitaly_gossip_v1_DialBackResponse, DialBackResponse__Output as _gitaly_gossip_v1_DialBackResponse__Output } from '../../gitaly_gossip/v1/DialBackResponse.ts';
 import type { DrainRequest as _gitaly_gossip_v1_DrainRequest, DrainRequest__Output as _gitaly_gossip_v1_DrainRequest__Output } from '../../gitaly_gossip/v1/DrainRequest.ts';
 import type { DrainResponse as _gitaly_gossip_v1_DrainResponse, DrainResponse__Output as _gitaly_gossip_v1_DrainResponse__Output } from '../../gitaly_gossip/v1/DrainResponse.ts';
+import type { FindMissingLfsObjectsRequest as _gitaly_gossip_v1_FindMissingLfsObjectsRequest, FindMissingLfsObjectsRequest__Output as _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output } from '../../gitaly_gossip/v1/FindMissingLfsObjectsRequest.ts';
+import type { FindMissingLfsObjectsResponse as _gitaly_gossip_v1_FindMissingLfsObjectsResponse, FindMissingLfsObjectsResponse__Output as _gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output } from '../../gitaly_gossip/v1/FindMissingLfsObjectsResponse.ts';
 import type { GetRepositoryRequest as _gitaly_gossip_v1_GetRepositoryRequest, GetRepositoryRequest__Output as _gitaly_gossip_v1_GetRepositoryRequest__Output } from '../../gitaly_gossip/v1/GetRepositoryRequest.ts';
 import type { GetRepositoryResponse as _gitaly_gossip_v1_GetRepositoryResponse, GetRepositoryResponse__Output as _gitaly_gossip_v1_GetRepositoryResponse__Output } from '../../gitaly_gossip/v1/GetRepositoryResponse.ts';
 import type { ListGenerationsRequest as _gitaly_gossip_v1_ListGenerationsRequest, ListGenerationsRequest__Output as _gitaly_gossip_v1_ListGenerationsRequest__Output } from '../../gitaly_gossip/v1/ListGenerationsRequest.ts';
@@ -54,6 +56,8 @@ import type { SetSymbolicRefRequest as _gitaly_gossip_v1_SetSymbolicRefRequest, 
 import type { SetSymbolicRefResponse as _gitaly_gossip_v1_SetSymbolicRefResponse, SetSymbolicRefResponse__Output as _gitaly_gossip_v1_SetSymbolicRefResponse__Output } from '../../gitaly_gossip/v1/SetSymbolicRefResponse.ts';
 import type { StatusRequest as _gitaly_gossip_v1_StatusRequest, StatusRequest__Output as _gitaly_gossip_v1_StatusRequest__Output } from '../../gitaly_gossip/v1/StatusRequest.ts';
 import type { StatusResponse as _gitaly_gossip_v1_StatusResponse, StatusResponse__Output as _gitaly_gossip_v1_StatusResponse__Output } from '../../gitaly_gossip/v1/StatusResponse.ts';
+import type { UploadLfsObjectRequest as _gitaly_gossip_v1_UploadLfsObjectRequest, UploadLfsObjectRequest__Output as _gitaly_gossip_v1_UploadLfsObjectRequest__Output } from '../../gitaly_gossip/v1/UploadLfsObjectRequest.ts';
+import type { UploadLfsObjectResponse as _gitaly_gossip_v1_UploadLfsObjectResponse, UploadLfsObjectResponse__Output as _gitaly_gossip_v1_UploadLfsObjectResponse__Output } from '../../gitaly_gossip/v1/UploadLfsObjectResponse.ts';
 import type { WarmRepositoriesRequest as _gitaly_gossip_v1_WarmRepositoriesRequest, WarmRepositoriesRequest__Output as _gitaly_gossip_v1_WarmRepositoriesRequest__Output } from '../../gitaly_gossip/v1/WarmRepositoriesRequest.ts';
 import type { WarmRepositoriesResponse as _gitaly_gossip_v1_WarmRepositoriesResponse, WarmRepositoriesResponse__Output as _gitaly_gossip_v1_WarmRepositoriesResponse__Output } from '../../gitaly_gossip/v1/WarmRepositoriesResponse.ts';
 import type { WatchRingRequest as _gitaly_gossip_v1_WatchRingRequest, WatchRingRequest__Output as _gitaly_gossip_v1_WatchRingRequest__Output } from '../../gitaly_gossip/v1/WatchRingRequest.ts';
@@ -136,6 +140,15 @@ export interface ClusterServiceClient extends grpc.Client {
   Drain(argument: _gitaly_gossip_v1_DrainRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
   drain(argument: _gitaly_gossip_v1_DrainRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
   drain(argument: _gitaly_gossip_v1_DrainRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_DrainResponse__Output>;
+  
+  FindMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  FindMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  FindMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  FindMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  findMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  findMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  findMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
+  findMissingLfsObjects(argument: _gitaly_gossip_v1_FindMissingLfsObjectsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>): grpc.ClientUnaryCall;
   
   GetRepository(argument: _gitaly_gossip_v1_GetRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_GetRepositoryResponse__Output>): grpc.ClientUnaryCall;
   GetRepository(argument: _gitaly_gossip_v1_GetRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_GetRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -278,6 +291,15 @@ export interface ClusterServiceClient extends grpc.Client {
   status(argument: _gitaly_gossip_v1_StatusRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_StatusResponse__Output>): grpc.ClientUnaryCall;
   status(argument: _gitaly_gossip_v1_StatusRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_StatusResponse__Output>): grpc.ClientUnaryCall;
   
+  UploadLfsObject(metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  UploadLfsObject(metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  UploadLfsObject(options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  UploadLfsObject(callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  uploadLfsObject(metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  uploadLfsObject(metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  uploadLfsObject(options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  uploadLfsObject(callback: grpc.requestCallback<_gitaly_gossip_v1_UploadLfsObjectResponse__Output>): grpc.ClientWritableStream<_gitaly_gossip_v1_UploadLfsObjectRequest>;
+  
   WarmRepositories(argument: _gitaly_gossip_v1_WarmRepositoriesRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_WarmRepositoriesResponse__Output>;
   WarmRepositories(argument: _gitaly_gossip_v1_WarmRepositoriesRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_WarmRepositoriesResponse__Output>;
   warmRepositories(argument: _gitaly_gossip_v1_WarmRepositoriesRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_gitaly_gossip_v1_WarmRepositoriesResponse__Output>;
@@ -308,6 +330,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   DialBack: grpc.handleUnaryCall<_gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse>;
   
   Drain: grpc.handleServerStreamingCall<_gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse>;
+  
+  FindMissingLfsObjects: grpc.handleUnaryCall<_gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output, _gitaly_gossip_v1_FindMissingLfsObjectsResponse>;
   
   GetRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_GetRepositoryRequest__Output, _gitaly_gossip_v1_GetRepositoryResponse>;
   
@@ -343,6 +367,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   Status: grpc.handleUnaryCall<_gitaly_gossip_v1_StatusRequest__Output, _gitaly_gossip_v1_StatusResponse>;
   
+  UploadLfsObject: grpc.handleClientStreamingCall<_gitaly_gossip_v1_UploadLfsObjectRequest__Output, _gitaly_gossip_v1_UploadLfsObjectResponse>;
+  
   WarmRepositories: grpc.handleServerStreamingCall<_gitaly_gossip_v1_WarmRepositoriesRequest__Output, _gitaly_gossip_v1_WarmRepositoriesResponse>;
   
   WatchRing: grpc.handleServerStreamingCall<_gitaly_gossip_v1_WatchRingRequest__Output, _gitaly_gossip_v1_WatchRingResponse>;
@@ -359,6 +385,7 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   DatabaseStatus: MethodDefinition<_gitaly_gossip_v1_DatabaseStatusRequest, _gitaly_gossip_v1_DatabaseStatusResponse, _gitaly_gossip_v1_DatabaseStatusRequest__Output, _gitaly_gossip_v1_DatabaseStatusResponse__Output>
   DialBack: MethodDefinition<_gitaly_gossip_v1_DialBackRequest, _gitaly_gossip_v1_DialBackResponse, _gitaly_gossip_v1_DialBackRequest__Output, _gitaly_gossip_v1_DialBackResponse__Output>
   Drain: MethodDefinition<_gitaly_gossip_v1_DrainRequest, _gitaly_gossip_v1_DrainResponse, _gitaly_gossip_v1_DrainRequest__Output, _gitaly_gossip_v1_DrainResponse__Output>
+  FindMissingLfsObjects: MethodDefinition<_gitaly_gossip_v1_FindMissingLfsObjectsRequest, _gitaly_gossip_v1_FindMissingLfsObjectsResponse, _gitaly_gossip_v1_FindMissingLfsObjectsRequest__Output, _gitaly_gossip_v1_FindMissingLfsObjectsResponse__Output>
   GetRepository: MethodDefinition<_gitaly_gossip_v1_GetRepositoryRequest, _gitaly_gossip_v1_GetRepositoryResponse, _gitaly_gossip_v1_GetRepositoryRequest__Output, _gitaly_gossip_v1_GetRepositoryResponse__Output>
   ListGenerations: MethodDefinition<_gitaly_gossip_v1_ListGenerationsRequest, _gitaly_gossip_v1_ListGenerationsResponse, _gitaly_gossip_v1_ListGenerationsRequest__Output, _gitaly_gossip_v1_ListGenerationsResponse__Output>
   ListMembers: MethodDefinition<_gitaly_gossip_v1_ListMembersRequest, _gitaly_gossip_v1_ListMembersResponse, _gitaly_gossip_v1_ListMembersRequest__Output, _gitaly_gossip_v1_ListMembersResponse__Output>
@@ -376,6 +403,7 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   SetProtection: MethodDefinition<_gitaly_gossip_v1_SetProtectionRequest, _gitaly_gossip_v1_SetProtectionResponse, _gitaly_gossip_v1_SetProtectionRequest__Output, _gitaly_gossip_v1_SetProtectionResponse__Output>
   SetSymbolicRef: MethodDefinition<_gitaly_gossip_v1_SetSymbolicRefRequest, _gitaly_gossip_v1_SetSymbolicRefResponse, _gitaly_gossip_v1_SetSymbolicRefRequest__Output, _gitaly_gossip_v1_SetSymbolicRefResponse__Output>
   Status: MethodDefinition<_gitaly_gossip_v1_StatusRequest, _gitaly_gossip_v1_StatusResponse, _gitaly_gossip_v1_StatusRequest__Output, _gitaly_gossip_v1_StatusResponse__Output>
+  UploadLfsObject: MethodDefinition<_gitaly_gossip_v1_UploadLfsObjectRequest, _gitaly_gossip_v1_UploadLfsObjectResponse, _gitaly_gossip_v1_UploadLfsObjectRequest__Output, _gitaly_gossip_v1_UploadLfsObjectResponse__Output>
   WarmRepositories: MethodDefinition<_gitaly_gossip_v1_WarmRepositoriesRequest, _gitaly_gossip_v1_WarmRepositoriesResponse, _gitaly_gossip_v1_WarmRepositoriesRequest__Output, _gitaly_gossip_v1_WarmRepositoriesResponse__Output>
   WatchRing: MethodDefinition<_gitaly_gossip_v1_WatchRingRequest, _gitaly_gossip_v1_WatchRingResponse, _gitaly_gossip_v1_WatchRingRequest__Output, _gitaly_gossip_v1_WatchRingResponse__Output>
 }

@@ -1,0 +1,8 @@
+// Original file: proto/gitaly_gossip/v1/cluster.proto
+
+
+export interface UploadLfsObjectResponse {
+}
+
+export interface UploadLfsObjectResponse__Output {
+}
