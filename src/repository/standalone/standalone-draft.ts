@@ -9,6 +9,7 @@ import type { DraftOptions } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
 import { DiskRepository, type DiskRepositoryDeps } from "./disk-repository.ts";
 import { toPath } from "./file-stamp.ts";
+import { linkLfsObjects } from "./link-lfs-objects.ts";
 import { fsyncPath, keepFileOf, migratePack, releasePack } from "./migrate-pack.ts";
 import { checkVacant, type DraftDirectory, makeDraftDirectory, placeRepository, writeRepository } from "./repository-lifecycle.ts";
 import { StandaloneVersion } from "./standalone-version.ts";
@@ -18,6 +19,8 @@ import type { StorageDirectory } from "./storage-directory.ts";
 export interface StandaloneDraftOptions extends DraftOptions {
   /** Default: none. */
   readonly symbolicRefs?: SymbolicRefs;
+  /** A git directory whose LFS objects the repository gets. Default: none. */
+  readonly lfsSourceDir?: string | undefined;
 }
 
 interface DraftRequest {
@@ -47,6 +50,7 @@ export class StandaloneDraft extends StandaloneWrite {
       const gitDir = join(directory.path, "repository");
       await writeRepository(gitDir, options);
       if (options.hooks?.length) await writeHookDirectory(join(gitDir, "custom_hooks"), options.hooks);
+      if (options.lfsSourceDir !== undefined) await linkLfsObjects(options.lfsSourceDir, gitDir, signal);
       const quarantineDir = join(directory.path, `tmp_objdir-incoming-${randomHex(deps.random, 6)}`);
       await mkdir(quarantineDir, { mode: 0o700 });
       const repository = new DiskRepository(gitDir, name.relativePath, deps);

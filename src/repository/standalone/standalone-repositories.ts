@@ -208,7 +208,13 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
   async fork(source: RepositoryName, target: RepositoryName, options: ForkOptions, signal: AbortSignal): Promise<void> {
     checkNoExpiry(target, options);
     await using version = await this.open(source, signal);
-    await forkStandalone(version, options, { draft: (own) => this.draft(target, own, signal), git: this.#deps.git }, signal);
+    const lfsSourceDir = await this.locate(source, false);
+    await forkStandalone(
+      version,
+      options,
+      { draft: (own) => this.draft(target, { ...own, lfsSourceDir }, signal), git: this.#deps.git },
+      signal,
+    );
   }
 
   async setHead(name: RepositoryName, head: ByteString, signal: AbortSignal): Promise<void> {
