@@ -33,7 +33,7 @@ import { runHook } from "./processes/run-hook.ts";
 import type { Spawner } from "./processes/spawner.ts";
 import { advertiseRefs } from "./protocol/ref-advertisement.ts";
 import { checkTogether } from "./push/check-together.ts";
-import { checkSeverities, fsckFlags, type Severity, toleratedInImports } from "./push/fsck-flags.ts";
+import { checkSeverities, fsckFlags, type Severity, storedFsckConfig, toleratedInImports } from "./push/fsck-flags.ts";
 import { ReceivePack, type ReceivePackLimits } from "./push/receive-pack.ts";
 import { listRefs, writeSymbolicRef } from "./refs/list-refs.ts";
 import { RefTransaction } from "./refs/ref-transaction.ts";
@@ -101,7 +101,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     await rm(dir, { recursive: true, force: true });
   };
   try {
-    const fsckConfig = Object.fromEntries(Object.entries(all.fsck.storedObjects).map(([name, severity]) => [`fsck.${name}`, severity]));
+    const fsckConfig = storedFsckConfig(all.fsck.pushedObjects, all.fsck.storedObjects);
     const gate = new ProcessGate({ ...all, fsckConfig }, { clock, metrics, spawner, program, cgroups, tracer: deps.tracer });
     const version = await readGitVersion(gate, all.binPath, neverAborted);
     const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);

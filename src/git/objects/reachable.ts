@@ -76,7 +76,14 @@ export async function fsck(gate: ProcessGate, view: RepositoryView, signal: Abor
   const flags = ["--full", "--no-dangling", "--no-progress"];
   const { text, exit } = await readOutput(gate, { command: "fsck", flags, directories }, "", signal);
   if (exit.code === undefined) throw gitFailed("fsck", exit);
-  return exit.code === 0 ? "" : `${text}${exit.stderr}`;
+  return exit.code === 0 || isDateOverflowInGraph(exit.code, exit.stderr) ? "" : `${text}${exit.stderr}`;
+}
+
+/** A commit-graph keeps 34 bits of a date. For a later date, git fails to verify the graph that it has written, and exits with 16. */
+function isDateOverflowInGraph(exitCode: number, stderr: string): boolean {
+  const mismatches = [...stderr.matchAll(/^commit date for commit \w+ in commit-graph is (\d+) != (\d+)$/gm)];
+  const isTruncated = mismatches.every(([, stored = "", date = ""]) => BigInt(stored) === BigInt.asUintN(34, BigInt(date)));
+  return exitCode === 16 && mismatches.length > 0 && isTruncated;
 }
 
 async function lines(tips: ReadonlySet<string>): Promise<Buffer> {
