@@ -61,7 +61,7 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
       for (const path of deleted) yield { action: { header: { action: "DELETE", filePath: Buffer.from(path) } } };
       for (const file of newFiles) yield* actionsOf(file, await exists(file), context);
     };
-    return await client.operation.userCommitFiles(requests(), { signal });
+    return await client.operation.userCommitFiles(requests(), { signal, metadata: { "gitaly-apply-attributes": "true" } });
   };
   const { branchUpdate } = await withClient(options, context, commit, longCommandTimeoutMs);
   const { commitId = "", branchCreated = false } = branchUpdate ?? {};

@@ -1,3 +1,4 @@
+export { AttributeRefused } from "./attributes/attribute-refused.ts";
 export { type ConflictedFile, listConflicts, readMarkedFile } from "./conflicts/list-conflicts.ts";
 export { resolveConflicts } from "./conflicts/resolve-conflicts.ts";
 export { type Resolution, UnresolvedConflict } from "./conflicts/resolve-text.ts";
@@ -8,6 +9,7 @@ export { type FileProblem, FileRefused } from "./files/file-refused.ts";
 export { type NewContent, NewContents } from "./files/new-contents.ts";
 export { knownTips } from "./known-tips.ts";
 export type { LfsWriter } from "./lfs/lfs-writer.ts";
+export { newPointers } from "./lfs/new-pointers.ts";
 export { authorOf } from "./merges/author-of.ts";
 export { type CommitsToMerge, mergeCommits } from "./merges/merge-commits.ts";
 export { MergeConflict } from "./merges/merge-conflict.ts";

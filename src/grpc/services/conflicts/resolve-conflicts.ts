@@ -1,4 +1,4 @@
-import { CodedError, type MemoryReservation, outlineJson, parseJson, toByteString } from "../../../base/index.ts";
+import { CodedError, type MemoryReservation, outlineJson, parseJson, type RepositoryName, toByteString } from "../../../base/index.ts";
 import { Draft, type Resolution, resolveConflicts as resolve, UnresolvedConflict } from "../../../operations/write/index.ts";
 import type { ResolveConflictsRequest__Output } from "../../../proto/gen/gitaly/ResolveConflictsRequest.ts";
 import type { ResolveConflictsRequestHeader__Output } from "../../../proto/gen/gitaly/ResolveConflictsRequestHeader.ts";
@@ -15,7 +15,7 @@ import { signatureOf } from "../operation/signature.ts";
 import { quoted } from "../quoted.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "memory">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs" | "memory">;
 
 const maxJsonBytes = 32 * 1024 * 1024;
 /** Each file and each resolved section is a value. */
@@ -46,7 +46,7 @@ export function resolveConflicts(deps: Deps) {
       throw new CodedError("internal", "Rugged::InvalidError: unable to parse OID - contains invalid characters");
     }
     await using draft = await Draft.begin(write.base);
-    await fetchTarget(deps, draft, header, call);
+    await fetchTarget(deps, name, draft, header, call);
     let newOid: string;
     try {
       const signer = header.sign ? deps.signer : undefined;
@@ -67,12 +67,13 @@ export function resolveConflicts(deps: Deps) {
 /** Fetches the target branch from its repository, unless the draft's repository has the commit. */
 async function fetchTarget(
   deps: Deps,
+  name: RepositoryName,
   draft: Draft,
-  { targetRepository: target, targetBranch, theirCommitOid }: ResolveConflictsRequestHeader__Output,
+  { targetRepository: repository, targetBranch, theirCommitOid }: ResolveConflictsRequestHeader__Output,
   call: CallContext,
 ): Promise<void> {
   if (await draft.base.describeObject(theirCommitOid, {}, call.signal)) return;
-  await fetchStart(deps, draft, { repository: target, name: targetBranch.toString("latin1") }, call);
+  await fetchStart(deps, draft, { repository, name: targetBranch.toString("latin1"), target: name }, call);
 }
 
 async function readResolutions(

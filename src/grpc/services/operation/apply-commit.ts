@@ -37,7 +37,7 @@ type Request = UserRevertRequest__Output;
 
 /** Cherry-picks or reverts a commit on a branch, which is created if it does not exist. */
 export async function applyCommit(
-  deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">,
+  deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs">,
   request: Request,
   call: CallContext,
   rules: ApplyRules,
@@ -50,7 +50,7 @@ export async function applyCommit(
   const { base } = write;
   await using draft = await Draft.begin(base);
   const start = (startBranchName.length > 0 ? startBranchName : branchName).toString("latin1");
-  const onto = await fetchStart(deps, draft, { repository: request.startRepository, name: start }, call);
+  const onto = await fetchStart(deps, draft, { repository: request.startRepository, name: start, target: name }, call);
   const committer = signatureOf(user, request.timestamp, deps.clock);
   const picked = await draft.readCommit(request.commit.id, signal);
   if (!picked) throw new CodedError("not_found", rules.missing(request.commit.id));

@@ -3,7 +3,7 @@ import type { UserCommitFilesRequestHeader__Output } from "../../../proto/gen/gi
 import { zeroOid } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { checkObjectId } from "../object-id.ts";
-import { localStart, type StartRepository } from "./start-repository.ts";
+import { localRevisions, type StartRevisions } from "./start-repository.ts";
 
 type Header = Pick<UserCommitFilesRequestHeader__Output, "branchName" | "force" | "startBranchName" | "startSha">;
 
@@ -24,7 +24,7 @@ export interface StartOfCommit {
 export async function startOfCommit(
   header: Header,
   base: RepositoryVersion,
-  start: StartRepository | undefined,
+  start: StartRevisions | undefined,
   signal: AbortSignal,
 ): Promise<StartOfCommit> {
   const parent = await findParent(header, base, start, signal);
@@ -37,7 +37,7 @@ export async function startOfCommit(
 async function findParent(
   { branchName, startBranchName, startSha }: Header,
   base: RepositoryVersion,
-  start: StartRepository | undefined,
+  start: StartRevisions | undefined,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   if (startSha !== "") {
@@ -46,7 +46,7 @@ async function findParent(
     if (oid !== undefined) return oid;
     throw new CodedError("internal", "fetch missing commit: lookup parent commit: reference not found");
   }
-  const repository = start ?? localStart(base, signal);
+  const repository = start ?? localRevisions(base, signal);
   if (!(await repository.hasBranches())) return undefined;
   const tip = await repository.branch((startBranchName.length > 0 ? startBranchName : branchName).toString("latin1"));
   // Without an explicit start, a branch that does not exist is created as an orphan branch.

@@ -1,5 +1,5 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
-import { type CommitSource, type Draft, knownTips } from "../../../operations/write/index.ts";
+import { type ByteString, CodedError, type RepositoryName } from "../../../base/index.ts";
+import { type CommitSource, type Draft, knownTips, newPointers } from "../../../operations/write/index.ts";
 import type { Repository__Output } from "../../../proto/gen/gitaly/Repository.ts";
 import { isRefName } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
@@ -9,15 +9,19 @@ import { hasBranches } from "../has-branches.ts";
 import { foreignName, type RemoteRepository } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-export type StartDeps = Pick<ServicesDeps, "repositories" | "storageNames" | "openStorage">;
+export type StartDeps = Pick<ServicesDeps, "repositories" | "storageNames" | "openStorage" | "lfs">;
 
-/** The repository that has an RPC's start commit. Its methods are aborted with the call. */
-export interface StartRepository {
+/** The revisions among which an RPC finds its start commit. The methods are aborted with the call. */
+export interface StartRevisions {
   hasBranches(): Promise<boolean>;
   /** The commit of a branch, by its short name. */
   branch(name: ByteString): Promise<string | undefined>;
   /** Undefined if the revision names no commit. */
   findCommit(revision: ByteString): Promise<string | undefined>;
+}
+
+/** Another repository that has an RPC's start commit. */
+export interface StartRepository extends StartRevisions {
   /** Adds a commit with its history to a draft, unless the draft's repository has it. */
   fetch(oid: string, into: Draft): Promise<void>;
   /** Returns where a commit and its history can be read. Fetches them only from another server. */
@@ -25,12 +29,13 @@ export interface StartRepository {
 }
 
 /**
- * Opens a repository of this node, or one on a server that the metadata `gitaly-servers` names. Errors: `invalid_argument`,
- * `repository_not_found`.
+ * Opens a repository of this node, or one on a server that the metadata `gitaly-servers` names. A commit that `target` takes from a
+ * repository of this node brings its LFS objects along. Errors: `invalid_argument`, `repository_not_found`.
  */
 export async function openStart(
   deps: StartDeps,
   repository: Repository__Output,
+  target: RepositoryName,
   call: CallContext,
 ): Promise<StartRepository & AsyncDisposable> {
   const foreign = foreignName(call, repository, deps.storageNames);
@@ -38,18 +43,31 @@ export async function openStart(
     const remote = deps.openStorage(foreign);
     return { ...remoteStart(remote, call.signal), [Symbol.asyncDispose]: async () => await remote[Symbol.asyncDispose]() };
   }
-  const version = await deps.repositories.value.open(targetRepository(repository, deps.storageNames), call.signal);
-  return { ...localStart(version, call.signal), [Symbol.asyncDispose]: async () => await version[Symbol.asyncDispose]() };
+  const { signal } = call;
+  const source = targetRepository(repository, deps.storageNames);
+  const version = await deps.repositories.value.open(source, signal);
+  const copyLfsObjects = (oid: string, { base }: Draft) =>
+    deps.lfs.value.copy(source, target, newPointers(version, base, oid, signal), signal);
+  return {
+    ...localRevisions(version, signal),
+    fetch: async (oid, into) => {
+      await into.fetch(version, oid, signal);
+      await copyLfsObjects(oid, into);
+    },
+    sourceOf: async (oid, scratch) => {
+      await copyLfsObjects(oid, scratch);
+      return version;
+    },
+    [Symbol.asyncDispose]: async () => await version[Symbol.asyncDispose](),
+  };
 }
 
-/** An open version as the start repository. */
-export function localStart(version: RepositoryVersion, signal: AbortSignal): StartRepository {
+/** Resolves the revisions of an open version. */
+export function localRevisions(version: RepositoryVersion, signal: AbortSignal): StartRevisions {
   return {
     hasBranches: async () => hasBranches(version),
     branch: async (name) => version.refs.get(`refs/heads/${name}`)?.oid,
     findCommit: (revision) => findCommit(version, revision, signal),
-    fetch: (oid, into) => into.fetch(version, oid, signal),
-    sourceOf: async () => version,
   };
 }
 

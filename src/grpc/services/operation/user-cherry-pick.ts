@@ -21,7 +21,7 @@ const rules: Omit<ApplyRules, "make"> = {
 };
 
 /** UserCherryPick: applies the changes of a commit to a branch. */
-export function userCherryPick(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">) {
+export function userCherryPick(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs">) {
   return async (request: UserCherryPickRequest__Output, call: CallContext): Promise<UserCherryPickResponse> => {
     const [name, email] = [request.commitAuthorName.toString("latin1"), request.commitAuthorEmail.toString("latin1")];
     const make: ApplyRules["make"] = (draft, pick, signal) => {

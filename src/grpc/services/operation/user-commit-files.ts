@@ -19,7 +19,7 @@ import { signatureOf } from "./signature.ts";
 import { startOfCommit } from "./start-of-commit.ts";
 import { openStart } from "./start-repository.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "memory">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs" | "memory">;
 type Header = UserCommitFilesRequestHeader__Output;
 
 const type = "gitaly.UserCommitFilesError";
@@ -53,7 +53,7 @@ export function userCommitFiles(deps: Deps) {
     const name = targetRepository(header.repository, deps.storageNames);
     await using write = await deps.repositories.value.write(name, signal, userCallerOf(call, header.repository, header.user));
     const { base } = write;
-    await using start = startsInOtherRepository(header) ? await openStart(deps, header.startRepository, call) : undefined;
+    await using start = startsInOtherRepository(header) ? await openStart(deps, header.startRepository, name, call) : undefined;
     const { parent, oldOid: tip, isLocal } = await startOfCommit(header, base, start, signal);
     await using scratch = isLocal ? undefined : await Draft.begin(base);
     const source = scratch && parent !== undefined ? await start?.sourceOf(parent, scratch) : undefined;
@@ -69,13 +69,22 @@ export function userCommitFiles(deps: Deps) {
     const oldOid = (await expectedOldOid(base, header.expectedOldOid, signal, { mayBeZero: true })) ?? tip;
     const ref = `refs/heads/${header.branchName.toString("latin1")}`;
     const signer = header.sign ? deps.signer : undefined;
-    const commit = { ref, oldOid, parent, source, changes, author, committer, message: header.commitMessage, signer, memory };
+    const conversion = appliesAttributes(call, header) ? { contents, lfs: deps.lfs.value, repository: name } : undefined;
+    const commit = { ref, oldOid, parent, source, changes, conversion, author, committer, message: header.commitMessage, signer, memory };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
       throw error instanceof FileRefused ? toFileError(error) : toRefusalError(error, refusalFormat, header.user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);
     return { branchUpdate: { commitId, repoCreated: !hasBranches(base), branchCreated: isZeroOid(oldOid) } };
   };
+}
+
+/** Gitaly stores content as it is sent. With this metadata, which `gitaly repo commit` sends, `.gitattributes` apply. */
+function appliesAttributes(call: CallContext, header: Header): boolean {
+  const key = "gitaly-apply-attributes";
+  if (call.metadata(key) !== "true") return false;
+  if (startsInOtherRepository(header)) throw new CodedError("invalid_argument", `${key} cannot be combined with a start repository`);
+  return true;
 }
 
 function startsInOtherRepository(header: Header): header is Header & { readonly startRepository: NonNullable<Header["startRepository"]> } {

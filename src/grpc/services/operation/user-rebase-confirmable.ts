@@ -16,7 +16,7 @@ import { nextMessage } from "./next-message.ts";
 import { hookText, toRefusalError } from "./refusal-error.ts";
 import { signatureOf } from "./signature.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage" | "lfs">;
 
 const type = "gitaly.UserRebaseConfirmableError";
 
@@ -39,7 +39,7 @@ export function userRebaseConfirmable(deps: Deps) {
     const problem = objectIdProblem(branchSha, write.base.objectFormat);
     if (problem !== undefined) throw new CodedError("not_found", problem);
     await using draft = await Draft.begin(write.base);
-    const upstream = await fetchStart(deps, draft, { repository: header.remoteRepository, name: remoteBranch }, call);
+    const upstream = await fetchStart(deps, draft, { repository: header.remoteRepository, name: remoteBranch, target: name }, call);
     if (!(await draft.readCommit(branchSha, signal))) throw new CodedError("not_found", "reference not found", { branchSha });
     const base = header.baseCommitId || undefined;
     if (base !== undefined) await checkBase(draft, base, branchSha, signal);

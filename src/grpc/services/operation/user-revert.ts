@@ -19,7 +19,7 @@ const rules: ApplyRules = {
 };
 
 /** UserRevert: reverts a commit on a branch. */
-export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage">) {
+export function userRevert(deps: Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "signer" | "openStorage" | "lfs">) {
   return async (request: UserRevertRequest__Output, call: CallContext): Promise<UserRevertResponse> => {
     return { branchUpdate: await applyCommit(deps, request, call, rules) };
   };

@@ -11,7 +11,7 @@ import { fetchStart } from "../operation/fetch-start.ts";
 import { refProblemTexts } from "../ref-problem-texts.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
-type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage" | "logger">;
+type Deps = Pick<ServicesDeps, "repositories" | "clock" | "storageNames" | "openStorage" | "lfs" | "logger">;
 
 /** FetchSourceBranch: fetches a branch of another repository into a ref. No hooks run. */
 export function fetchSourceBranch(deps: Deps) {
@@ -28,7 +28,7 @@ export function fetchSourceBranch(deps: Deps) {
       oldOid = await expectedOldOid(write.base, request.expectedTargetOldOid, signal, { mayBeZero: true });
       await using draft = await Draft.begin(write.base);
       try {
-        newOid = await fetchStart(deps, draft, { repository: request.sourceRepository, name: branch }, call);
+        newOid = await fetchStart(deps, draft, { repository: request.sourceRepository, name: branch, target: name }, call);
       } catch (error) {
         if (!isMissing(error)) throw error;
         if (CodedError.is(error, "git_failed"))

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { ByteString } from "../../../base/index.ts";
-import { type FileChange, type FileProblem, FileRefused, type NewContents } from "../../../operations/write/index.ts";
+import { AttributeRefused, type FileChange, type FileProblem, FileRefused, type NewContents } from "../../../operations/write/index.ts";
 import { ApiError } from "../api-error.ts";
 import { formatText, textInputBytes, textInputSchema, textOrBase64 } from "../schemas/text.ts";
 
@@ -76,8 +76,9 @@ const problems: Readonly<Record<FileProblem, readonly [status: number, message: 
   "same commit": [409, "the submodule is at this commit already"],
 };
 
-/** Converts `FileRefused` to an `ApiError` that says what to do. Other errors are returned unchanged. */
+/** Converts `FileRefused` and `AttributeRefused` to an `ApiError` that says what to do. Other errors are returned unchanged. */
 export function toFileApiError(error: unknown): unknown {
+  if (error instanceof AttributeRefused) return new ApiError(409, error.message, { details: formatText("path", error.path) });
   if (!(error instanceof FileRefused)) return error;
   const [status, message] = problems[error.problem];
   return new ApiError(status, message, { details: formatText("path", error.path) });

@@ -50,7 +50,7 @@ export const mergeBranch = operation({
     const author = toSignature(body.author, deps.clock);
     const text = textInputBytes(body, "message") ?? `Merge '${toByteString(body.source)}' into ${branch}`;
     const message = Buffer.from(`${trimTrailing(text, "\n")}\n`, "latin1");
-    const id = await createMergeCommit(draft, { ours, theirs, author, committer: author, message }, signal);
+    const id = await createMergeCommit(draft, { ours, theirs, author, committer: author, message, attributeSource: "ours" }, signal);
     if (id === undefined) return newCommitResponse(request, deps, branch, ours, 200);
     await changeRef(write, { ref: tip.name, oldOid: ours, newOid: id }, [], signal, await draft.toPush(id, [ours, theirs], signal));
     return newCommitResponse(request, deps, branch, id, 201);

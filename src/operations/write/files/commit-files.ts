@@ -1,6 +1,7 @@
 import { type ByteString, CodedError, type MemoryReservation, nextSlice, Slices } from "../../../base/index.ts";
 import { type LargeObject, type NewObject, objectIdOf } from "../../../git/index.ts";
 import { pushRef, type RepositoryVersion, type RepositoryWrite } from "../../../repository/index.ts";
+import { type ConversionOutput, FileConverter } from "../attributes/file-converter.ts";
 import { type SignableParts, signedCommit } from "../commit-object.ts";
 import type { Draft } from "../draft.ts";
 import { missingHistory } from "../missing-history.ts";
@@ -23,6 +24,8 @@ export interface FilesCommit extends Pick<SignableParts, "signer"> {
   readonly source?: CommitSource | undefined;
   /** Applied in order. */
   readonly changes: readonly FileChange[];
+  /** If set, files are converted as their attributes demand. The parent must be in the repository then. Default: stored as they are. */
+  readonly conversion?: ConversionOutput | undefined;
   readonly author: Signature;
   readonly committer: Signature;
   readonly message: Uint8Array;
@@ -35,10 +38,10 @@ const maxPathParts = 2_000_000;
 
 /**
  * Makes a commit of changed files and moves a branch to it, as a push would. Only the trees of changed files are read and made anew. Returns the id
- * of the commit. Errors: `FileRefused`, `limit_exceeded`, those of `checkSignature`, `signedCommit` and `pushRef`.
+ * of the commit. Errors: `FileRefused`, `AttributeRefused`, `limit_exceeded`, those of `checkSignature`, `signedCommit` and `pushRef`.
  */
 export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, signal: AbortSignal): Promise<string> {
-  const { parent, source, author, committer, message, signer } = commit;
+  const { parent, source, author, committer, message, signer, conversion } = commit;
   const { objectFormat } = write.base;
   const changes = await cleanChanges(commit.changes);
   const start = source ?? write.base;
@@ -46,17 +49,18 @@ export async function commitFiles(write: RepositoryWrite, commit: FilesCommit, s
   const paths = changes.map(({ path }) => path);
   if ("readMany" in start) await draft.prefetch(start, paths, signal);
   for (const change of changes) await applyChange(draft, change, signal);
-  const { oid: tree, trees } = await draft.finish(signal);
   checkSignature(committer);
   checkSignature(author);
+  const contents = conversion
+    ? await new FileConverter({ base: write.base, parent, tree: draft, changes }, conversion, signal).convertAll()
+    : changes.flatMap((change) => ("content" in change && change.content ? [change.content] : []));
+  const { oid: tree, trees } = await draft.finish(signal);
   const parents = parent === undefined ? [] : [parent];
   const newCommit = await signedCommit({ tree, parents, author, committer, message, signer }, objectFormat, signal);
   const newOid = objectIdOf(newCommit, objectFormat);
   const objects = new Map<string, NewObject | LargeObject>([...trees, [newOid, newCommit]]);
-  for (const change of changes) {
-    if (change.kind === "create directory") objects.set(objectIdOf(emptyBlob, objectFormat), emptyBlob);
-    else if ("content" in change && change.content) objects.set(change.content.oid, change.content.object);
-  }
+  for (const { oid, object } of contents) objects.set(oid, object);
+  if (changes.some(({ kind }) => kind === "create directory")) objects.set(objectIdOf(emptyBlob, objectFormat), emptyBlob);
   const others = source && parent !== undefined ? missingHistory(source, write.base, [parent], new Set(objects.keys()), signal) : undefined;
   // Everything that the new trees reuse comes from the parent, which is connected because a ref points at it.
   const known = parent === undefined || parent === write.base.refs.get(commit.ref)?.oid ? "history" : undefined;

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import type { MergedTree } from "./merge-trees.ts";
+import type { MergedTree } from "./merge-tree-output.ts";
 
 /** A merge has conflicts. */
 export class MergeConflict extends CodedError {

@@ -1,0 +1,148 @@
+import { createHash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import {
+  type ByteString,
+  decodeLfsPointer,
+  encodeLfsPointer,
+  lfsPointerCutoffBytes,
+  nextSlice,
+  type RepositoryName,
+  Slices,
+} from "../../../base/index.ts";
+import type { RepositoryVersion } from "../../../repository/index.ts";
+import type { AttributeLookup } from "../../read/index.ts";
+import type { FileChange } from "../files/file-change.ts";
+import { isRegularFile } from "../files/file-mode.ts";
+import type { NewContent, NewContents } from "../files/new-contents.ts";
+import { TreeDraft } from "../files/tree-draft.ts";
+import type { LfsWriter } from "../lfs/lfs-writer.ts";
+import { AttributeRefused } from "./attribute-refused.ts";
+import { type Conversion, conversionOf, isVerbatim } from "./conversion.ts";
+import { type Blob, contentOf, PendingBlobs } from "./pending-blobs.ts";
+import { isUtf8, normalizeText, textStats } from "./text-content.ts";
+import { treeAttributes } from "./tree-attributes.ts";
+
+/** Where converted content goes. */
+export interface ConversionOutput {
+  readonly contents: NewContents;
+  readonly lfs: LfsWriter;
+  /** Gets the LFS objects. */
+  readonly repository: RepositoryName;
+}
+
+/** A commit before the conversion. */
+interface PendingCommit {
+  /** Has the parent. */
+  readonly base: RepositoryVersion;
+  readonly parent: string | undefined;
+  /** With the changes applied. */
+  readonly tree: TreeDraft;
+  readonly changes: readonly FileChange[];
+}
+
+/** Converts the files of a commit as `git add` would, by the `.gitattributes` files of that commit. */
+export class FileConverter {
+  readonly #commit: PendingCommit;
+  readonly #output: ConversionOutput;
+  readonly #signal: AbortSignal;
+  readonly #blobs: PendingBlobs;
+  readonly #oldTree: TreeDraft;
+  readonly #attributes: AttributeLookup;
+  readonly #oldAttributes: AttributeLookup;
+
+  constructor(commit: PendingCommit, output: ConversionOutput, signal: AbortSignal) {
+    this.#commit = commit;
+    this.#output = output;
+    this.#signal = signal;
+    this.#blobs = new PendingBlobs(commit.base, commit.changes);
+    this.#oldTree = new TreeDraft(commit.base, commit.parent);
+    const read = async (oid: string) => contentOf(await this.#blobs.open(oid, signal));
+    this.#attributes = treeAttributes(commit.tree, read);
+    this.#oldAttributes = treeAttributes(this.#oldTree, read);
+  }
+
+  /** Converts the written and moved files in the tree. Returns the new contents that it has then. Errors: `AttributeRefused`. */
+  async convertAll(): Promise<readonly NewContent[]> {
+    const { tree, changes } = this.#commit;
+    const contents: NewContent[] = [];
+    const slices = new Slices();
+    for (const [path, origin] of originsOf(changes)) {
+      if (slices.isOver(8)) await nextSlice();
+      const { mode = 0, oid } = (await tree.find(path, this.#signal)) ?? {};
+      if (oid === undefined) continue;
+      const converted = isRegularFile(mode) ? await this.#convert(path, oid, origin) : undefined;
+      if (converted) await tree.set(path, { mode, oid: converted.oid }, this.#signal);
+      const content = converted ?? this.#blobs.newContent(oid);
+      if (content) contents.push(content);
+    }
+    return contents;
+  }
+
+  /** Undefined if the blob stays as it is. */
+  async #convert(path: ByteString, oid: string, origin: ByteString | undefined): Promise<NewContent | undefined> {
+    const conversion = conversionOf(await this.#attributes.of(path, this.#signal));
+    const before = origin === undefined ? undefined : conversionOf(await this.#oldAttributes.of(origin, this.#signal));
+    const leavesLfs = before?.filter === "lfs" && conversion.filter !== "lfs";
+    if (isDeepStrictEqual(conversion, before) || (isVerbatim(conversion) && !leavesLfs)) return undefined;
+    const blob = await this.#blobs.open(oid, this.#signal);
+    if (leavesLfs && (await isPointer(blob))) throw new AttributeRefused("moved pointer", path);
+    if (conversion.filter === "lfs") return await this.#toPointer(path, blob);
+    if (conversion.filter !== undefined && conversion.filter !== before?.filter) throw new AttributeRefused("filter", path);
+    return await this.#toText(path, blob, conversion);
+  }
+
+  async #toPointer(path: ByteString, blob: Blob): Promise<NewContent | undefined> {
+    if (blob.sizeBytes === 0 || (await isPointer(blob))) return undefined;
+    if (await this.#namesLfsServer()) throw new AttributeRefused("other LFS server", path);
+    const hash = createHash("sha256");
+    for await (const chunk of blob.read()) hash.update(chunk);
+    const object = { oid: hash.digest("hex"), size: blob.sizeBytes };
+    await this.#output.lfs.add(this.#output.repository, object, blob.read(), this.#signal);
+    return await this.#store([encodeLfsPointer(object)]);
+  }
+
+  async #toText(path: ByteString, blob: Blob, { encoding, text, ident }: Conversion): Promise<NewContent | undefined> {
+    const { hasCrlf, hasNul, isBinary } = await textStats(blob.read());
+    // UTF-16 and UTF-32 without a BOM can be valid UTF-8, but have NULs.
+    if (encoding !== undefined && (hasNul || !(await isUtf8(blob.read())))) throw new AttributeRefused("encoding", path);
+    const crlf = hasCrlf && (text === "auto" ? !isBinary && !(await this.#hadCrlf(path)) : text);
+    return crlf || ident ? await this.#store(normalizeText(blob.read(), { crlf, ident })) : undefined;
+  }
+
+  /** With `text=auto`, git does not normalize a file that was committed with CRLF. */
+  async #hadCrlf(path: ByteString): Promise<boolean> {
+    const blob = await this.#fileIn(this.#oldTree, path);
+    const stats = blob && (await textStats(blob.read()));
+    return stats?.hasCrlf === true && !stats.isBinary;
+  }
+
+  /** Whether clones download LFS objects from a URL that need not be this repository's. */
+  async #namesLfsServer(): Promise<boolean> {
+    const blob = await this.#fileIn(this.#commit.tree, ".lfsconfig");
+    return blob !== undefined && /^[ \t]*(?:lfs)?url[ \t]*=/im.test((await contentOf(blob)).toString("latin1"));
+  }
+
+  async #fileIn(tree: TreeDraft, path: ByteString): Promise<Blob | undefined> {
+    const { mode = 0, oid } = (await tree.find(path, this.#signal)) ?? {};
+    return oid !== undefined && isRegularFile(mode) ? await this.#blobs.open(oid, this.#signal) : undefined;
+  }
+
+  async #store(chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): Promise<NewContent> {
+    for await (const chunk of chunks) await this.#output.contents.add(chunk);
+    return await this.#output.contents.finish();
+  }
+}
+
+/** The paths that get content. Each maps to the path in the parent from which that was moved, or to undefined if it is new. */
+function originsOf(changes: readonly FileChange[]): ReadonlyMap<ByteString, ByteString | undefined> {
+  const origins = new Map<ByteString, ByteString | undefined>();
+  for (const change of changes) {
+    if ("content" in change && change.content) origins.set(change.path, undefined);
+    else if (change.kind === "move") origins.set(change.path, origins.has(change.from) ? origins.get(change.from) : change.from);
+  }
+  return origins;
+}
+
+async function isPointer(blob: Blob): Promise<boolean> {
+  return blob.sizeBytes < lfsPointerCutoffBytes && decodeLfsPointer(await contentOf(blob)) !== undefined;
+}
