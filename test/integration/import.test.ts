@@ -89,7 +89,9 @@ describe.each(["cluster", "standalone"] as const)("into a node that is %s", (kin
     const { code, report, stderr } = await importInto([root, "--prefix", "in/"]);
     expect(code).toBe(1);
     expect(report).toMatchObject({ complete: true, created: 5, failed: 1 });
-    expect(stderr).toMatch(/^gitaly: in\/broken\.git: git pack-objects failed \(reason: .*\)\ngitaly: in\/work: refs\/stash: .*\n$/m);
+    expect(stderr).toMatch(
+      /^gitaly: in\/broken\.git: the source lacks objects or is damaged; repair it .* \(reason: .*\)\ngitaly: in\/work: refs\/stash: .*\n$/m,
+    );
     for (const name of ["team/plain.git", "o d\u00fc #1%.git", "fork.git"]) await expectEqual(join(root, name), `in/${name}`);
     const clone = join(nodes.root, "clone-of-empty");
     await git("clone", "-q", `${http}/in/empty.git`, clone);

@@ -6,6 +6,7 @@ import { formatJson, plain } from "../output.ts";
 import { Progress } from "../progress.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { pluralize } from "./pluralize.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo fsck`. */
@@ -27,6 +28,9 @@ interface Report {
 
 /** The total for all repositories. Each one has `longCommandTimeoutMs`. */
 const allTimeoutMs = 30 * 24 * 3_600_000;
+
+/** CheckRepository lists no more problems. */
+const maxListedProblems = 1000;
 
 /** Checks one repository or all of them. Fails if a problem remains, or if a repository could not be checked. */
 export async function runRepoFsck(path: string | undefined, options: FsckOptions, context: CliContext): Promise<number> {
@@ -138,12 +142,11 @@ async function hasHistory(repository: Repository, client: CliClient, signal: Abo
 function describe({ relative_path, problems, repairs, repaired_files, generations, artifacts }: Report): string {
   const fetched = repaired_files === 0 ? "" : `; ${repaired_files} damaged files of this node were fetched again`;
   const okStatus = repairs.length === 0 ? "is sound" : "is repaired";
-  const status = problems.length === 0 ? okStatus : `has ${pluralize(problems.length, "problem")}`;
+  const status =
+    problems.length === 0
+      ? okStatus
+      : `has ${problems.length < maxListedProblems ? "" : "at least "}${pluralize(problems.length, "problem")}`;
   const counts = generations === 0 ? "" : `: ${pluralize(generations, "generation")}, ${pluralize(artifacts, "file")} in the store`;
   const summary = `${relative_path} ${status}${counts}${fetched}`;
   return [...repairs, ...problems, summary].map((line) => `${plain(line)}\n`).join("");
-}
-
-function pluralize(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

@@ -1,6 +1,6 @@
-import { type Clock, type Code, CodedError, linkSignals, sharedAbortController } from "../../../base/index.ts";
-import { explainError } from "../../errors.ts";
-import { type ImportDeps, type ImportJob, type ImportOptions, importRepository } from "./import-repository.ts";
+import { linkSignals, sharedAbortController } from "../../../base/index.ts";
+import { importJob, isNodeLost, type JobDeps } from "./import-job.ts";
+import type { ImportJob, ImportOptions } from "./import-repository.ts";
 import type { ImportReport } from "./report.ts";
 
 export interface ImportAllOptions extends ImportOptions {
@@ -8,7 +8,7 @@ export interface ImportAllOptions extends ImportOptions {
   readonly concurrency: number;
 }
 
-export interface ImportAllDeps extends ImportDeps {
+export interface ImportAllDeps extends JobDeps {
   readonly report: ImportReport;
   readonly onProgress: () => void;
 }
@@ -23,7 +23,7 @@ export async function importAll(
   deps: ImportAllDeps,
   signal: AbortSignal,
 ): Promise<void> {
-  const { report, git } = deps;
+  const { report } = deps;
   const abortAll = sharedAbortController();
   using linked = linkSignals(signal, abortAll.signal);
   const queue = jobs[Symbol.iterator]();
@@ -31,13 +31,10 @@ export async function importAll(
     for (const job of queue) {
       linked.signal.throwIfAborted();
       try {
-        report.done(job, await withRetries(() => importRepository(job, options, deps, linked.signal), git.clock, linked.signal));
+        report.done(job, await importJob(job, options, deps, linked.signal));
       } catch (error) {
-        // An interrupted job is not a failure.
-        linked.signal.throwIfAborted();
-        if (CodedError.is(error, "node_unavailable") || CodedError.is(error, "redirect_exhausted")) abortAll.abort(error);
-        linked.signal.throwIfAborted();
-        report.failed(job, reasonOf(error));
+        if (isNodeLost(error)) abortAll.abort(error);
+        throw error;
       }
       deps.onProgress();
     }
@@ -45,27 +42,4 @@ export async function importAll(
   const results = await Promise.allSettled(Array.from({ length: options.concurrency }, work));
   linked.signal.throwIfAborted();
   for (const result of results) if (result.status === "rejected") throw result.reason;
-}
-
-function reasonOf(error: unknown): string {
-  return (explainError(error, undefined).lines[0] ?? "").replace(/^gitaly: /, "");
-}
-
-/** Transient errors: a node restart, a busy object store, a lost write race. */
-const transientCodes: readonly Code[] = ["node_unavailable", "redirect_exhausted", "outcome_unknown", "store_unavailable", "conflict"];
-const backoffsMs = [500, 2000, 8000];
-
-/** Runs `work` up to four times while it fails with a transient error. Each attempt must read the current state again. */
-async function withRetries<T>(work: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
-  for (const backoffMs of backoffsMs) {
-    try {
-      return await work();
-    } catch (error) {
-      signal.throwIfAborted();
-      const isTransient = CodedError.is(error) && (transientCodes.includes(error.code) || error.retryAfterMs !== undefined);
-      if (!isTransient) throw error;
-      await clock.sleep(Math.max(backoffMs, Math.min(error.retryAfterMs ?? 0, 30_000)), signal);
-    }
-  }
-  return await work();
 }

@@ -10,7 +10,7 @@ export interface ImportPair {
 }
 
 /**
- * A local log of the state in which imports left one cluster's repositories: one line per repository, and the last one wins. It is
+ * A local log of the state in which imports left one cluster's repositories: one line per repository and fact, and the last one wins. It is
  * append-only, so that a killed or concurrent process cannot damage it. Without it, a later import is more conservative but never wrong.
  */
 export class ImportRecord {
@@ -45,7 +45,20 @@ export class ImportRecord {
 
   /** Saves the digest of the refs if the repository equals its source; undefined if it does not. */
   async save(pair: ImportPair, digest: string | undefined): Promise<void> {
-    const key = keyOf(pair);
+    await this.#save(keyOf(pair), digest);
+  }
+
+  /** Whether an import has left the repository with these refs, and with every LFS object that they need from the source. */
+  hasLfsObjects(pair: ImportPair, digest: string): boolean {
+    return this.#digests.get(lfsKeyOf(pair)) === digest;
+  }
+
+  /** Saves the digest of the refs if the repository has their LFS objects; undefined if it lacks some. */
+  async saveLfsObjects(pair: ImportPair, digest: string | undefined): Promise<void> {
+    await this.#save(lfsKeyOf(pair), digest);
+  }
+
+  async #save(key: string, digest: string | undefined): Promise<void> {
     if ((this.#digests.get(key) ?? "-") === (digest ?? "-")) return;
     this.#digests.set(key, digest ?? "-");
     if (this.#hasFailed) return;
@@ -66,6 +79,10 @@ export class ImportRecord {
 
 function keyOf({ relativePath, source }: ImportPair): string {
   return hashOf(`${relativePath}\0${source.name}`);
+}
+
+function lfsKeyOf(pair: ImportPair): string {
+  return hashOf(`${keyOf(pair)}\0lfs`);
 }
 
 function hashOf(text: string): string {

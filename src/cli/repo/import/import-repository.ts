@@ -1,6 +1,8 @@
 import { type ByteString, CodedError, displayText } from "../../../base/index.ts";
 import type { RefUpdate } from "../../../refs/index.ts";
 import type { ImportRecord } from "./import-record.ts";
+import { findPointers } from "./lfs-pointers.ts";
+import { transferLfsObjects } from "./lfs-transfer.ts";
 import type { Outcome, Problem } from "./outcome.ts";
 import { compareRefs, refsDigest, type SymbolicRefChange } from "./plan.ts";
 import { Push } from "./push.ts";
@@ -30,6 +32,8 @@ export interface ImportDeps {
   readonly scratch: Scratch;
   readonly git: GitDeps;
   readonly onSent: (bytes: number) => void;
+  /** Called when the repository was created for a source with these refs. */
+  readonly onCreated: (refs: SourceRefs) => void;
 }
 
 /**
@@ -44,13 +48,13 @@ export async function importRepository(job: ImportJob, options: ImportOptions, d
     throw new CodedError("failed_precondition", "the repository exists with another object format", { objectFormat: target.objectFormat });
   }
   const diff = compareRefs(refs, target);
-  if (target && diff.count === 0 && (refs.head ?? target.head) === target.head) {
+  const hasSameRefs = target !== undefined && diff.count === 0 && (refs.head ?? target.head) === target.head;
+  const outcome = { changedRefs: diff.count, keptRefs: 0, copiedLfsObjects: 0, problems: leftOut(refs) };
+  if (hasSameRefs && deps.record.hasLfsObjects(job, refsDigest(target))) {
     if (!options.dryRun) await deps.record.save(job, refsDigest(refs));
-    return { result: "unchanged", changedRefs: 0, keptRefs: 0, problems: leftOut(refs) };
+    return { ...outcome, result: "unchanged" };
   }
-  if (options.dryRun && source.isRemote) {
-    return { result: target ? "updated" : "created", changedRefs: diff.count, keptRefs: 0, problems: leftOut(refs) };
-  }
+  if (options.dryRun && source.isRemote) return { ...outcome, result: hasSameRefs ? "unchanged" : target ? "updated" : "created" };
   await using opened = await source.open(refs, signal);
   return await new Update(job, options, deps).run(opened, target, signal);
 }
@@ -87,35 +91,48 @@ class Update {
     this.#deps = deps;
   }
 
-  async run({ refs, gitDir }: OpenSource, target: TargetRefs | undefined, signal: AbortSignal): Promise<Outcome> {
+  async run(source: OpenSource, target: TargetRefs | undefined, signal: AbortSignal): Promise<Outcome> {
+    const { refs, gitDir } = source;
     const { scratch, git, record } = this.#deps;
+    const { relativePath } = this.#job;
+    const { dryRun } = this.#options;
     const objects = new SourceObjects({ gitDir, emptyGitDir: scratch.emptyGitDir(refs.objectFormat) }, git);
     const shared = await sharedTips(refs, target, objects, signal);
-    const { updates, afterHead, newHead, notSymbolic, symbolic, keptRefs, problems } = await this.#plan(
-      refs,
-      target,
-      { shared, objects },
-      signal,
-    );
-    const headMoves = newHead === undefined ? 0 : 1;
-    const outcome = (changedRefs: number, more: readonly Problem[]): Outcome => {
-      const result = target ? (changedRefs > 0 ? "updated" : "unchanged") : "created";
-      return { result, changedRefs, keptRefs, problems: [...leftOut(refs), ...problems, ...more] };
-    };
-    const changes = [updates, afterHead, notSymbolic, symbolic].reduce((count, { length }) => count + length, headMoves);
-    if (this.#options.dryRun) return outcome(changes, []);
-
-    const { relativePath } = this.#job;
+    const plan = await this.#plan(refs, target, { shared, objects }, signal);
+    // This walk also finds missing objects, before anything is created.
+    const complete = target && record.hasLfsObjects(this.#job, refsDigest(target)) ? shared : [];
+    const found = await findPointers(objects, [...new Set(refs.refs.values())], complete, signal);
+    const pointers = target ? await this.#deps.target.missingLfsObjects(relativePath, found, signal) : found;
+    if (!target && !dryRun) {
+      await this.#deps.target.create(relativePath, refs, signal);
+      this.#deps.onCreated(refs);
+    }
+    // As in a push, LFS objects arrive before the refs that need them.
+    const lfs = await transferLfsObjects({ relativePath, source, pointers, dryRun }, this.#deps, signal);
     const push = new Push({ relativePath, source: refs, target, shared }, { ...this.#deps, objects });
+    if (!dryRun) {
+      await this.#apply(plan, push, signal);
+      const digest = refsDigest(push);
+      await record.save(this.#job, digest === refsDigest(refs) ? digest : undefined);
+      await record.saveLfsObjects(this.#job, lfs.problems.length === 0 ? digest : undefined);
+    }
+    const { updates, afterHead, notSymbolic, symbolic, newHead, keptRefs } = plan;
+    const planned = updates.length + afterHead.length + notSymbolic.length + symbolic.length;
+    const changedRefs = (dryRun ? planned : push.changedRefs) + (newHead === undefined ? 0 : 1);
+    const problems = [...leftOut(refs), ...plan.problems, ...push.problems, ...lfs.problems];
+    const counts = { changedRefs, keptRefs, copiedLfsObjects: lfs.copied, problems };
+    // A source without a valid ref is not an empty one.
+    const isRefused = push.problems.length > 0 || (!target && refs.leftOut.length > 0);
+    if (changedRefs === 0 && isRefused) return { ...counts, result: "failed" };
+    return { ...counts, result: !target ? "created" : changedRefs + lfs.copied > 0 ? "updated" : "unchanged" };
+  }
+
+  async #apply({ updates, afterHead, newHead, notSymbolic, symbolic }: UpdatePlan, push: Push, signal: AbortSignal): Promise<void> {
     await push.updateSymbolicRefs(notSymbolic, signal);
-    if (target) await push.update(updates, signal);
-    else await push.create(updates, signal);
-    if (newHead !== undefined) await this.#deps.target.setHead(relativePath, newHead, signal);
+    await push.update(updates, signal);
+    if (newHead !== undefined) await this.#deps.target.setHead(this.#job.relativePath, newHead, signal);
     await push.update(afterHead, signal);
     await push.updateSymbolicRefs(symbolic, signal);
-    const digest = refsDigest(push);
-    await record.save(this.#job, digest === refsDigest(refs) ? digest : undefined);
-    return outcome(push.changedRefs + headMoves, push.problems);
   }
 
   async #plan(
@@ -126,7 +143,8 @@ class Update {
   ): Promise<UpdatePlan> {
     const { created, moved, deleted, symbolic, notSymbolic } = compareRefs(refs, target);
     if (!target) return { ...emptyPlan, updates: created, symbolic };
-    const isOurs = target.refs.size === 0 || this.#deps.record.isOurs(this.#job, refsDigest(target));
+    const isOurs =
+      target.refs.size === 0 || refsDigest(target) === refsDigest(refs) || this.#deps.record.isOurs(this.#job, refsDigest(target));
     if (isOurs || this.#options.force) {
       // Deletions first, because a branch `a` conflicts with `a/b`.
       const all = [...deleted, ...created, ...moved];

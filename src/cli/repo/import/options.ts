@@ -7,7 +7,7 @@ import { type RepoImportOptions, runRepoImport } from "./run-import.ts";
 export function addImportCommand(repo: Command, submit: Submit): void {
   addRepoOptions(repo.command("import"))
     .description(
-      "Copy repositories into the cluster, with all refs and HEAD. Run it again to resume after an interruption, or to copy what has changed " +
+      "Copy repositories into the cluster, with all refs, HEAD and LFS objects. Run it again to resume after an interruption, or to copy what has changed " +
         "since. A repository that nobody else has written to mirrors its source: refs that were deleted there are deleted here. " +
         "Once others have written to it, refs are only created and fast-forwarded, and everything else is reported",
     )

@@ -1,5 +1,6 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
 import type { ObjectFormat, RefUpdate } from "../../../refs/index.ts";
+import { packRejected } from "./remedy.ts";
 
 /** Rejection reasons by ref; a ref without one was updated. */
 export type PushRejections = ReadonlyMap<ByteString, string>;
@@ -11,16 +12,17 @@ export function pushCommands(updates: readonly RefUpdate[], format: ObjectFormat
   return Buffer.from(`${lines.join("")}0000`, "latin1");
 }
 
-/** Parses the `report-status` of a push. Errors: `protocol_error` if it is incomplete. */
+/** Parses the `report-status` of a push. Errors: `protocol_error` if it is incomplete, `failed_precondition` if the pack is rejected. */
 export function parsePushReport(report: Buffer, updates: readonly RefUpdate[]): PushRejections {
   const lines = [...pktLines(report)];
   const unpack = /^unpack (.*)$/.exec(lines[0] ?? "")?.[1];
   if (unpack === undefined) throw new CodedError("protocol_error", "the push response has no status report");
+  if (unpack !== "ok") throw packRejected(unpack);
   const statuses = new Map<ByteString, string | undefined>();
   for (const line of lines.slice(1)) {
     const [, ok, refused, reason] = /^(?:ok (\S+)|ng (\S+) (.*))$/.exec(line) ?? [];
     if (ok !== undefined) statuses.set(ok, undefined);
-    else if (refused !== undefined) statuses.set(refused, unpack === "ok" ? (reason ?? "refused") : unpack);
+    else if (refused !== undefined) statuses.set(refused, reason ?? "refused");
   }
   const rejections = new Map<ByteString, string>();
   for (const { ref } of updates) {

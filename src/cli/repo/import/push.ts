@@ -46,24 +46,15 @@ export class Push {
     this.#shared = new Set(state.shared);
   }
 
-  /** Creates the repository with its first refs. A source whose objects are damaged leaves nothing behind. */
-  async create(updates: readonly RefUpdate[], signal: AbortSignal): Promise<void> {
-    const { relativePath, source } = this.#state;
-    const create = () => this.#deps.target.create(relativePath, source, signal);
-    if (updates.length === 0) await create();
-    else await this.update(updates, signal, create);
-  }
-
-  /** Pushes updates in batches that a node accepts. `whenReadable` is called once git has found all objects of the first batch. */
-  async update(updates: readonly RefUpdate[], signal: AbortSignal, whenReadable?: () => Promise<void>): Promise<void> {
+  /** Pushes updates in batches that a node accepts. */
+  async update(updates: readonly RefUpdate[], signal: AbortSignal): Promise<void> {
     const finished = sharedAbortController();
     using linked = linkSignals(signal, finished.signal);
     try {
-      for (const [at, batch] of [...updateBatches(updates)].entries()) {
+      for (const batch of updateBatches(updates)) {
         const wanted = new Set(batch.map(({ newOid }) => newOid).filter((oid) => !isZeroOid(oid)));
         const pack =
           wanted.size === 0 ? undefined : await awaitFirstChunk(this.#deps.objects.pack([...wanted], this.#shared, linked.signal));
-        if (at === 0) await whenReadable?.();
         await this.#push(batch, pack && this.#countBytes(pack), linked.signal);
       }
     } finally {

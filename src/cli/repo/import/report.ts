@@ -1,17 +1,17 @@
 import { formatBytes, formatJson, formatSeconds, plain } from "../../output.ts";
 import type { Stage } from "../../progress.ts";
+import { pluralize } from "../pluralize.ts";
 import type { ImportJob } from "./import-repository.ts";
 import type { JobList } from "./list-jobs.ts";
-import type { Outcome, Problem } from "./outcome.ts";
+import { failedOutcome, type Outcome, type Problem } from "./outcome.ts";
 
-interface Entry {
+interface Entry extends Outcome {
   readonly relativePath: string;
   readonly source: string;
-  readonly result: Outcome["result"] | "failed";
-  readonly changedRefs: number;
-  readonly keptRefs: number;
-  readonly problems: readonly Problem[];
 }
+
+/** A line names at most this many refs or LFS objects. */
+const maxNamesPerLine = 3;
 
 /** What an import has done so far. */
 export class ImportReport {
@@ -23,7 +23,7 @@ export class ImportReport {
   constructor({ jobs, impossible }: JobList, dryRun: boolean) {
     this.#dryRun = dryRun;
     this.#total = jobs.length + impossible.length;
-    this.#entries = impossible.map(({ relativePath, source, reason }) => failure(relativePath, source, reason));
+    this.#entries = impossible.map(({ relativePath, source, reason }) => ({ relativePath, source, ...failedOutcome(reason) }));
   }
 
   get isComplete(): boolean {
@@ -37,10 +37,6 @@ export class ImportReport {
 
   done({ relativePath, source }: ImportJob, outcome: Outcome): void {
     this.#entries.push({ relativePath, source: source.name, ...outcome });
-  }
-
-  failed({ relativePath, source }: ImportJob, reason: string): void {
-    this.#entries.push(failure(relativePath, source.name, reason));
   }
 
   sent(bytes: number): void {
@@ -61,7 +57,12 @@ export class ImportReport {
       result: entry.result,
       changed_refs: entry.changedRefs,
       kept_refs: entry.keptRefs,
-      problems: entry.problems.map(({ ref, reason }) => ({ ref: ref ?? null, reason })),
+      copied_lfs_objects: entry.copiedLfsObjects,
+      problems: entry.problems.map(({ ref, lfsObject, reason }) => ({
+        ref: ref ?? null,
+        ...(lfsObject && { lfs_object: lfsObject }),
+        reason,
+      })),
     }));
     const [created, updated, unchanged, failed] = this.#counts();
     const totals = { total: this.#total, created, updated, unchanged, failed, sent_bytes: this.#sentBytes, seconds };
@@ -72,24 +73,34 @@ export class ImportReport {
     const [created, updated, unchanged, failed] = this.#counts();
     const parts = [`${created} created`, `${updated} updated`, `${unchanged} unchanged`, ...(failed > 0 ? [`${failed} failed`] : [])];
     const lines = [`${parts.join(", ")}; ${formatBytes(this.#sentBytes)} sent in ${formatSeconds(seconds)}`];
+    const copied = this.#sum(({ copiedLfsObjects }) => copiedLfsObjects);
+    const lacking = this.#sum(({ problems }) => problems.filter(({ lfsObject }) => lfsObject).length);
+    if (copied + lacking > 0) lines.push(`${pluralize(copied, "LFS object")} copied${lacking === 0 ? "" : `, ${lacking} not copied`}`);
     if (this.#dryRun) {
       const changing = this.#sorted().filter(({ result }) => result === "created" || result === "updated");
-      lines.unshift(...changing.map(({ relativePath, result, changedRefs }) => `${result} ${plain(relativePath)} (${refs(changedRefs)})`));
+      lines.unshift(
+        ...changing.map(({ relativePath, result, changedRefs }) => `${result} ${plain(relativePath)} (${pluralize(changedRefs, "ref")})`),
+      );
       lines.push("nothing was written: this was a dry run");
     }
-    const kept = this.#entries.reduce((sum, { keptRefs }) => sum + keptRefs, 0);
-    if (kept > 0) lines.push(`${refs(kept)} that only the cluster has stay there`);
+    const kept = this.#sum(({ keptRefs }) => keptRefs);
+    if (kept > 0) lines.push(`kept ${pluralize(kept, "ref")} that only the cluster has`);
     if (!this.isComplete) lines.push(`interrupted: ${this.#total - this.#entries.length} repositories are left; run it again to resume`);
     return `${lines.join("\n")}\n`;
   }
 
-  /** What was not copied, a line each. */
+  /** What was not copied, a line for each repository and reason. */
   problemLines(): readonly string[] {
     return this.#sorted().flatMap(({ relativePath, source, problems }) =>
-      problems.map(
-        ({ ref, reason }) => `gitaly: ${plain(relativePath || source)}: ${ref === undefined ? "" : `${plain(ref)}: `}${plain(reason)}`,
+      Array.from(
+        subjectsByReason(problems),
+        ([reason, subjects]) => `gitaly: ${plain(relativePath || source)}: ${plain(listOf(subjects) + reason)}`,
       ),
     );
+  }
+
+  #sum(count: (entry: Entry) => number): number {
+    return this.#entries.reduce((sum, entry) => sum + count(entry), 0);
   }
 
   #counts(): [created: number, updated: number, unchanged: number, failed: number] {
@@ -105,10 +116,20 @@ export class ImportReport {
   }
 }
 
-function failure(relativePath: string, source: string, reason: string): Entry {
-  return { relativePath, source, result: "failed", changedRefs: 0, keptRefs: 0, problems: [{ ref: undefined, reason }] };
+function subjectsByReason(problems: readonly Problem[]): ReadonlyMap<string, readonly string[]> {
+  const groups = new Map<string, string[]>();
+  for (const { ref, lfsObject, reason } of problems) {
+    const subjects = groups.get(reason) ?? [];
+    groups.set(reason, subjects);
+    const subject = lfsObject ? `LFS object ${lfsObject.oid.slice(0, 10)} (${lfsObject.path})` : ref;
+    if (subject !== undefined) subjects.push(subject);
+  }
+  return groups;
 }
 
-function refs(count: number): string {
-  return count === 1 ? "1 ref" : `${count} refs`;
+/** The start of a line about these refs or LFS objects. */
+function listOf(subjects: readonly string[]): string {
+  if (subjects.length === 0) return "";
+  const more = subjects.length - maxNamesPerLine;
+  return `${subjects.slice(0, maxNamesPerLine).join(", ")}${more > 0 ? ` and ${more} more (see --json)` : ""}: `;
 }

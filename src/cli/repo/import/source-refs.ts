@@ -2,6 +2,7 @@ import { readdir, readFile, readlink } from "node:fs/promises";
 import { join } from "node:path";
 import { type ByteString, CodedError, errnoOf } from "../../../base/index.ts";
 import { isRefName, isZeroOid, maxSymbolicRefs, mayPointAt, type ObjectFormat, type SymbolicRefs } from "../../../refs/index.ts";
+import { configSection, readIfExists } from "./git-files.ts";
 import { type GitDeps, gitOutput } from "./run-git.ts";
 
 /** A ref that cannot be copied, and why. */
@@ -152,30 +153,8 @@ function follow(values: RawRefs, raw: string): { readonly target?: ByteString | 
   return {};
 }
 
-/** The keys of one section of a git configuration file, in lower case; the simple form in which git itself writes them. */
-function configSection(text: string, wanted: string): ReadonlyMap<string, string> {
-  const keys = new Map<string, string>();
-  let section = "";
-  for (const line of text.split("\n")) {
-    const heading = /^\s*\[([^\]"]+)\]/.exec(line);
-    if (/^\s*\[/.test(line)) section = heading?.[1]?.trim().toLowerCase() ?? "";
-    const [, key, value] = /^\s*([A-Za-z][A-Za-z0-9-]*)\s*=\s*"?([^"#;]*?)"?\s*$/.exec(line) ?? [];
-    if (section === wanted && key !== undefined && value !== undefined) keys.set(key.toLowerCase(), value);
-  }
-  return keys;
-}
-
 function bytePath(gitDir: string, name: ByteString): Buffer {
   return Buffer.concat([Buffer.from(`${gitDir}/`, "utf8"), Buffer.from(name, "latin1")]);
-}
-
-async function readIfExists(path: string | Buffer): Promise<string | undefined> {
-  try {
-    return await readFile(path, "latin1");
-  } catch (error) {
-    if (errnoOf(error) === "ENOENT") return undefined;
-    throw error;
-  }
 }
 
 function emptyIfMissing(error: unknown): never[] {

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
+import { type ByteString, CodedError, type LfsObjectId } from "../../../base/index.ts";
 import type { ObjectFormat, RefUpdate, SymbolicRefs } from "../../../refs/index.ts";
 import type { CliClient } from "../../client.ts";
 import { type PushRejections, parsePushReport, pushCommands } from "./push-protocol.ts";
@@ -22,6 +22,7 @@ export interface PushRequest {
   readonly pack: AsyncIterable<Uint8Array> | undefined;
 }
 
+const oidsPerRequest = 1000;
 const branches = "refs/heads/";
 /** A report has one line per ref. */
 const maxReportBytes = 1024 * 1024 * 1024;
@@ -68,6 +69,36 @@ export class Target {
       },
       { signal },
     );
+  }
+
+  async remove(relativePath: string, signal: AbortSignal): Promise<void> {
+    await this.#client.repository.removeRepository({ repository: { storageName: this.#storageName, relativePath } }, { signal });
+  }
+
+  /** Those of `objects` that the repository lacks. */
+  async missingLfsObjects<T extends LfsObjectId>(relativePath: string, objects: readonly T[], signal: AbortSignal): Promise<readonly T[]> {
+    const repository = { storageName: this.#storageName, relativePath };
+    const missing = new Set<string>();
+    for (let at = 0; at < objects.length; at += oidsPerRequest) {
+      const oids = objects.slice(at, at + oidsPerRequest).map(({ oid }) => oid);
+      for (const oid of (await this.#client.cluster.findMissingLfsObjects({ repository, oids }, { signal })).oids) missing.add(oid);
+    }
+    return objects.filter(({ oid }) => missing.has(oid));
+  }
+
+  /** Errors: `invalid_argument` if the object is too large, or `content` does not match it. */
+  async uploadLfsObject(
+    relativePath: string,
+    { oid, size }: LfsObjectId,
+    content: AsyncIterable<Uint8Array>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const repository = { storageName: this.#storageName, relativePath };
+    const requests = async function* () {
+      yield { repository, oid, size: String(size) };
+      for await (const data of content) yield { data };
+    };
+    await this.#client.cluster.uploadLfsObject(requests(), { signal });
   }
 
   /** Points HEAD at another branch. */

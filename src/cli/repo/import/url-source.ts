@@ -1,5 +1,6 @@
 import { rm } from "node:fs/promises";
 import type { ByteString } from "../../../base/index.ts";
+import { downloadLfsObjects } from "./lfs-download.ts";
 import { type GitDeps, gitOutput } from "./run-git.ts";
 import type { Scratch } from "./scratch.ts";
 import type { ImportSource, OpenSource } from "./source.ts";
@@ -40,15 +41,21 @@ export class UrlSource implements ImportSource {
     const gitDir = await this.#scratch.newGitDir(refs.objectFormat);
     const close = () => rm(gitDir, { recursive: true, force: true, maxRetries: 3 });
     try {
-      const options = ["--quiet", "--no-tags", "--no-write-fetch-head", "--no-auto-maintenance", "--refmap="];
+      // Without --update-shallow, git skips the refs of a shallow source and succeeds.
+      const options = ["--quiet", "--update-shallow", "--no-tags", "--no-write-fetch-head", "--no-auto-maintenance", "--refmap="];
       await this.#run([`--git-dir=${gitDir}`, "fetch", ...options, "--", this.name, "+refs/*:refs/*"], signal);
       const fetched = await readSourceRefs(gitDir, this.#git, signal);
       const missing = [...refs.refs.keys()].filter((ref) => !fetched.refs.has(ref));
-      const leftOut = [...fetched.leftOut, ...missing.map((ref) => ({ ref, reason: "git could not fetch it" }))];
+      const leftOut = [...refs.leftOut, ...missing.map((ref) => ({ ref, reason: "git could not fetch it" }))];
       // Git fetches a symbolic ref as an ordinary one.
       const symbolicRefs = new Map([...refs.symbolicRefs].filter(([, target]) => fetched.refs.has(target)));
       const ownRefs = new Map([...fetched.refs].filter(([ref]) => !symbolicRefs.has(ref)));
-      return { refs: { ...fetched, head: refs.head, refs: ownRefs, symbolicRefs, leftOut }, gitDir, [Symbol.asyncDispose]: close };
+      return {
+        refs: { ...fetched, head: refs.head, refs: ownRefs, symbolicRefs, leftOut },
+        gitDir,
+        lfsObjects: (pointers, signal) => downloadLfsObjects({ url: this.name, gitDir, head: refs.head }, pointers, this.#git, signal),
+        [Symbol.asyncDispose]: close,
+      };
     } catch (error) {
       await close();
       throw error;

@@ -77,5 +77,8 @@ async function checkLocal(
   await using pin = await deps.cache.acquireGeneration(newest, signal);
   const repairedFiles = await deps.cache.reportDamage(pin, signal);
   const fsckOutput = await new ClusteredVersion(pin, deps).fsck(signal);
-  return { fsckFindings: fsckOutput.split("\n").filter((line) => line !== ""), repairedFiles };
+  const lines = fsckOutput.split("\n").filter((line) => line !== "");
+  // Git also prints warnings and notices when it fails. They are not problems.
+  const errors = lines.filter((line) => !/^(?:warning|notice)\b/.test(line));
+  return { fsckFindings: errors.length > 0 ? errors : lines, repairedFiles };
 }

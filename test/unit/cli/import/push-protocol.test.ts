@@ -15,12 +15,12 @@ test("the commands of a push name old and new values, and the capabilities once"
   );
 });
 
-test("a report says which refs did not move and why; a refused pack is the reason of all", () => {
+test("a report says which refs did not move and why; a refused pack is an error", () => {
   expect(parsePushReport(report("unpack ok\n", "ok refs/heads/a\n", "ng refs/heads/b too late\n"), updates)).toEqual(
     new Map([["refs/heads/b", "too late"]]),
   );
   const refused = report("unpack bad tree\n", "ng refs/heads/a unpacker error\n", "ng refs/heads/b unpacker error\n");
-  expect([...parsePushReport(refused, updates).values()]).toEqual(["bad tree", "bad tree"]);
+  expect(() => parsePushReport(refused, updates)).toThrow("the node rejects the objects: bad tree");
 });
 
 test("a ref that the report does not name has not moved, and a report that ends early is an error", () => {

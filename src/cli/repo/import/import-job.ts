@@ -1,0 +1,76 @@
+import { type Clock, type Code, CodedError } from "../../../base/index.ts";
+import { explainError } from "../../errors.ts";
+import { type ImportDeps, type ImportJob, type ImportOptions, importRepository } from "./import-repository.ts";
+import { failedOutcome, type Outcome, type Problem } from "./outcome.ts";
+import type { SourceRefs } from "./source-refs.ts";
+import type { Target } from "./target.ts";
+
+export type JobDeps = Omit<ImportDeps, "onCreated">;
+
+/**
+ * Imports one repository, and retries after transient errors. If that fails, removes the repository if it has created it. After an
+ * interruption or the loss of the node, the repository stays for the next import to resume.
+ */
+export async function importJob(job: ImportJob, options: ImportOptions, deps: JobDeps, signal: AbortSignal): Promise<Outcome> {
+  const creation: { refs?: SourceRefs } = {};
+  const onCreated = (refs: SourceRefs) => void Object.assign(creation, { refs });
+  const attempt = () => importRepository(job, options, { ...deps, onCreated }, signal);
+  const outcome = await withRetries(attempt, deps.git.clock, signal).catch((error: unknown) => {
+    if (signal.aborted || isNodeLost(error)) throw error;
+    return failedOutcome(failureReason(error));
+  });
+  if (!creation.refs) return outcome;
+  // A retry finds the repository that an earlier attempt has created.
+  if (outcome.result !== "failed") return { ...outcome, result: "created" };
+  const remains = await removeCreated(job, creation.refs, deps.target, signal);
+  return { ...outcome, copiedLfsObjects: 0, problems: [...outcome.problems, ...remains] };
+}
+
+/** Whether an error concerns all repositories of an import. */
+export function isNodeLost(error: unknown): boolean {
+  return CodedError.is(error, "node_unavailable") || CodedError.is(error, "redirect_exhausted");
+}
+
+/** Removes a repository, unless somebody else has pushed to it. Returns why it stays, if it does. */
+async function removeCreated({ relativePath }: ImportJob, source: SourceRefs, target: Target, signal: AbortSignal): Promise<Problem[]> {
+  try {
+    const current = await target.read(relativePath, signal);
+    if (!current) return [];
+    if ([...current.refs].some(([ref, oid]) => source.refs.get(ref) !== oid)) {
+      return [{ ref: undefined, reason: "the incomplete repository stays, because others have written to it" }];
+    }
+    await target.remove(relativePath, signal);
+    return [];
+  } catch (error) {
+    signal.throwIfAborted();
+    return [
+      {
+        ref: undefined,
+        reason: `the incomplete repository could not be removed; import again, or run gitaly repo rm: ${failureReason(error)}`,
+      },
+    ];
+  }
+}
+
+function failureReason(error: unknown): string {
+  return (explainError(error, undefined).lines[0] ?? "").replace(/^gitaly: /, "");
+}
+
+/** Transient errors: a node restart, a busy object store, a lost write race. */
+const transientCodes: readonly Code[] = ["node_unavailable", "redirect_exhausted", "outcome_unknown", "store_unavailable", "conflict"];
+const backoffsMs = [500, 2000, 8000];
+
+/** Runs `work` up to four times while it fails with a transient error. Each attempt must read the current state again. */
+async function withRetries<T>(work: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (const backoffMs of backoffsMs) {
+    try {
+      return await work();
+    } catch (error) {
+      signal.throwIfAborted();
+      const isTransient = CodedError.is(error) && (transientCodes.includes(error.code) || error.retryAfterMs !== undefined);
+      if (!isTransient) throw error;
+      await clock.sleep(Math.max(backoffMs, Math.min(error.retryAfterMs ?? 0, 30_000)), signal);
+    }
+  }
+  return await work();
+}
