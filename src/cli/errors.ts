@@ -76,7 +76,7 @@ function problemLine({ where, name, message }: Problem): string {
 
 function unavailableHint(addr: string | undefined): string | undefined {
   if (addr === undefined) return undefined;
-  return `is a node running at ${plain(addr)}? start one with: npx gitaly serve; or name another with --addr URL`;
+  return `is a node running at ${plain(addr)}? start one with: npx gitaly serve; or name another with --addr URL, which takes its gRPC address`;
 }
 
 function withHint(line: string, hint: string | undefined): string[] {

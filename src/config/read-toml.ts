@@ -10,6 +10,15 @@ import { tomlIndex, tomlLines, tomlName } from "./toml-lines.ts";
 const maxFileChars = 1 << 20;
 const maxDepth = 32;
 
+/** What editors and copying from a page leave in a line, and the parser does not name. */
+const pastedText: readonly (readonly [RegExp, string])[] = [
+  [/\0/, "NUL bytes, as in UTF-16 without a BOM; save the file as UTF-8"],
+  [/\r/, "a CR without an LF; save the file with LF line ends"],
+  [/^```/, "a Markdown code fence"],
+  [/[\u00a0\u202f\u200b\ufeff]/, "a no-break or zero-width space"],
+  [/[“”„‘’]/, "typographic quotes"],
+];
+
 /** The content of a configuration file. */
 export interface TomlContent {
   /** Values of known keys, as the parser returns them, with their lines. */
@@ -35,9 +44,11 @@ export function readToml(text: string, path: string): TomlContent {
     root = parse(text, { integersAsBigInt: "asNeeded", maxDepth });
   } catch (error) {
     // After its first line, the parser's message repeats the line of the file, which may contain a secret.
-    if (error instanceof TomlError)
-      return failed(error.line, (error.message.split("\n")[0] ?? "").replace("Invalid TOML document", "not valid TOML"));
-    throw error;
+    if (!(error instanceof TomlError)) throw error;
+    const line = text.split(/\r?\n/)[error.line - 1] ?? "";
+    const [, cause] = pastedText.find(([pattern]) => pattern.test(line)) ?? [];
+    const message = (error.message.split("\n")[0] ?? "").replace("Invalid TOML document", "not valid TOML");
+    return failed(error.line, cause === undefined ? message : `${message}; the line has ${cause}`);
   }
   return new Reader(path, tomlLines(text)).read(root);
 }

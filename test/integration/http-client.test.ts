@@ -39,6 +39,11 @@ test.each([
   expect(JSON.parse(body)).toEqual([target, credentials ? `Basic ${btoa(credentials)}` : null]);
 });
 
+test("a request names its user agent", async () => {
+  await using receiver = await listenHttp(({ headers }, response) => response.end(headers["user-agent"]));
+  expect((await postJson(receiver.url, "{}", {}, neverAborted)).body).toMatch(/^gitaly-gossip\/\d/);
+});
+
 test("a BOM is not part of a response", async () => {
   await using receiver = await listenHttp((_request, response) => response.end("\uFEFF{}"));
   expect((await postJson(receiver.url, "{}", {}, neverAborted)).body).toBe("{}");

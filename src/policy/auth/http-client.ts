@@ -1,4 +1,4 @@
-import { abortable, CodedError, type Deadline, decodeUrlPart, readWholeBody, sendHttpRequest } from "../../base/index.ts";
+import { abortable, CodedError, type Deadline, decodeUrlPart, packageVersion, readWholeBody, sendHttpRequest } from "../../base/index.ts";
 import { secureContextOf } from "../../network/index.ts";
 
 /** The response to a POST. */
@@ -82,8 +82,10 @@ interface Message {
 function send(written: string, message: Message, signal: AbortSignal, { ca, ...route }: HttpRoute = {}) {
   const { origin, protocol, username, password } = new URL(written);
   const auth = username || password ? `${decodeUrlPart(username)}:${decodeUrlPart(password)}` : undefined;
+  // Web application firewalls reject requests without it.
+  const headers = { "User-Agent": `gitaly-gossip/${packageVersion}`, ...message.headers };
   const tls = protocol === "https:" && { secureContext: secureContextOf(ca === undefined ? {} : { ca }) };
-  return sendHttpRequest(new URL(origin), { ...route, ...message, ...tls, auth, path: requestTarget(written) }, signal);
+  return sendHttpRequest(new URL(origin), { ...route, ...message, ...tls, headers, auth, path: requestTarget(written) }, signal);
 }
 
 /** The path and query as written; `URL` would normalize them. Escapes only what a request line cannot contain. */

@@ -225,7 +225,7 @@ test("a node that cannot be reached is one line and a hint that names it", async
   expect(code).toBe(1);
   expect(stderr.split("\n")).toEqual([
     "gitaly: no node answered (address: 127.0.0.1:8075)",
-    "hint: is a node running at http://127.0.0.1:8075? start one with: npx gitaly serve; or name another with --addr URL",
+    "hint: is a node running at http://127.0.0.1:8075? start one with: npx gitaly serve; or name another with --addr URL, which takes its gRPC address",
     "",
   ]);
 });
