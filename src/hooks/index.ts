@@ -5,3 +5,4 @@ export { Hooks, type HooksDeps, type HooksOptions } from "./hooks.ts";
 export { HooksRefused } from "./hooks-refused.ts";
 export { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "./outbox.ts";
 export { type HookedRepositories, PushHooks } from "./push-hooks.ts";
+export { findMisplacedScripts } from "./script-files.ts";

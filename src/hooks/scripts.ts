@@ -29,7 +29,7 @@ interface Outcome {
 
 /** The server hooks that may refuse a push. */
 export function scriptInspectors(files: ScriptFiles, deps: ScriptsDeps): readonly Inspector[] {
-  const inspectors: Inspector[] = [];
+  const inspectors: Inspector[] = files.skipped.length > 0 ? [skippedFilesNotice(files, deps)] : [];
   if (files["pre-receive"].length > 0) {
     inspectors.push({
       moment: "pre-receive",
@@ -52,6 +52,20 @@ export function scriptInspectors(files: ScriptFiles, deps: ScriptsDeps): readonl
     });
   }
   return inspectors;
+}
+
+/** As in git, a hook that is skipped rejects nothing, and the user is told. */
+function skippedFilesNotice({ skipped }: ScriptFiles, { logger }: ScriptsDeps): Inspector {
+  return {
+    moment: "pre-receive",
+    ask: async ({ repository: { relativePath } }, _directories, writeToClient) => {
+      for (const { phase, file, cause } of skipped) {
+        logger.warn("a server hook is skipped", { file, relativePath, problem: cause });
+        writeToClient(Buffer.from(`hint: ${phase} hook "${basename(file)}" is skipped: ${cause}\n`), "stderr");
+      }
+      return undefined;
+    },
+  };
 }
 
 /** The server hooks that are notified of a push. As in git, their exit status is ignored. */
@@ -118,6 +132,7 @@ async function runScripts(
       return { end: "declined", exit: `"${basename(file)}": ${exit.signal ? `signal: ${exit.signal}` : `exit status ${exit.code}`}` };
     }
     logger.error("a server hook cannot be run", { file, relativePath, problem: exit.problem });
+    writeToClient(Buffer.from(`error: ${moment} hook "${basename(file)}" cannot be run: ${exit.problem}\n`), "stderr");
     return { end: "cannot run", exit: "" };
   }
   return { end: "accepted", exit: "" };

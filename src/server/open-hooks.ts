@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { rootCertificates } from "node:tls";
 import { CodedError, errnoOf, readTextFile } from "../base/index.ts";
 import type { Config } from "../config/index.ts";
-import { type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
+import { findMisplacedScripts, type GitlabOptions, Hooks, type HooksDeps } from "../hooks/index.ts";
 import { systemCas } from "../network/index.ts";
 import { postJson } from "../policy/auth/index.ts";
 
@@ -13,6 +13,8 @@ export async function openHooks({ hooks, gitlab }: Pick<Config, "hooks" | "gitla
   if (customHooksDir !== undefined && !(await isDirectory(customHooksDir))) {
     deps.logger.warn("hooks.custom_hooks_dir is no directory, so pushes run no hooks from there", { customHooksDir });
   }
+  const files = customHooksDir === undefined ? [] : await findMisplacedScripts(customHooksDir);
+  if (files.length > 0) deps.logger.warn("hooks for all repositories run only from PHASE.d in hooks.custom_hooks_dir", { files });
   const urls = Object.fromEntries(Object.entries(hooks.urls).filter(([, url]) => url !== undefined));
   return new Hooks(
     {

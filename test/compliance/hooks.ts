@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { identifyProcess } from "../../src/base/index.ts";
@@ -100,16 +100,43 @@ export function hooksCompliance(title: string, start: StartHooked): void {
       expect(await refsOf(s.name)).toEqual({ "refs/heads/main": s.oid });
     });
 
-    test("a hook that is not executable is none; one that cannot start refuses every push", async () => {
-      const s = await scene();
-      await writeHook(kind.ownDir(s.path), "pre-receive", "exit 1", 0o644);
+    test("a hook that is skipped or cannot start says why, without its path", async () => {
+      await using s = await scene();
+      const dir = kind.ownDir(s.path);
       await s.work.commit("a.txt", "one\n");
-      expect((await s.work.tryGit("push", "-q", "origin", "main")).code).toBe(0);
-      await writeHook(kind.ownDir(s.path), "update", "exit 0", 0o755, "/no/such/program");
-      const refused = await s.work.tryGit("push", "-q", "origin", "main:other");
-      expect(refused.stderr).toMatch(/main -> other \(hook cannot be run on the server\)/);
-      expect(refused.stderr).not.toContain(kind.ownDir(s.path));
-      await s.work[Symbol.asyncDispose]();
+      await writeHook(dir, "pre-receive", "exit 1", 0o644);
+      await writeHook(dir, "update.d/.gitkeep", "", 0o644);
+      await symlink("missing", join(dir, "post-receive"));
+      const skipped = await s.work.tryGit("push", "-q", "origin", "main");
+      expect([skipped.code, skipped.stderr.match(/hint: .*: it is [\w ]+\w/g)?.sort()]).toEqual([
+        0,
+        [
+          'hint: post-receive hook "post-receive" is skipped: it is a dangling symbolic link',
+          'hint: pre-receive hook "pre-receive" is skipped: it is not executable for the node',
+        ],
+      ]);
+      const push = async (script: string | Buffer) => {
+        await writeFile(join(dir, "update"), script, { mode: 0o755 });
+        return await s.work.tryGit("push", "-q", "origin", "main:other");
+      };
+      for (const [script, cause] of [
+        ["#!/no/such/program\n", "its interpreter /no/such/program is missing"],
+        ["#!/usr/bin/env no-such-program\n", "its interpreter no-such-program is missing"],
+        ["#!/bin/sh\r\nexit 0\r\n", "it has CRLF line endings"],
+        ["#!/usr/bin/env sh\r\nexit 0\r\n", "it has CRLF line endings"],
+        [Buffer.from("\uFEFF#!/bin/sh\n", "utf16le"), "it is saved as UTF-16"],
+      ] as const) {
+        const { stderr } = await push(script);
+        expect(stderr).toContain(`update hook "update" cannot be run: ${cause}`);
+        expect(stderr).toContain("main -> other (hook cannot be run on the server)");
+        if (typeof script === "string") expect(stderr).not.toContain(dir);
+      }
+      expect((await push("#!/usr/bin/env sh\nexit 127\n")).stderr).toContain("(hook declined)");
+      // As under git, sh runs it.
+      expect(await push("\uFEFF#!/bin/sh\nexit 0\n")).toMatchObject({
+        code: 0,
+        stderr: expect.stringContaining("a BOM hides its #! line"),
+      });
     });
 
     test("10 MB of output are cut, and the push goes on", async () => {

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -5,6 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type GitalyProcess, gitaly, removeDataDirs, startGitaly, startServe, withoutDatabase } from "../support/gitaly-process.ts";
 import { writeHook } from "../support/hook-scenes.ts";
+import { listenHttp } from "../support/stub-http.ts";
 import { TempRepo } from "../support/temp-repo.ts";
 import { until } from "../support/until.ts";
 
@@ -23,7 +25,17 @@ const kinds: Readonly<Record<string, (root: string, hooks: Readonly<Record<strin
 test.each(Object.keys(kinds))("post-receive hears of a push whose node was killed right after the commit, %s", async (kind) => {
   const root = mkdtempSync(join(tmpdir(), "hooks-"));
   await using work = await TempRepo.create();
-  const start = () => (kinds[kind] as (typeof kinds)[string])(root, { GITALY_HOOKS_CUSTOM_HOOKS_DIR: join(root, "hooks") });
+  const requests: unknown[] = [];
+  // It fails, so that the delivery is logged and stays in the outbox.
+  await using receiver = await listenHttp(({ url, headers }, response) => {
+    requests.push([url, headers.authorization]);
+    response.writeHead(500).end();
+  });
+  const env = {
+    GITALY_HOOKS_CUSTOM_HOOKS_DIR: join(root, "hooks"),
+    GITALY_HOOKS_POST_RECEIVE_URL: `${receiver.url.replace("//", "//ci:hunter2@")}/pushed/?token=hunter2`,
+  };
+  const start = () => (kinds[kind] as (typeof kinds)[string])(root, env);
   const [pid, told] = [join(root, "pid"), join(root, "told")];
   // The first time, it kills its node.
   const script = `[ ! -e ${pid} ] || { victim=$(cat ${pid}); rm ${pid}; kill -9 $victim; sleep 1000; }`;
@@ -47,6 +59,10 @@ test.each(Object.keys(kinds))("post-receive hears of a push whose node was kille
   const oid = await work.git("rev-parse", "main");
   expect(await readFile(told, "utf8")).toBe(`${"0".repeat(40)} ${oid} refs/heads/main\nnote\n`);
   expect(await work.git("ls-remote", `http://${http}/app.git`, "refs/heads/main")).toContain(oid);
+  await until("the webhook's failure is logged", () => next.output.stderr.includes('"status":500'));
   await next.stop("SIGKILL");
+  expect(requests[0]).toEqual(["/pushed/?token=hunter2", `Basic ${btoa("ci:hunter2")}`]);
+  expect(next.output.stdout + next.output.stderr).not.toContain("hunter2");
+  expect(spawnSync("grep", ["-rl", "hunter2", root]).status).toBe(1);
   await removeDataDirs(root);
 });

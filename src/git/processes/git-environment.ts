@@ -70,16 +70,22 @@ export function gitEnvironment(options: GitEnvironmentOptions): Record<string, s
     if (directories.indexFile !== undefined) env["GIT_INDEX_FILE"] = directories.indexFile;
   }
   if (options.protocol) env["GIT_PROTOCOL"] = options.protocol;
-  const config = Object.entries({ ...commonConfig, ...options.config }).flatMap(([key, value]) =>
-    (typeof value === "string" ? [value] : value).map((one) => [key, one] as const),
-  );
-  env["GIT_CONFIG_COUNT"] = String(config.length);
-  for (const [index, [key, value]] of config.entries()) {
-    env[`GIT_CONFIG_KEY_${index}`] = key;
-    env[`GIT_CONFIG_VALUE_${index}`] = value;
-  }
+  Object.assign(env, configEnvironment({ ...commonConfig, ...options.config }));
   for (const value of Object.values(env)) {
     if (value.includes("\0")) throw new CodedError("internal", "environment of a git child contains NUL");
+  }
+  return env;
+}
+
+/** The variables that give git this configuration. */
+export function configEnvironment(config: GitEnvironmentOptions["config"]): Record<string, string> {
+  const entries = Object.entries(config).flatMap(([key, value]) =>
+    (typeof value === "string" ? [value] : value).map((one) => [key, one] as const),
+  );
+  const env: Record<string, string> = { GIT_CONFIG_COUNT: String(entries.length) };
+  for (const [index, [key, value]] of entries.entries()) {
+    env[`GIT_CONFIG_KEY_${index}`] = key;
+    env[`GIT_CONFIG_VALUE_${index}`] = value;
   }
   return env;
 }

@@ -41,7 +41,8 @@ export class GitProgram {
   }
 }
 
-function isProgram(path: string): boolean {
+/** Whether the path names an executable file. */
+export function isProgram(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();

@@ -1,5 +1,5 @@
 import { delimiter, dirname } from "node:path";
-import { type GitDirectories, objectEnvironment } from "./git-environment.ts";
+import { configEnvironment, type GitDirectories, objectEnvironment } from "./git-environment.ts";
 import { searchPath } from "./git-program.ts";
 
 /** The repository as a hook sees it. */
@@ -7,6 +7,8 @@ export interface HookDirectories extends Partial<GitDirectories> {
   readonly gitDir: string;
   /** Absent if the hook has full access to the repository. Otherwise git reads the objects here and refuses to update refs. */
   readonly objectDir?: string;
+  /** Paths of this repository on other nodes. A fetch from one of them reads `gitDir` instead. */
+  readonly aliases?: readonly string[];
 }
 
 /** An operator's hook program to run for a push. */
@@ -25,7 +27,7 @@ const inherited = ["HOME", "LANG", "LC_ALL", "TZ", "http_proxy", "https_proxy", 
 
 /** The complete environment of a hook. It finds the node's own git before any other. */
 export function hookEnvironment({ directories, variables }: HookInvocation, gitPath: string): Record<string, string> {
-  const { gitDir, objectDir, alternates } = directories;
+  const { gitDir, objectDir, alternates, aliases = [] } = directories;
   const env: Record<string, string> = {};
   for (const name of inherited) {
     const value = process.env[name];
@@ -35,6 +37,7 @@ export function hookEnvironment({ directories, variables }: HookInvocation, gitP
     ...env,
     PATH: [dirname(gitPath), searchPath()].join(delimiter),
     ...variables,
+    ...(aliases.length > 0 && configEnvironment({ [`url.${gitDir}.insteadOf`]: aliases })),
     GIT_DIR: gitDir,
     // Git names the quarantine of a push in the last variable, and moves no refs while that is set.
     ...(objectDir === undefined ? {} : { ...objectEnvironment({ objectDir, alternates }), GIT_QUARANTINE_PATH: objectDir }),

@@ -1,14 +1,14 @@
 import type { Clock, Random } from "../../base/index.ts";
-import type { RepositoryCache } from "../../cache/index.ts";
 import { type HookedRepositories, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import type { StoredCustomHooks } from "./stored-custom-hooks.ts";
 import { StoredOutbox, type StoredOutboxDeps } from "./stored-outbox.ts";
 
 export interface ClusteredHooksDeps extends StoredOutboxDeps {
   readonly hooks: Hooks;
-  readonly cache: Pick<RepositoryCache, "acquire">;
+  readonly copies: Pick<HookCopies, "with">;
   readonly quarantines: QuarantineRegistry;
   readonly stored: Pick<StoredCustomHooks, "directoryToRun" | "warnIfSkipped">;
   readonly clock: Clock;
@@ -18,7 +18,7 @@ export interface ClusteredHooksDeps extends StoredOutboxDeps {
 
 /** The hooks of repositories in an object store. They see copies of the repositories, in which they cannot move refs. */
 export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
-  const { hooks, cache, cluster, quarantines, stored, logger } = deps;
+  const { hooks, copies, cluster, quarantines, stored, logger } = deps;
   const showObjects: HookedRepositories["showObjects"] = (repository, objectDir) => {
     const nodes = cluster.withoutRelay?.() ?? [];
     if (nodes.length === 0) return quarantines.register(repository, objectDir, cluster.self);
@@ -39,10 +39,8 @@ export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
       },
       withDirectories:
         ({ relativePath }) =>
-        async (work, signal) => {
-          await using newest = await cache.acquire(relativePath, signal);
-          return await work(await newest.snapshot(signal, { withRefs: true }));
-        },
+        (work, signal) =>
+          copies.with(relativePath, work, signal),
     },
   });
 }

@@ -1,6 +1,7 @@
 import { join } from "node:path";
+import { LRUCache } from "lru-cache";
 import { type Clock, CodedError, type Random, type RepositoryName } from "../../base/index.ts";
-import { type Hooks, PushHooks } from "../../hooks/index.ts";
+import { findMisplacedScripts, type Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { QuarantineRegistry } from "../quarantine-registry.ts";
 import { DiskOutbox } from "./disk-outbox.ts";
@@ -19,7 +20,7 @@ export interface StandaloneHooksDeps {
 
 /** The hooks of bare repositories on the disk. Each repository can have its own in `custom_hooks`, as with Gitaly. */
 export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
-  const { find, storages, quarantines } = deps;
+  const { find, storages, quarantines, logger } = deps;
   const readRefs = async (repository: RepositoryName, signal: AbortSignal) => {
     try {
       return await (await find(repository)).read(signal);
@@ -28,13 +29,23 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
       return undefined;
     }
   };
+  const checked = new LRUCache<string, true>({ max: 10_000 });
+  const hooksDirs = async (repository: RepositoryName) => {
+    const { gitDir } = await find(repository);
+    if (!checked.has(gitDir)) {
+      checked.set(gitDir, true);
+      const files = await findMisplacedScripts(join(gitDir, "hooks"));
+      if (files.length > 0) logger.warn("a repository's hooks run only from its custom_hooks directory", { ...repository, files });
+    }
+    return [join(gitDir, "custom_hooks")];
+  };
   return new PushHooks({
     ...deps,
     repositories: {
       node: "",
       showObjects: (repository, objectDir) => quarantines.register(repository, objectDir),
       outbox: new DiskOutbox({ storages, readRefs }),
-      hooksDirs: async (repository) => [join((await find(repository)).gitDir, "custom_hooks")],
+      hooksDirs,
       withDirectories: (repository) => async (work) => await work({ gitDir: (await find(repository)).gitDir }),
     },
   });

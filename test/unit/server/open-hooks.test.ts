@@ -6,7 +6,7 @@ import { silentLogger } from "../../../src/observability/index.ts";
 import { gitlabOptions, openHooks } from "../../../src/server/open-hooks.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
-test("a directory of hooks that is not there is in the log, because pushes would slip past its hooks", async () => {
+test("a directory of hooks that is not there, or has hooks outside PHASE.d, is in the log, because pushes would slip past its hooks", async () => {
   await using dir = await tempDir();
   const warnings: unknown[] = [];
   const logger = { ...silentLogger, warn: (_message: string, fields?: object) => void warnings.push(fields) };
@@ -19,6 +19,9 @@ test("a directory of hooks that is not there is in the log, because pushes would
   await open(dir.path);
   await open(join(dir.path, "hoks"));
   expect(warnings).toEqual([{ customHooksDir: join(dir.path, "hoks") }]);
+  writeFileSync(join(dir.path, "pre-receive"), "", { mode: 0o755 });
+  await open(dir.path);
+  expect(warnings.slice(1)).toEqual([{ files: [join(dir.path, "pre-receive")] }]);
 });
 
 test("GitLab's ca_path may have subdirectories, and an error names the key", async () => {

@@ -31,7 +31,7 @@ test.each([
   const view = memberView("n1", [memberInfo("n1"), memberInfo("n2", peer)], ["n1"]);
   const cluster = { self: "n1", nodes: () => new Map(), isMine: () => true, withoutRelay: () => nodesWithoutRelay(view) };
   // The check uses neither the store nor the cache.
-  const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "cache">;
+  const unused = {} as Pick<ClusteredHooksDeps, "store" | "storage" | "copies">;
   const stored = { directoryToRun: async () => undefined, warnIfSkipped: async () => {} };
   await using pushHooks = clusteredHooks({ ...shared, ...unused, hooks, cluster, stored, quarantines: new QuarantineRegistry() });
   const push = await pushHooks.begin({
