@@ -16,7 +16,8 @@ export interface AttachmentsDeps {
 
 /** What an attachment holds, with the RPC that replaces it. */
 const replacedBy = { "custom-hooks": "SetCustomHooks", "object-pool": "DisconnectGitAlternates" } as const;
-type Kind = keyof typeof replacedBy;
+/** The others are replaced by the next hook that runs. */
+type Kind = keyof typeof replacedBy | "hook-index" | "hook-paths";
 
 const format = "1";
 const headerPattern = new RegExp(`^${format} ([0-9a-f]{64})\n$`);
@@ -97,5 +98,6 @@ export class Attachments {
 }
 
 function damaged(kind: Kind, key: string): CodedError {
-  return new CodedError("corrupt", `the repository's ${kind} object is damaged; replace it with ${replacedBy[kind]}`, { key });
+  const remedy = kind === "hook-index" || kind === "hook-paths" ? "" : `; replace it with ${replacedBy[kind]}`;
+  return new CodedError("corrupt", `the repository's ${kind} object is damaged${remedy}`, { key });
 }

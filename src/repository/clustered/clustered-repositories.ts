@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import {
   type ByteString,
   type Caller,
@@ -17,6 +18,7 @@ import type { Logger, Tracer } from "../../observability/index.ts";
 import type { ProtectionChange, PushRestrictions } from "../../refs/index.ts";
 import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
+import { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { Generations } from "../generations.ts";
 import type { ObjectPools } from "../object-pools.ts";
 import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
@@ -111,6 +113,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   readonly #batcher: PushBatcher;
   readonly #releasing = new TaskTracker();
   readonly #pushHooks: PushHooks;
+  readonly #hookCopies: HookCopies;
   readonly #clonesFromStore: ClonesFromStore | undefined;
   readonly #stop = sharedAbortController();
   readonly generations: Generations;
@@ -125,7 +128,9 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     const attachments = new Attachments(deps);
     this.customHooks = new StoredCustomHooks({ ...deps, attachments });
     this.objectPools = storedObjectPools(attachments, deps.storage);
-    this.#pushHooks = clusteredHooks({ ...deps, quarantines: this.#quarantines, stored: this.customHooks });
+    // The cache empties this directory when it opens.
+    this.#hookCopies = new HookCopies(join(options.cacheDir, "tmp", "hooks"), { ...deps, attachments });
+    this.#pushHooks = clusteredHooks({ ...deps, copies: this.#hookCopies, quarantines: this.#quarantines, stored: this.customHooks });
     this.#staleReads = options.onOutage === "stale" ? new StaleReads({}, deps) : undefined;
     const { publicObjects } = deps;
     this.#clonesFromStore = publicObjects && new ClonesFromStore({}, { ...deps, objects: publicObjects });
@@ -297,6 +302,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#batcher[Symbol.asyncDispose]();
     await this.#pushHooks[Symbol.asyncDispose]();
+    await this.#hookCopies[Symbol.asyncDispose]();
     await this.#releasing.settled();
     this.#stop.abort(new CodedError("cancelled", "the node is stopping"));
     await this.#catalogUpdates[Symbol.asyncDispose]();
