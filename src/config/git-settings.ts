@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { parseSize } from "../base/index.ts";
 import type { Severity } from "../git/index.ts";
 
 /** The `[[git.config]]` entries that a node honours, parsed. */
@@ -13,7 +14,6 @@ export interface GitSettings {
 }
 
 const severity = /^(receive\.)?fsck\.([a-z]+)$/i;
-const units: Readonly<Record<string, number>> = { "": 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 
 /** The honoured keys by the type of their values. */
 const kinds = [
@@ -58,8 +58,7 @@ function booleanOf(text: string): boolean | undefined {
   return /^(?:true|yes|on|\d+)$/i.test(text) ? true : undefined;
 }
 
-/** Parses a size in git's syntax, with an optional k, m or g suffix. */
 function sizeOf(text: string): number | undefined {
-  const [, digits, unit = ""] = /^(\d{1,12})([kmg]?)$/i.exec(text) ?? [];
-  return digits === undefined ? undefined : Number(digits) * (units[unit.toLowerCase()] ?? 1);
+  const bytes = parseSize(text);
+  return typeof bytes === "string" ? undefined : bytes;
 }

@@ -8,6 +8,7 @@ import type { CliContext } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
+import { userPath } from "../user-files.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { gitOutput } from "./import/run-git.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
@@ -34,7 +35,7 @@ const chunkBytes = 1024 * 1024;
 /** Commits local files to a branch and prints the commit id. Each of `files` is PATH=FILE. */
 export async function runRepoCommit(repo: string, files: readonly string[], options: CommitOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(repo);
-  const newFiles = await Promise.all(files.map((argument) => findFile(argument, context.io.cwd)));
+  const newFiles = await Promise.all(files.map((argument) => findFile(argument, context.io)));
   const deleted = options.delete ?? [];
   if (newFiles.length + deleted.length === 0) throw new UsageError("name files as PATH=FILE, or with --delete PATH");
   if (newFiles.filter(({ file }) => file === "-").length > 1) throw new UsageError("only one file can come from standard input");
@@ -70,13 +71,13 @@ export async function runRepoCommit(repo: string, files: readonly string[], opti
 }
 
 /** Errors: `UsageError` if there is no such file. */
-async function findFile(argument: string, cwd: string): Promise<NewFile> {
+async function findFile(argument: string, io: CliContext["io"]): Promise<NewFile> {
   const [, path, name] = /^([^=]+)=(.+)$/s.exec(argument) ?? [];
   if (path === undefined || name === undefined) {
     throw new UsageError("name files as PATH=FILE, for example docs/a.md=a.md; - is standard input");
   }
   if (name === "-") return { path, file: name, isExecutable: false };
-  const file = resolve(cwd, name);
+  const file = resolve(io.cwd, userPath(name, io));
   const found = await stat(file).catch((error: unknown) => {
     throw new UsageError(`${name} cannot be read: ${errnoOf(error)}`);
   });

@@ -69,7 +69,7 @@ test.each([
   ['[[concurrency]]\nrpc = "/a.B/C"\nmax_per_repo = -1', "gitaly.toml:3 concurrency[0].max_per_repo: must be a whole number"],
   ['[[concurrency]]\nrpc = "/a.B/C"\nadaptive = true', "gitaly.toml:3 concurrency[0].adaptive: is not built yet; give a fixed limit"],
   ['[[concurrency]]\nrpc = "/a.B/C"\nmax_repo = 1', 'gitaly.toml:1 concurrency[0]: Unrecognized key: "max_repo"'],
-  ['[[git.config]]\nkey = "receive.maxInputSize"\nvalue = "2 GB"', 'gitaly.toml:3 git.config[0].value: must be bytes, like "500m"'],
+  ['[[git.config]]\nkey = "receive.maxInputSize"\nvalue = "2 Gbit"', 'gitaly.toml:3 git.config[0].value: must be bytes, like "500m"'],
   ['[[git.config]]\nkey = "fsck.badEmail"\nvalue = "info"', 'gitaly.toml:3 git.config[0].value: must be "error", "warn" or "ignore"'],
   ['[[git.config]]\nkey = "receive.fsck.skipList"\nvalue = "/x"', "not built yet"],
   ['[[rate_limiting]]\nrpc = "/a.B/C"\ninterval = 5\nburst = 1', "gitaly.toml:3 rate_limiting[0].interval: must be a duration"],

@@ -6,6 +6,7 @@ import { UsageError } from "../../errors.ts";
 import { plain } from "../../output.ts";
 import { Progress } from "../../progress.ts";
 import { listenForStop } from "../../serve/stop-signals.ts";
+import { userPath } from "../../user-files.ts";
 import { openNode } from "../../with-client.ts";
 import { type RepoOptions, resolveStorage } from "../storage.ts";
 import { importAll } from "./import-all.ts";
@@ -40,7 +41,8 @@ export async function runRepoImport(names: readonly string[], options: RepoImpor
   const run = async (signal: AbortSignal) => {
     const git = { clock: deps.clock, env: io.env };
     const storage = await resolveStorage(options, client, signal);
-    const list = await listJobs(names, options, { cwd: io.cwd, scratch, git }, signal);
+    const sources = names.map((name) => userPath(name, io));
+    const list = await listJobs(sources, options, { cwd: io.cwd, scratch, git }, signal);
     const current = new ImportReport(list, dryRun);
     report = current;
     const onProgress = () => progress.show(() => current.stage());
