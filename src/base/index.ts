@@ -32,6 +32,7 @@ export { makeDir } from "./make-dir.ts";
 export { maskWebhookUrl } from "./mask-url.ts";
 export { MemoryBudget, type MemoryReservation } from "./memory-budget.ts";
 export { Mutex } from "./mutex.ts";
+export { createNetworkFilter } from "./network-filter.ts";
 export { packageRoot } from "./package-root.ts";
 export { packageVersion } from "./package-version.ts";
 export { parseJson } from "./parse-json.ts";

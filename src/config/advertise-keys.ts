@@ -1,5 +1,7 @@
+import { isIP } from "node:net";
+import { createNetworkFilter } from "../base/index.ts";
 import { key } from "./key-spec.ts";
-import { host, httpUrl, integer } from "./values.ts";
+import { host, httpUrl, integer, list, text } from "./values.ts";
 
 const port = integer(1, 65535);
 const unset = "the port that the listener is bound to";
@@ -10,10 +12,16 @@ export const advertiseKeys = {
     flag: "advertise-host",
     unset: "the host that the listener is bound to; for a wildcard, an address of this machine that peers can reach",
   }),
-  advertise_http: key("url", httpUrl, "URL that git clients are redirected to.", undefined, {
-    flag: "advertise-http",
-    unset: "derived from the HTTP listener",
-  }),
+  advertise_http: key(
+    "url",
+    httpUrl,
+    "Public base URL of the node, which may have a path. Other nodes redirect and relay to it, and behind a proxy it is the base of links, clone URLs and LFS URLs.",
+    undefined,
+    {
+      flag: "advertise-http",
+      unset: "derived from the HTTP listener",
+    },
+  ),
   advertise_grpc_port: key("integer", port, "Advertised gRPC port, behind port mapping. With TLS, that of `tls_listen_addr`.", undefined, {
     unset,
   }),
@@ -21,4 +29,29 @@ export const advertiseKeys = {
     unset,
   }),
   advertise_gossip_port: key("integer", port, "Advertised gossip port, behind port mapping, for both UDP and TCP.", undefined, { unset }),
+};
+
+/** A single address becomes a network of that address alone. */
+const network = text()
+  .transform((value) => (isIP(value) === 0 ? value : `${value}/${isIP(value) === 4 ? 32 : 128}`))
+  .refine(isNetwork, 'must be an IP address, or a network like "10.0.0.0/8"');
+
+function isNetwork(value: string): boolean {
+  try {
+    createNetworkFilter([value]);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The keys for reverse proxies in front of the HTTP listener. */
+export const proxyKeys = {
+  "http.trusted_proxies": key(
+    "list",
+    list(network),
+    "IP addresses or networks of reverse proxies. Only their `X-Forwarded-For`, `-Host`, `-Port` and `-Prefix` headers apply.",
+    undefined,
+    { unset: "none" },
+  ),
 };

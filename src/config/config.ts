@@ -213,6 +213,8 @@ export interface Config {
     readonly tokenKeys: readonly string[];
     /** Host names of the HTTP listener besides the advertised ones. */
     readonly names: readonly string[];
+    /** The networks of the proxies whose `X-Forwarded-*` headers apply, such as `10.0.0.0/8`. Default: none. */
+    readonly trustedProxies?: readonly string[] | undefined;
   };
   readonly limits: CallLimitsOptions;
   /** The audit log. */

@@ -13,7 +13,12 @@ export function httpAuthMethodOf(value: ValueOf): Exclude<Values["http.auth"], u
 
 /** The HTTP access settings. `passwordFile` is the absolute path. */
 export function httpAccessConfig(value: <K extends KeyName>(key: K) => Values[K], passwordFile: string | undefined): Config["httpAccess"] {
-  return { auth: httpAuth(value, passwordFile), tokenKeys: value("http.token_keys"), names: value("http.names") };
+  return {
+    auth: httpAuth(value, passwordFile),
+    tokenKeys: value("http.token_keys"),
+    names: value("http.names"),
+    trustedProxies: value("http.trusted_proxies"),
+  };
 }
 
 function httpAuth(value: <K extends KeyName>(key: K) => Values[K], passwordFile = ""): HttpAuth | undefined {

@@ -1,6 +1,6 @@
 import { defaultStorageName } from "../base/index.ts";
 import { listenerSyntax } from "./addresses.ts";
-import { advertiseKeys } from "./advertise-keys.ts";
+import { advertiseKeys, proxyKeys } from "./advertise-keys.ts";
 import { backupKeys } from "./backup-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
@@ -368,6 +368,7 @@ export const keys = {
     "Additional allowed host names, such as a proxy's. Without `http.auth`, the HTTP listener accepts only these, the advertised names, the machine's own, `localhost` and IP addresses, which prevents DNS rebinding.",
     [],
   ),
+  ...proxyKeys,
 
   ...limitKeys,
 

@@ -1,4 +1,13 @@
-import { type Clock, CodedError, ipToBytes, neverAborted, type Random, systemClock, systemRandom } from "../base/index.ts";
+import {
+  type Clock,
+  CodedError,
+  createNetworkFilter,
+  ipToBytes,
+  neverAborted,
+  type Random,
+  systemClock,
+  systemRandom,
+} from "../base/index.ts";
 import { type Logger, type Metrics, noMetrics, silentLogger } from "../observability/index.ts";
 import { bytesToIp, checkPort } from "./address.ts";
 import { checkOptionTypes } from "./check-options.ts";
@@ -10,7 +19,6 @@ import { GossipMember } from "./gossip-member.ts";
 import type { MemberHooks } from "./hooks.ts";
 import { createKeyRing } from "./key-ring.ts";
 import type { LocalMember } from "./member.ts";
-import { createNetworkFilter } from "./network-filter.ts";
 import { type MemberOptions, tuningOf } from "./options.ts";
 import type { TransportFactory } from "./transport.ts";
 import { bindUdpTcp } from "./udp-tcp-transport.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createNetworkFilter } from "../../../src/gossip/network-filter.ts";
+import { createNetworkFilter } from "../../../src/base/index.ts";
 
 test("an address is allowed if a network of the same family contains it", () => {
   const isAllowed = createNetworkFilter(["10.1.0.0/16", "fd00::/8", "192.0.2.7/32"]);

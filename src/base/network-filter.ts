@@ -1,5 +1,5 @@
 import { BlockList, isIP } from "node:net";
-import { CodedError } from "../base/index.ts";
+import { CodedError } from "./errors.ts";
 
 /**
  * Returns a function that tests whether an IP address is in one of `networks`, such as `10.0.0.0/8` or `fd00::/8`. Errors:
