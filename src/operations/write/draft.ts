@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { CodedError } from "../../base/index.ts";
 import { type GitObject, makePack, type NewObject, type ObjectDraft, type ReadCommand, type ReadObjectOptions } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
@@ -90,6 +92,12 @@ export class Draft implements AsyncDisposable {
     const [line = "", found, type] = /^([0-9a-f]+) (commit|tree|blob|tag) \d+\n/.exec(output.toString("latin1", 0, 100)) ?? [];
     const content = output.subarray(line.length, -1);
     return found === undefined ? undefined : { oid: found, type: type as GitObject["type"], sizeBytes: content.length, content };
+  }
+
+  /** Like `readObject` for an object that exists. Starts no process if the repository has it. */
+  async readExisting(oid: string, options: Pick<ReadObjectOptions, "as">, signal: AbortSignal): Promise<GitObject | undefined> {
+    const mayBeNew = this.#hasFetched || existsSync(join(this.dir, oid.slice(0, 2), oid.slice(2)));
+    return await (mayBeNew ? this : this.base).readObject(oid, options, signal);
   }
 
   /** Adds a commit of another repository with its history, unless the repository has it. Errors: `git_failed`. */

@@ -16,7 +16,9 @@ const attributes = `[attr]prose text eol=crlf
 *.bin filter=lfs diff=lfs merge=lfs -text
 *.secret filter=crypt
 *.rc text working-tree-encoding=UTF-16LE
+*.jp working-tree-encoding=SHIFT-JIS
 `;
+const commitOptions = ["--branch", "main", "--message", "Change", "--author", "Ann <ann@example.com>"];
 const crlf = "one\r\ntwo\r\n";
 const pointer = `version https://git-lfs.github.com/spec/v1\noid sha256:ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb\nsize 1\n`;
 
@@ -60,8 +62,7 @@ forUsersOfEachNode((open) => {
     expect(await commitChanges(scene, viaApi, changes)).toMatchObject({ status: 201 });
     await scene.commit(work, files);
     const paths = Object.keys(files).map((path) => `${path}=${join(work, path)}`);
-    const options = ["--branch", "main", "--message", "Change", "--author", "Ann <ann@example.com>"];
-    expect(await scene.repo("commit", viaCli.relativePath, ...paths, ...options)).toMatchObject({ code: 0, stderr: "" });
+    expect(await scene.repo("commit", viaCli.relativePath, ...paths, ...commitOptions)).toMatchObject({ code: 0, stderr: "" });
     for (const repository of [viaApi, viaCli]) {
       const clone = await scene.clone(repository);
       expect(await scene.user.git(clone, "ls-tree", "-r", "HEAD")).toBe(await scene.user.git(work, "ls-tree", "-r", "HEAD"));
@@ -79,6 +80,11 @@ forUsersOfEachNode((open) => {
     expect(await refusal(write("a.secret", "x"))).toMatch(/^409 .*filter for this path that the server cannot run.*a\.secret/);
     expect(await refusal(write("a.rc", Buffer.from("text\n", "utf16le")))).toMatch(/^409 .*send the content as UTF-8/);
     expect(await refusal(write("a.rc", Buffer.from([0xe9])))).toMatch(/^409 .*send the content as UTF-8/);
+    expect(await refusal(write("a.jp", "\u00e9"))).toMatch(/^409 .*only characters of that encoding/);
+    expect(await scene.repo("commit", repository.relativePath, `a.secret=${scene.path("work/a")}`, ...commitOptions)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('"a.secret": .gitattributes selects a filter'),
+    });
     expect(await refusal({ action: "move", from: "c.bin", path: "c" })).toMatch(/^409 .*the file is in LFS/);
     const lfsConfig = write(".lfsconfig", "[lfs]\n\turl = https://lfs.example.com/\n");
     expect(await refusal(lfsConfig, write("d.bin", "d"))).toMatch(/^409 .*\.lfsconfig names the LFS server/);
@@ -88,7 +94,9 @@ forUsersOfEachNode((open) => {
       { action: "move", from: "b", path: "b.bin" },
       { action: "move", from: "c.bin", path: "d.bin" },
     ];
-    expect(await commitChanges(scene, repository, [...moves, write("a.rc", "\u00e9\r\n")])).toMatchObject({ status: 201 });
+    expect(await commitChanges(scene, repository, [...moves, write("a.jp", "\u65e5\u672c\n"), write("a.rc", "\u00e9\r\n")])).toMatchObject({
+      status: 201,
+    });
     const clone = await scene.clone(repository);
     expect(["a.txt", "b.bin", "d.bin", "a.rc"].map((path) => readFileSync(join(clone, path), "latin1"))).toEqual([
       "one\ntwo\n",

@@ -1,5 +1,5 @@
 import { CodedError, displayText, trimBytes } from "../../../base/index.ts";
-import { commitFiles, Draft, type FileProblem, FileRefused, NewContents } from "../../../operations/write/index.ts";
+import { AttributeRefused, commitFiles, Draft, type FileProblem, FileRefused, NewContents } from "../../../operations/write/index.ts";
 import type { IndexError } from "../../../proto/gen/gitaly/IndexError.ts";
 import type { UserCommitFilesRequest__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequest.ts";
 import type { UserCommitFilesRequestHeader__Output } from "../../../proto/gen/gitaly/UserCommitFilesRequestHeader.ts";
@@ -72,6 +72,7 @@ export function userCommitFiles(deps: Deps) {
     const conversion = appliesAttributes(call, header) ? { contents, lfs: deps.lfs.value, repository: name } : undefined;
     const commit = { ref, oldOid, parent, source, changes, conversion, author, committer, message: header.commitMessage, signer, memory };
     const commitId = await commitFiles(write, commit, signal).catch((error: unknown) => {
+      if (error instanceof AttributeRefused) throw new CodedError(error.code, `${quoted(error.path)}: ${error.message}`, error.fields);
       throw error instanceof FileRefused ? toFileError(error) : toRefusalError(error, refusalFormat, header.user.glId);
     });
     await new CallerConsistency(deps, call).changed(name);

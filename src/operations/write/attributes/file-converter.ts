@@ -18,8 +18,9 @@ import { TreeDraft } from "../files/tree-draft.ts";
 import type { LfsWriter } from "../lfs/lfs-writer.ts";
 import { AttributeRefused } from "./attribute-refused.ts";
 import { type Conversion, conversionOf, isVerbatim } from "./conversion.ts";
+import { isEncodable } from "./encodable.ts";
 import { type Blob, contentOf, PendingBlobs } from "./pending-blobs.ts";
-import { isUtf8, normalizeText, textStats } from "./text-content.ts";
+import { normalizeText, textStats } from "./text-content.ts";
 import { treeAttributes } from "./tree-attributes.ts";
 
 /** Where converted content goes. */
@@ -102,9 +103,8 @@ export class FileConverter {
   }
 
   async #toText(path: ByteString, blob: Blob, { encoding, text, ident }: Conversion): Promise<NewContent | undefined> {
-    const { hasCrlf, hasNul, isBinary } = await textStats(blob.read());
-    // UTF-16 and UTF-32 without a BOM can be valid UTF-8, but have NULs.
-    if (encoding !== undefined && (hasNul || !(await isUtf8(blob.read())))) throw new AttributeRefused("encoding", path);
+    if (encoding !== undefined && !(await isEncodable(blob.read(), encoding))) throw new AttributeRefused("encoding", path);
+    const { hasCrlf, isBinary } = await textStats(blob.read());
     const crlf = hasCrlf && (text === "auto" ? !isBinary && !(await this.#hadCrlf(path)) : text);
     return crlf || ident ? await this.#store(normalizeText(blob.read(), { crlf, ident })) : undefined;
   }

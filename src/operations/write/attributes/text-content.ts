@@ -1,11 +1,10 @@
-import { type ByteString, CodedError, errnoOf } from "../../../base/index.ts";
+import { type ByteString, CodedError } from "../../../base/index.ts";
 
 /** What git's line ending conversion needs to know of a file. */
 export interface TextStats {
   readonly hasCrlf: boolean;
   /** Whether `text=auto` leaves it alone. */
   readonly isBinary: boolean;
-  readonly hasNul: boolean;
 }
 
 const [nul, lf, cr, ctrlZ, del] = [0x00, 0x0a, 0x0d, 0x1a, 0x7f];
@@ -28,20 +27,7 @@ export async function textStats(content: AsyncIterable<Uint8Array>): Promise<Tex
   }
   // The end-of-file mark of DOS.
   if (previous === ctrlZ) unprintable--;
-  return { hasCrlf: crlfs > 0, hasNul: nuls > 0, isBinary: crs > crlfs || nuls > 0 || Math.floor(printable / 128) < unprintable };
-}
-
-/** Whether content is valid UTF-8. */
-export async function isUtf8(content: AsyncIterable<Uint8Array>): Promise<boolean> {
-  const decoder = new TextDecoder("utf-8", { fatal: true });
-  try {
-    for await (const chunk of content) decoder.decode(chunk, { stream: true });
-    decoder.decode();
-    return true;
-  } catch (error) {
-    if (errnoOf(error) === "ERR_ENCODING_INVALID_ENCODED_DATA") return false;
-    throw error;
-  }
+  return { hasCrlf: crlfs > 0, isBinary: crs > crlfs || nuls > 0 || Math.floor(printable / 128) < unprintable };
 }
 
 /** Replaces CRLF with LF, and collapses `$Id: …$`, as selected. Errors: `limit_exceeded` for a very long line. */

@@ -1,5 +1,4 @@
-import { type ByteString, CodedError } from "../../../base/index.ts";
-import type { RepositoryVersion } from "../../../repository/index.ts";
+import { type ByteString, CodedError, nextSlice, Slices } from "../../../base/index.ts";
 import type { AttributeLookup } from "../../read/index.ts";
 import { treeAttributes } from "../attributes/tree-attributes.ts";
 import type { Draft } from "../draft.ts";
@@ -28,7 +27,9 @@ export async function mergeDriverRules(
   const defaultAttributes = attributesAt(draft, draft.base.refs.get(draft.base.head)?.oid);
   const rules: ByteString[] = [];
   let isAllText = true;
+  const slices = new Slices();
   for (const path of paths) {
+    if (slices.isOver(16)) await nextSlice();
     const our = driverOf(await ourAttributes.of(path, signal));
     const byDefault = driverOf(await defaultAttributes.of(path, signal));
     const driver = attributeSource === "ours" || our === "binary" ? our : byDefault;
@@ -39,9 +40,7 @@ export async function mergeDriverRules(
 }
 
 function attributesAt(draft: Draft, commit: string | undefined): AttributeLookup {
-  // The repository is read without starting a process.
-  const readObject: RepositoryVersion["readObject"] = async (...args) =>
-    (await draft.base.readObject(...args)) ?? draft.readObject(...args);
+  const readObject = draft.readExisting.bind(draft);
   const tree = new TreeDraft({ objectFormat: draft.objectFormat, readObject }, commit);
   return treeAttributes(tree, async (oid, signal) => (await readObject(oid, {}, signal))?.content);
 }

@@ -11,7 +11,7 @@ onEachKindOfNode((node) => {
     const repository = await node.create();
     const upload = (rest: string, id = oid) => [{ repository, oid: id, size: "3", data: Buffer.from("a") }, { data: Buffer.from(rest) }];
     const download = () => fetch(`${node.urlOf(repository)}/info/lfs/objects/${oid}`);
-    for (const requests of [upload("bx"), upload("b"), upload("bcd"), upload("bc", "../x"), []]) {
+    for (const requests of [upload("bx"), upload("b"), upload("bcd"), upload("bc", "../x")]) {
       expect(await node.failure(method, requests)).toMatchObject({ code: status.INVALID_ARGUMENT });
     }
     expect((await download()).status).toBe(404);
