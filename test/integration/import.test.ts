@@ -1,9 +1,10 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { neverAborted, systemClock } from "../../src/base/index.ts";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { CodedError, neverAborted, systemClock } from "../../src/base/index.ts";
 import { openClient } from "../../src/cli/open-client.ts";
 import { runFakeCli } from "../support/fake-cli.ts";
+import { GitLfsUser } from "../support/git-lfs.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
 import { git, runGit } from "../support/stock-git.ts";
 
@@ -20,11 +21,15 @@ let http = "";
 let grpc = "";
 
 /** Runs `gitaly repo import` against the node, with a memory of its own for each `machine`. */
-async function importInto(args: readonly string[], machine = "m1"): Promise<{ code: number; report: Report; stderr: string }> {
+async function importInto(
+  args: readonly string[],
+  machine = "m1",
+  connect = openClient,
+): Promise<{ code: number; report: Report; stderr: string }> {
   const env = { PATH: process.env["PATH"] ?? "", HOME: join(nodes.root, machine), XDG_STATE_HOME: join(nodes.root, machine) };
   const result = await runFakeCli(["repo", "import", "--addr", grpc, "--json", ...args], {
     env,
-    deps: { clock: systemClock, connect: openClient },
+    deps: { clock: systemClock, connect },
   });
   if (result.stdout === "") throw new Error(result.stderr);
   return { code: result.code, report: JSON.parse(result.stdout) as Report, stderr: result.stderr };
@@ -60,7 +65,10 @@ describe.each(["cluster", "standalone"] as const)("into a node that is %s", (kin
     const { server } = await nodes.start(
       "n1",
       {},
-      kind === "cluster" ? {} : { toml: `[[storage]]\nname = "default"\npath = "${storage}"\n` },
+      {
+        env: { GITALY_LFS_MAX_FILE_BYTES: "5" },
+        ...(kind === "standalone" && { toml: `[[storage]]\nname = "default"\npath = "${storage}"\n` }),
+      },
     );
     await server.whenReady(neverAborted);
     http = `http://${server.info.http}`;
@@ -170,6 +178,29 @@ describe.each(["cluster", "standalone"] as const)("into a node that is %s", (kin
     expect((await importInto([sha256, "--as", "taken.git", "--force"])).stderr).toMatch(/another object format/);
   });
 
+  test("an LFS object above the node's limit is named with that limit", async () => {
+    const [user, work] = [new GitLfsUser(join(nodes.root, "ann"), "ann"), join(nodes.root, "with-lfs")];
+    await user.init(work, http);
+    await user.commit(work, "large.bin", Buffer.from("123456"));
+    const problems = [{ lfs_object: { path: "large.bin" }, reason: expect.stringContaining("lfs.max_file_bytes") }];
+    expect(await importInto([work])).toMatchObject({ code: 1, report: { repositories: [{ result: "created", problems }] } });
+  });
+
+  test("a repository counts as created although its first push had to be retried", async () => {
+    let pushes = 0;
+    const losingFirstPush: typeof openClient = (...args) => {
+      const client = openClient(...args);
+      const { postReceivePack } = client.smartHttp;
+      vi.spyOn(client.smartHttp, "postReceivePack").mockImplementation((...request) => {
+        if (++pushes === 1) throw new CodedError("conflict", "another write won");
+        return postReceivePack(...request);
+      });
+      return client;
+    };
+    const { report } = await importInto([await makeSource("retried.git")], "m1", losingFirstPush);
+    expect([pushes, report]).toMatchObject([2, { created: 1, updated: 0, repositories: [{ changed_refs: 1 }] }]);
+  });
+
   test("a URL that git can fetch is imported, and fetched again only when it has changed", async () => {
     const source = await makeSource("remote.git");
     await git("-C", source, "branch", "-m", "main", "trunk");
@@ -239,4 +270,15 @@ describe.each(["cluster", "standalone"] as const)("into a node that is %s", (kin
     expect(await importInto([source])).toMatchObject({ code: 0, report: { updated: 1, repositories: [{ changed_refs: 1 }] } });
     await expectEqual(source, "renamed.git");
   });
+});
+
+test("a source may have more refs than one push takes", async () => {
+  await using fixture = await ServerFixture.open();
+  const { server } = await fixture.start("n1");
+  await server.whenReady(neverAborted);
+  [nodes, grpc] = [fixture, `http://${server.info.grpc}`];
+  const dir = await makeSource("many.git");
+  const oid = (await git("-C", dir, "rev-parse", "main")).trim();
+  await writeFile(join(dir, "packed-refs"), Array.from({ length: 100_000 }, (_, at) => `${oid} refs/tags/${at}\n`).join(""));
+  expect(await importInto([dir])).toMatchObject({ code: 0, report: { created: 1, repositories: [{ changed_refs: 100_001 }] } });
 });

@@ -3,6 +3,7 @@ import type { CliContext } from "../context.ts";
 import { formatBytes, formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
+import { pluralize } from "./pluralize.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo gc`. */
@@ -27,7 +28,7 @@ export async function runRepoGc(path: string, options: GcOptions, context: CliCo
       heldBackFiles === 0 ? "" : `; ${heldBackFiles} more may be needed by in-flight pushes and are deleted later (--now does not wait)`;
     const retentionNote = deletedFiles + heldBackFiles === 0 ? "; what was replaced or removed stays for storage.retention" : "";
     context.io.stdout(
-      `${plain(path)}: deleted ${deletedFiles} files, ${formatBytes(Number(deletedBytes))}${heldBackNote}${retentionNote}\n`,
+      `${plain(path)}: deleted ${pluralize(deletedFiles, "file")}, ${formatBytes(Number(deletedBytes))}${heldBackNote}${retentionNote}\n`,
     );
     if (unaccountedFiles > 0) {
       context.io.stdout(`${unaccountedFiles} files belong to no known repository and were kept; run \`gitaly repo fsck --all --repair\`\n`);

@@ -70,6 +70,11 @@ forUsersOfEachNode((open) => {
     expect(await run()).toMatchObject({ code: 0, stdout: expect.stringMatching(/1 updated.*\n1 LFS object copied\n$/) });
     expect(readFileSync(join(await scene.clone(target), "a.bin"), "latin1")).toBe("served");
 
+    expect(await scene.repo("import", `file://${work}`, "--as", scene.newName().relativePath)).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("\n1 LFS object copied\n"),
+    });
+
     await scene.commit(work, { "b.bin": "never pushed", "c.bin": "pushed" });
     await user.git(work, "push", "-q", "--no-verify", node.urlOf(source), "main");
     await user.git(work, "lfs", "push", "--object-id", node.urlOf(source), oidOf("pushed"));

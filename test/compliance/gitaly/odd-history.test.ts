@@ -68,8 +68,16 @@ forUsersOfEachNode((open, kind) => {
   test("repo import takes the odd history that a push takes", async () => {
     await using scene = await open();
     const { work, commits } = await oddHistory(scene, pushable);
+    for (const [name, tagger] of Object.entries({ dateless: "tagger A <a@example.com>\n", anonymous: "" })) {
+      const tag = await hashObject(work, "tag", Buffer.from(`object ${commits[0]}\ntype commit\ntag ${name}\n${tagger}\nOld\n`));
+      scene.write(work, { [`.git/refs/tags/${name}`]: `${tag}\n` });
+    }
     const repository = scene.newName();
     expect(await scene.repo("import", work, "--as", repository.relativePath)).toMatchObject({ code: 0, stderr: "" });
+    expect(String((await scene.node.call("gitaly.RepositoryService/Fsck", { repository })).error)).toBe("");
+    for (const path of ["tags", "api/tags"]) {
+      expect(await (await fetch(`${scene.node.urlOf(repository)}/-/${path}`)).text()).toMatch(/anonymous.*dateless|dateless.*anonymous/s);
+    }
     expect(await scene.user.git(work, "ls-remote", scene.node.urlOf(repository), "main")).toContain(commits[0]);
   });
 

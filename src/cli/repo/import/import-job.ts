@@ -1,29 +1,27 @@
 import { type Clock, type Code, CodedError } from "../../../base/index.ts";
 import { explainError } from "../../errors.ts";
 import { type ImportDeps, type ImportJob, type ImportOptions, importRepository } from "./import-repository.ts";
-import { failedOutcome, type Outcome, type Problem } from "./outcome.ts";
+import { failedOutcome, type Outcome, type Tally } from "./outcome.ts";
 import type { SourceRefs } from "./source-refs.ts";
 import type { Target } from "./target.ts";
 
-export type JobDeps = Omit<ImportDeps, "onCreated">;
+export type JobDeps = Omit<ImportDeps, "tally">;
 
 /**
  * Imports one repository, and retries after transient errors. If that fails, removes the repository if it has created it. After an
  * interruption or the loss of the node, the repository stays for the next import to resume.
  */
 export async function importJob(job: ImportJob, options: ImportOptions, deps: JobDeps, signal: AbortSignal): Promise<Outcome> {
-  const creation: { refs?: SourceRefs } = {};
-  const onCreated = (refs: SourceRefs) => void Object.assign(creation, { refs });
-  const attempt = () => importRepository(job, options, { ...deps, onCreated }, signal);
-  const outcome = await withRetries(attempt, deps.git.clock, signal).catch((error: unknown) => {
+  const tally: Tally = { changedRefs: 0, copiedLfsObjects: 0 };
+  const attempt = () => importRepository(job, options, { ...deps, tally }, signal);
+  const outcome = await withRetries(attempt, deps.git.clock, signal).catch((error: unknown): Outcome => {
     if (signal.aborted || isNodeLost(error)) throw error;
-    return failedOutcome(failureReason(error));
+    return { ...failedOutcome(failureReason(error)), changedRefs: tally.changedRefs, copiedLfsObjects: tally.copiedLfsObjects };
   });
-  if (!creation.refs) return outcome;
-  // A retry finds the repository that an earlier attempt has created.
-  if (outcome.result !== "failed") return { ...outcome, result: "created" };
-  const remains = await removeCreated(job, creation.refs, deps.target, signal);
-  return { ...outcome, copiedLfsObjects: 0, problems: [...outcome.problems, ...remains] };
+  if (outcome.result !== "failed" || !tally.createdFrom) return outcome;
+  const reason = await removeCreated(job, tally.createdFrom, deps.target, signal);
+  if (reason === undefined) return { ...outcome, changedRefs: 0, copiedLfsObjects: 0 };
+  return { ...outcome, problems: [...outcome.problems, { ref: undefined, reason }] };
 }
 
 /** Whether an error concerns all repositories of an import. */
@@ -32,23 +30,22 @@ export function isNodeLost(error: unknown): boolean {
 }
 
 /** Removes a repository, unless somebody else has pushed to it. Returns why it stays, if it does. */
-async function removeCreated({ relativePath }: ImportJob, source: SourceRefs, target: Target, signal: AbortSignal): Promise<Problem[]> {
+async function removeCreated(
+  { relativePath }: ImportJob,
+  source: SourceRefs,
+  target: Target,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   try {
     const current = await target.read(relativePath, signal);
-    if (!current) return [];
-    if ([...current.refs].some(([ref, oid]) => source.refs.get(ref) !== oid)) {
-      return [{ ref: undefined, reason: "the incomplete repository stays, because others have written to it" }];
-    }
+    if (!current) return undefined;
+    const hasOtherWrites = [...current.refs].some(([ref, oid]) => source.refs.get(ref) !== oid);
+    if (hasOtherWrites) return "the incomplete repository stays, because others have written to it";
     await target.remove(relativePath, signal);
-    return [];
+    return undefined;
   } catch (error) {
     signal.throwIfAborted();
-    return [
-      {
-        ref: undefined,
-        reason: `the incomplete repository could not be removed; import again, or run gitaly repo rm: ${failureReason(error)}`,
-      },
-    ];
+    return `the incomplete repository could not be removed; import again, or run gitaly repo rm: ${failureReason(error)}`;
   }
 }
 

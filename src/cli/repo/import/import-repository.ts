@@ -3,7 +3,7 @@ import type { RefUpdate } from "../../../refs/index.ts";
 import type { ImportRecord } from "./import-record.ts";
 import { findPointers } from "./lfs-pointers.ts";
 import { transferLfsObjects } from "./lfs-transfer.ts";
-import type { Outcome, Problem } from "./outcome.ts";
+import type { Outcome, Problem, Tally } from "./outcome.ts";
 import { compareRefs, refsDigest, type SymbolicRefChange } from "./plan.ts";
 import { Push } from "./push.ts";
 import type { GitDeps } from "./run-git.ts";
@@ -32,8 +32,7 @@ export interface ImportDeps {
   readonly scratch: Scratch;
   readonly git: GitDeps;
   readonly onSent: (bytes: number) => void;
-  /** Called when the repository was created for a source with these refs. */
-  readonly onCreated: (refs: SourceRefs) => void;
+  readonly tally: Tally;
 }
 
 /**
@@ -93,7 +92,7 @@ class Update {
 
   async run(source: OpenSource, target: TargetRefs | undefined, signal: AbortSignal): Promise<Outcome> {
     const { refs, gitDir } = source;
-    const { scratch, git, record } = this.#deps;
+    const { scratch, git, record, tally } = this.#deps;
     const { relativePath } = this.#job;
     const { dryRun } = this.#options;
     const objects = new SourceObjects({ gitDir, emptyGitDir: scratch.emptyGitDir(refs.objectFormat) }, git);
@@ -105,32 +104,36 @@ class Update {
     const pointers = target ? await this.#deps.target.missingLfsObjects(relativePath, found, signal) : found;
     if (!target && !dryRun) {
       await this.#deps.target.create(relativePath, refs, signal);
-      this.#deps.onCreated(refs);
+      tally.createdFrom = refs;
     }
     // As in a push, LFS objects arrive before the refs that need them.
-    const lfs = await transferLfsObjects({ relativePath, source, pointers, dryRun }, this.#deps, signal);
+    const lfsProblems = await transferLfsObjects({ relativePath, source, pointers, dryRun }, this.#deps, signal);
     const push = new Push({ relativePath, source: refs, target, shared }, { ...this.#deps, objects });
     if (!dryRun) {
       await this.#apply(plan, push, signal);
       const digest = refsDigest(push);
       await record.save(this.#job, digest === refsDigest(refs) ? digest : undefined);
-      await record.saveLfsObjects(this.#job, lfs.problems.length === 0 ? digest : undefined);
+      await record.saveLfsObjects(this.#job, lfsProblems.length === 0 ? digest : undefined);
     }
     const { updates, afterHead, notSymbolic, symbolic, newHead, keptRefs } = plan;
     const planned = updates.length + afterHead.length + notSymbolic.length + symbolic.length;
-    const changedRefs = (dryRun ? planned : push.changedRefs) + (newHead === undefined ? 0 : 1);
-    const problems = [...leftOut(refs), ...plan.problems, ...push.problems, ...lfs.problems];
-    const counts = { changedRefs, keptRefs, copiedLfsObjects: lfs.copied, problems };
+    const changedRefs = dryRun ? planned + (newHead === undefined ? 0 : 1) : tally.changedRefs;
+    const problems = [...leftOut(refs), ...plan.problems, ...push.problems, ...lfsProblems];
+    const counts = { changedRefs, keptRefs, copiedLfsObjects: tally.copiedLfsObjects, problems };
+    const isNew = !target || tally.createdFrom !== undefined;
     // A source without a valid ref is not an empty one.
-    const isRefused = push.problems.length > 0 || (!target && refs.leftOut.length > 0);
+    const isRefused = push.problems.length > 0 || (isNew && refs.leftOut.length > 0);
     if (changedRefs === 0 && isRefused) return { ...counts, result: "failed" };
-    return { ...counts, result: !target ? "created" : changedRefs + lfs.copied > 0 ? "updated" : "unchanged" };
+    return { ...counts, result: isNew ? "created" : changedRefs + tally.copiedLfsObjects > 0 ? "updated" : "unchanged" };
   }
 
   async #apply({ updates, afterHead, newHead, notSymbolic, symbolic }: UpdatePlan, push: Push, signal: AbortSignal): Promise<void> {
     await push.updateSymbolicRefs(notSymbolic, signal);
     await push.update(updates, signal);
-    if (newHead !== undefined) await this.#deps.target.setHead(this.#job.relativePath, newHead, signal);
+    if (newHead !== undefined) {
+      await this.#deps.target.setHead(this.#job.relativePath, newHead, signal);
+      this.#deps.tally.changedRefs++;
+    }
     await push.update(afterHead, signal);
     await push.updateSymbolicRefs(symbolic, signal);
   }
@@ -143,8 +146,7 @@ class Update {
   ): Promise<UpdatePlan> {
     const { created, moved, deleted, symbolic, notSymbolic } = compareRefs(refs, target);
     if (!target) return { ...emptyPlan, updates: created, symbolic };
-    const isOurs =
-      target.refs.size === 0 || refsDigest(target) === refsDigest(refs) || this.#deps.record.isOurs(this.#job, refsDigest(target));
+    const isOurs = target.refs.size === 0 || this.#deps.record.isOurs(this.#job, refsDigest(target));
     if (isOurs || this.#options.force) {
       // Deletions first, because a branch `a` conflicts with `a/b`.
       const all = [...deleted, ...created, ...moved];

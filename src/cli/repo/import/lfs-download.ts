@@ -29,10 +29,9 @@ export async function downloadLfsObjects(
   // Git-lfs fetches by revision, so a commit with just these pointers selects them.
   const tree = await run("sealed", ["mktree"], pointers.map(({ blobOid, oid }) => `100644 blob ${blobOid}\t${oid}\n`).join(""));
   const commit = await run("sealed", [...identity, "commit-tree", "-m", "LFS pointers", tree]);
-  const storage = join(gitDir, "lfs");
-  const directories = [join(storage, "objects")];
+  const directories = [join(gitDir, "lfs", "objects")];
   try {
-    await run("user", ["-c", `remote.origin.url=${url}`, "-c", `lfs.storage=${storage}`, "lfs", "fetch", "--all", "origin", commit]);
+    await run("user", ["-c", `remote.origin.url=${url}`, "lfs", "fetch", "--all", "origin", commit]);
     return { directories, whyMissing: `missing in the source; ${uploadRemedy}` };
   } catch (error) {
     if (!CodedError.is(error, "git_failed")) throw error;

@@ -1,9 +1,10 @@
+import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { CodedError, displayText, errnoOf } from "../../../base/index.ts";
 import type { SourcePointer } from "./lfs-pointers.ts";
-import type { Problem } from "./outcome.ts";
+import type { Problem, Tally } from "./outcome.ts";
 import type { LocalLfsObjects, OpenSource } from "./source.ts";
 import type { Target } from "./target.ts";
 
@@ -17,23 +18,18 @@ export interface LfsTransfer {
 
 export interface LfsTransferDeps {
   readonly target: Target;
+  readonly tally: Tally;
   readonly onSent: (bytes: number) => void;
-}
-
-export interface LfsResult {
-  readonly copied: number;
-  /** One for each object that was not copied. */
-  readonly problems: readonly Problem[];
 }
 
 const maxConcurrentUploads = 8;
 const chunkBytes = 128 * 1024;
 const replaceRemedy = "replace the file in lfs/objects, and import again";
 
-/** Uploads LFS objects from a source. One that is missing, damaged or refused does not affect the others. */
-export async function transferLfsObjects(transfer: LfsTransfer, deps: LfsTransferDeps, signal: AbortSignal): Promise<LfsResult> {
+/** Uploads LFS objects from a source. Returns a problem for each that is missing, damaged or refused. */
+export async function transferLfsObjects(transfer: LfsTransfer, deps: LfsTransferDeps, signal: AbortSignal): Promise<readonly Problem[]> {
   const { source, pointers } = transfer;
-  if (pointers.length === 0) return { copied: 0, problems: [] };
+  if (pointers.length === 0) return [];
   const local = await source.lfsObjects(pointers, signal);
   const reasons = new Map<SourcePointer, string | undefined>();
   const queue = pointers.values();
@@ -42,11 +38,10 @@ export async function transferLfsObjects(transfer: LfsTransfer, deps: LfsTransfe
   };
   const results = await Promise.allSettled(Array.from({ length: maxConcurrentUploads }, work));
   for (const result of results) if (result.status === "rejected") throw result.reason;
-  const problems = pointers.flatMap((pointer): Problem[] => {
+  return pointers.flatMap((pointer): Problem[] => {
     const reason = reasons.get(pointer);
     return reason === undefined ? [] : [{ ref: undefined, lfsObject: { oid: pointer.oid, path: displayText(pointer.path) }, reason }];
   });
-  return { copied: pointers.length - problems.length, problems };
 }
 
 /** Returns why the object was not copied; undefined if it was. */
@@ -54,21 +49,20 @@ async function transferOne(
   pointer: SourcePointer,
   { directories, whyMissing }: LocalLfsObjects,
   { relativePath, dryRun }: LfsTransfer,
-  { target, onSent }: LfsTransferDeps,
+  { target, tally, onSent }: LfsTransferDeps,
   signal: AbortSignal,
 ): Promise<string | undefined> {
+  const file = await findFile(directories, pointer.oid);
+  if (!file) return whyMissing;
+  if (file.sizeBytes !== pointer.size) return `the size differs from the pointer's; ${replaceRemedy}`;
   try {
-    const file = await findFile(directories, pointer.oid);
-    if (!file) return whyMissing;
-    if (file.sizeBytes !== pointer.size) return `the size differs from the pointer's; ${replaceRemedy}`;
     if (!dryRun) await target.uploadLfsObject(relativePath, pointer, readCounting(file.path, onSent), signal);
-    return undefined;
   } catch (error) {
-    if (CodedError.is(error, "invalid_argument"))
-      return "maxFileBytes" in error.fields ? error.message : `damaged in the source; ${replaceRemedy}`;
-    if (errnoOf(error) === "EACCES") return "no permission to read it in the source; import as a user who has it";
-    throw error;
+    if (!CodedError.is(error, "invalid_argument")) throw error;
+    return (await sha256Of(file.path)) === pointer.oid ? error.message : `damaged in the source; ${replaceRemedy}`;
   }
+  tally.copiedLfsObjects++;
+  return undefined;
 }
 
 async function findFile(directories: readonly string[], oid: string): Promise<{ path: string; sizeBytes: number } | undefined> {
@@ -87,4 +81,10 @@ async function* readCounting(path: string, onSent: (bytes: number) => void): Asy
     onSent(chunk.length);
     yield chunk;
   }
+}
+
+async function sha256Of(path: string): Promise<string> {
+  const hash = createHash("sha256");
+  for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) hash.update(chunk);
+  return hash.digest("hex");
 }

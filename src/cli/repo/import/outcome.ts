@@ -1,3 +1,5 @@
+import type { SourceRefs } from "./source-refs.ts";
+
 /** Something that was not copied, and why. */
 export interface Problem {
   /** Undefined if it concerns an LFS object or the whole repository. */
@@ -21,4 +23,12 @@ export interface Outcome {
 /** The outcome of an import that failed as a whole. */
 export function failedOutcome(reason: string): Outcome {
   return { result: "failed", changedRefs: 0, keptRefs: 0, copiedLfsObjects: 0, problems: [{ ref: undefined, reason }] };
+}
+
+/** What the attempts to import one repository have done so far. */
+export interface Tally {
+  /** The source's refs, if an attempt has created the repository. */
+  createdFrom?: SourceRefs;
+  changedRefs: number;
+  copiedLfsObjects: number;
 }

@@ -1,6 +1,6 @@
 import { type ByteString, type Code, CodedError, displayText, linkSignals, sharedAbortController } from "../../../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../../../refs/index.ts";
-import type { Problem } from "./outcome.ts";
+import type { Problem, Tally } from "./outcome.ts";
 import { type SymbolicRefChange, updateBatches } from "./plan.ts";
 import type { SourceObjects } from "./source-objects.ts";
 import type { SourceRefs } from "./source-refs.ts";
@@ -9,6 +9,7 @@ import type { Target, TargetRefs } from "./target.ts";
 export interface PushDeps {
   readonly target: Target;
   readonly objects: SourceObjects;
+  readonly tally: Tally;
   /** Called with the size of each chunk that is sent. */
   readonly onSent: (bytes: number) => void;
 }
@@ -33,7 +34,6 @@ export class Push {
   readonly refs: Map<ByteString, string>;
   readonly symbolicRefs: Map<ByteString, ByteString>;
   readonly problems: Problem[] = [];
-  changedRefs = 0;
   readonly #state: PushState;
   readonly #deps: PushDeps;
   readonly #shared: Set<string>;
@@ -74,7 +74,7 @@ export class Push {
         this.problems.push({ ref: displayText(ref), reason: error.message });
         continue;
       }
-      this.changedRefs++;
+      this.#deps.tally.changedRefs++;
       if (target === undefined) this.symbolicRefs.delete(ref);
       else this.symbolicRefs.set(ref, target);
     }
@@ -89,7 +89,7 @@ export class Push {
         this.problems.push({ ref: displayText(ref), reason });
         continue;
       }
-      this.changedRefs++;
+      this.#deps.tally.changedRefs++;
       if (isZeroOid(newOid)) this.refs.delete(ref);
       else {
         this.refs.set(ref, newOid);

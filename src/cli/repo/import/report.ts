@@ -85,7 +85,8 @@ export class ImportReport {
     }
     const kept = this.#sum(({ keptRefs }) => keptRefs);
     if (kept > 0) lines.push(`kept ${pluralize(kept, "ref")} that only the cluster has`);
-    if (!this.isComplete) lines.push(`interrupted: ${this.#total - this.#entries.length} repositories are left; run it again to resume`);
+    if (!this.isComplete)
+      lines.push(`interrupted: ${this.#total - this.#entries.length} of ${this.#total} repositories are left; run it again to resume`);
     return `${lines.join("\n")}\n`;
   }
 

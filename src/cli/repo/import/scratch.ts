@@ -8,6 +8,9 @@ const configOf: Readonly<Record<ObjectFormat, string>> = {
   sha256: "[core]\n\trepositoryformatversion = 1\n\tbare = true\n[extensions]\n\tobjectformat = sha256\n",
 };
 
+/** Overrides the user's setting. As an option of git, it would also reach the source of a `file://` URL. */
+const lfsConfig = "[lfs]\n\tstorage = lfs\n";
+
 /** A temporary directory for one import. */
 export class Scratch implements AsyncDisposable {
   readonly #root: string;
@@ -45,5 +48,5 @@ async function makeGitDir(dir: string, format: ObjectFormat): Promise<void> {
   await mkdir(join(dir, "objects"), { recursive: true });
   await mkdir(join(dir, "refs"));
   await writeFile(join(dir, "HEAD"), "ref: refs/heads/main\n");
-  await writeFile(join(dir, "config"), configOf[format]);
+  await writeFile(join(dir, "config"), `${configOf[format]}${lfsConfig}`);
 }
