@@ -1,7 +1,7 @@
-import { defaultStorageName } from "../base/index.ts";
 import { listenerSyntax } from "./addresses.ts";
 import { advertiseKeys, proxyKeys } from "./advertise-keys.ts";
 import { backupKeys } from "./backup-keys.ts";
+import { clusterKeys } from "./cluster-keys.ts";
 import { databaseKeys } from "./database-keys.ts";
 import { gitKeys } from "./git-keys.ts";
 import { heatKeys } from "./heat-keys.ts";
@@ -12,7 +12,6 @@ import { tlsKeys } from "./tls-keys.ts";
 import { tracingKeys } from "./tracing-keys.ts";
 import {
   duration,
-  encryptionKey,
   flag,
   host,
   httpUrl,
@@ -24,15 +23,12 @@ import {
   nodeName,
   objectStorageUrl,
   oneOf,
-  peerAddress,
   sharedSecret,
   signingSecret,
   size,
   storages,
   text,
-  uint64,
   webhookUrl,
-  weight,
 } from "./values.ts";
 import { warmUpKeys } from "./warm-up-keys.ts";
 
@@ -186,88 +182,7 @@ export const keys = {
     { unset: "a quarter of the CPU cores, at least 1" },
   ),
 
-  "cluster.enabled": key("boolean", flag, "Whether the node is part of a cluster; false in standalone mode (`[[storage]]`).", true),
-  "cluster.join_addrs": key(
-    "list",
-    list(peerAddress),
-    "Members to join through: `HOST[:PORT]`, or `https://HOST[:PORT]` for TLS (default port 8075), or `gossip://HOST[:PORT]` (default port 7946).",
-    [],
-    { flag: "join-addr" },
-  ),
-  "cluster.gossip_addr": key("address", listenAddress(listenerSyntax.gossip), "Gossip listen address, for UDP and TCP.", "127.0.0.1:7946", {
-    flag: "gossip-addr",
-  }),
-  "cluster.gossip_port": key("integer", integer(0, 65535), "Overrides only the port of `cluster.gossip_addr`.", undefined, {
-    unset: "the port of `cluster.gossip_addr`",
-  }),
-  "cluster.replicas": key("integer", integer(1, 1000), "How many nodes serve one repository.", undefined, {
-    unset: "what the cluster uses, 1 for a first node",
-  }),
-  "cluster.weight": key("number", weight, "Share of repositories relative to the other nodes.", 1),
-  "cluster.adapt_weight": key(
-    "boolean",
-    flag,
-    "Whether an overloaded node lowers its weight, to no less than a quarter, while other nodes have spare capacity.",
-    true,
-  ),
-  "cluster.zone": key(
-    "string",
-    text(64),
-    "Name of the failure zone. The owners of a repository are spread over the zones, and clients prefer to read in their own.",
-    undefined,
-    { unset: "none" },
-  ),
-  "cluster.hash_seed": key("integer", uint64, "Seed of the ring's hash; the same on every node.", undefined, {
-    unset: "what the cluster uses, 0 for a first node",
-  }),
-  "cluster.storage_name": key(
-    "string",
-    text(64).regex(/^\w[\w.-]*$/, "must consist of letters, digits, `_`, `-` and `.`"),
-    "The name of the cluster's storage in gRPC requests, as in GitLab's settings; set it on every node.",
-    defaultStorageName,
-  ),
-  "cluster.label": key("string", text(255), "Label that gossip packets of this cluster carry; the same on every node.", undefined, {
-    unset: "none",
-  }),
-  "cluster.encryption_keys": key(
-    "secrets",
-    list(encryptionKey),
-    "Keys that encrypt gossip, as `gitaly keygen` generates them; the same on every node. The first encrypts, all decrypt.",
-    [],
-  ),
-  "cluster.encryption": key(
-    "string",
-    oneOf("required", "preferred", "accepted"),
-    "Gossip encryption mode. `preferred`: plaintext is accepted too. `accepted`: plaintext is sent, and both are accepted. Use these two to enable encryption node by node.",
-    "required",
-  ),
-  "cluster.require_id": key("boolean", flag, "Refuses gossip members that do not send a cluster id.", false),
-  "cluster.gossip_preset": key("string", oneOf("lan", "wan", "local"), "Timing of the failure detector.", "lan"),
-  "cluster.suspicion_multiplier": key(
-    "integer",
-    integer(1, 100),
-    "Multiplier of the suspicion timeout, after which a suspect member is declared failed.",
-    undefined,
-    {
-      unset: "the preset's, 4 for `lan`",
-    },
-  ),
-  "cluster.suspicion_max_multiplier": key(
-    "integer",
-    integer(1, 100),
-    "Upper bound of the suspicion timeout, as a multiple of it.",
-    undefined,
-    {
-      unset: "the preset's, 6 for `lan`",
-    },
-  ),
-  "cluster.probe_interval": key("duration", duration(10, hourMs), "Time between probes.", undefined, {
-    unset: "the preset's, 1s for `lan`",
-  }),
-  "cluster.probe_timeout": key("duration", duration(1, hourMs), "Probe timeout.", undefined, {
-    unset: "the preset's, 500ms for `lan`",
-  }),
-
+  ...clusterKeys,
   ...warmUpKeys,
   ...heatKeys,
 

@@ -124,6 +124,6 @@ export class HookCopies implements AsyncDisposable {
       // A hook may have begun to wait for the copy meanwhile.
       if (copy.users === 0 && !this.#idle.has(relativePath)) this.#copies.delete(relativePath);
     };
-    this.#removals.track(copy.mutex.run(remove, neverAborted));
+    void this.#removals.track(copy.mutex.run(remove, neverAborted));
   }
 }
