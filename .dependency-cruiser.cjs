@@ -71,6 +71,7 @@ const allowed = {
     "grpc/services",
     "maintenance",
     "network",
+    "policy/auth",
     "proto",
     "repository",
     "ring",

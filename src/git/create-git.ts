@@ -7,6 +7,7 @@ import { type Clock, MemoryBudget, neverAborted, packageRoot, type Random } from
 import type { Logger, Metrics, Tracer } from "../observability/index.ts";
 import { withoutHidden } from "../refs/index.ts";
 import { uploadArchive } from "./archive/upload-archive.ts";
+import { DiffTreePool } from "./diffs/diff-tree-pool.ts";
 import { negotiatedFetch } from "./fetch/negotiated-fetch.ts";
 import { UploadPack, type UploadPackLimits } from "./fetch/upload-pack.ts";
 import { filterHistory } from "./filter-history.ts";
@@ -122,7 +123,8 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     };
     const receivePack = new ReceivePack(all, pushDeps);
     const objects = new ObjectReader(all, pool);
-    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, dir }, view, command, signal);
+    const diffs = new DiffTreePool({ gate, pool, clock, random: deps.random });
+    const output: Git["output"] = (view, command, signal) => commandOutput({ gate, diffs, dir }, view, command, signal);
     const graphs = new GraphReader(output);
     const packer = new Packer(gate);
     const remoteDeps = {
@@ -176,6 +178,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       writeSymbolicRef: (directories, symbolicRef, signal) => writeSymbolicRef(gate, directories, symbolicRef, signal),
       startRefTransaction: (directories, mark, signal) => RefTransaction.start(gate, directories, mark, signal),
       [Symbol.asyncDispose]: async () => {
+        await diffs[Symbol.asyncDispose]();
         await pool[Symbol.asyncDispose]();
         await release();
       },

@@ -1,5 +1,5 @@
 export { BlockRefTable } from "./block-ref-table.ts";
-export { type FastForwardCheck, forbiddenUpdates, type PushRestrictions } from "./forbidden-updates.ts";
+export { forbiddenUpdates, type PushRestrictions } from "./forbidden-updates.ts";
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";
 export type { LocalPack, PackLayer } from "./local-pack.ts";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import { CodedError, mapInSlices } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
-import { joinPackets } from "../protocol/join-packets.ts";
+import { joinLines } from "../protocol/join-packets.ts";
 import type { RepositorySnapshot, RepositoryView } from "../repository-view.ts";
 import { countPackedObjects } from "./count-packed.ts";
 
@@ -45,7 +45,7 @@ async function measureHistory(
   signal: AbortSignal,
 ): Promise<number> {
   const flags = ["--objects", measure, "--use-bitmap-index", "--stdin"];
-  const { text, exit } = await readOutput(gate, { command: "rev-list", flags, directories }, await lines(tips), signal);
+  const { text, exit } = await readOutput(gate, { command: "rev-list", flags, directories }, await joinLines(tips), signal);
   if (exit.code !== 0) throw gitFailed("rev-list", exit);
   return Number(text);
 }
@@ -62,7 +62,7 @@ export async function packHistory(
   const directories = await view.snapshot(signal);
   const flags = ["--revs", "--delta-base-offset", "--quiet"];
   const invocation = { command: "pack-objects", flags, operands: { path: join(dir, "pack") }, directories } as const;
-  const { text, exit } = await readOutput(gate, invocation, await lines(tips), signal);
+  const { text, exit } = await readOutput(gate, invocation, await joinLines(tips), signal);
   if (exit.code !== 0) throw gitFailed("pack-objects", exit);
   const name = /^[0-9a-f]{40,64}$/.exec(text.trim())?.[0];
   if (name === undefined) throw new CodedError("git_failed", "git did not name the pack that it wrote");
@@ -84,8 +84,4 @@ function isDateOverflowInGraph(exitCode: number, stderr: string): boolean {
   const mismatches = [...stderr.matchAll(/^commit date for commit \w+ in commit-graph is (\d+) != (\d+)$/gm)];
   const isTruncated = mismatches.every(([, stored = "", date = ""]) => BigInt(stored) === BigInt.asUintN(34, BigInt(date)));
   return exitCode === 16 && mismatches.length > 0 && isTruncated;
-}
-
-async function lines(tips: ReadonlySet<string>): Promise<Buffer> {
-  return await joinPackets(await mapInSlices(tips, (oid) => `${oid}\n`));
 }

@@ -1,10 +1,11 @@
 import { basename, join } from "node:path";
-import { forEachInSlices, makeDir } from "../../base/index.ts";
+import { makeDir } from "../../base/index.ts";
 import type { LocalPack } from "../../refs/index.ts";
 import type { GitCommand } from "../processes/command-table.ts";
 import type { GitDirectories } from "../processes/git-environment.ts";
 import { gitFailed, type ProcessGate } from "../processes/process-gate.ts";
 import { readOutput } from "../processes/read-output.ts";
+import { joinLines } from "../protocol/join-packets.ts";
 import { packedFiles } from "./packed-files.ts";
 
 /** `low` leaves the CPU to other processes. */
@@ -69,18 +70,4 @@ export function omitting(packs: readonly Pick<LocalPack, "packFile">[]): readonl
 export function* range(tips: Iterable<string>, excluded: Iterable<string>): Iterable<string> {
   yield* tips;
   for (const oid of excluded) yield `^${oid}`;
-}
-
-const linesPerChunk = 1024;
-
-async function joinLines(lines: Iterable<string>): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let text = "";
-  await forEachInSlices(lines, (line, index) => {
-    text += `${line}\n`;
-    if (index % linesPerChunk !== 0) return;
-    chunks.push(Buffer.from(text, "latin1"));
-    text = "";
-  });
-  return Buffer.concat([...chunks, Buffer.from(text, "latin1")]);
 }

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import type { DiffTreePool } from "../diffs/diff-tree-pool.ts";
 import type { ReadCommand } from "../git.ts";
 import { ObjectDraft } from "../objects/object-draft.ts";
 import { objectIdOf } from "../push/make-pack.ts";
@@ -9,17 +10,21 @@ import { type GitInvocation, gitFailed, type ProcessGate } from "./process-gate.
 
 export interface CommandOutputDeps {
   readonly gate: ProcessGate;
+  readonly diffs: DiffTreePool;
   /** A directory for small private files. */
   readonly dir: string;
 }
 
 /** Runs a command that reads `view` and yields its output. Errors: `git_failed` with the exit code, those of the gate. */
 export async function* commandOutput(
-  { gate, dir }: CommandOutputDeps,
+  { gate, diffs, dir }: CommandOutputDeps,
   view: RepositoryView,
-  { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft, attributesFile }: ReadCommand,
+  request: ReadCommand,
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
+  const pooled = await diffs.output(view, request, signal);
+  if (pooled) return yield* pooled;
+  const { command, flags, revisions = [], paths, input = "", withRefs = false, goodExits = [0], trees = [], draft } = request;
   const source = typeof input === "string" || input instanceof Uint8Array ? undefined : input[Symbol.asyncIterator]();
   try {
     // The input may come from another child, which must get its permit first.
@@ -28,7 +33,7 @@ export async function* commandOutput(
     await using own = trees.length > 0 ? await ObjectDraft.create(dir, view.objectFormat) : undefined;
     for (const content of trees) await own?.add({ type: "tree", content });
     const directories = withDraft(snapshot, draft ?? own);
-    const attributes = attributeSettings(view, attributesFile);
+    const attributes = attributeSettings(view, request.attributesFile);
     await using child = await gate.start({ command, flags, operands: { revisions, paths }, directories, ...attributes }, signal);
     const feeding = source && first ? feed(after(first, source), child.stdin, child.exited) : undefined;
     if (!source) child.stdin.end(input);

@@ -1,5 +1,5 @@
-import { type ByteString, type Clock, CodedError, displayText, requesterOf, startDeadline } from "../../base/index.ts";
-import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
+import { type ByteString, type Clock, CodedError, type Deadline, displayText, requesterOf, startDeadline } from "../../base/index.ts";
+import type { Counter, Gauge, Histogram, Metrics, Span, Tracer } from "../../observability/index.ts";
 import { callWithBytes } from "./byte-arguments.ts";
 import type { Cgroups } from "./cgroups.ts";
 import { commandLine, type GitCommand, type Operands } from "./command-table.ts";
@@ -149,6 +149,30 @@ export class ProcessGate {
     return await this.#launch(request, { label: command, permits, hasDeadline: !longLived, onStderr }, signal);
   }
 
+  /**
+   * Gives one request to a long-lived child the permit, deadline and span that a child of its own would have. They end with the result, or
+   * when its signal aborts. Errors: `limit_exceeded`, the signal's reason.
+   */
+  async beginUse(command: GitCommand, signal: AbortSignal): Promise<Deadline> {
+    const { clock, tracer } = this.#deps;
+    const span = tracer?.begin(`git ${command}`);
+    const permit = await this.#acquire(this.#permits, span, signal);
+    const deadline = startDeadline(clock, allowances[command].deadlineMs, signal);
+    const end = () => {
+      deadline.signal.removeEventListener("abort", end);
+      deadline[Symbol.dispose]();
+      permit?.[Symbol.dispose]();
+    };
+    deadline.signal.addEventListener("abort", end);
+    return {
+      signal: deadline.signal,
+      [Symbol.dispose]: () => {
+        end();
+        span?.end();
+      },
+    };
+  }
+
   /** Starts a hook, which ends when `signal` aborts. Errors: those of `start`. */
   async startHook(hook: HookInvocation, signal: AbortSignal): Promise<GitChild> {
     const request = () => ({
@@ -165,17 +189,23 @@ export class ProcessGate {
     return this.#deps.cgroups?.procsFiles(requesterOf(signal)?.repository ?? directories?.objectDir ?? "") ?? [];
   }
 
-  async #launch(request: () => SpawnRequest, options: LaunchOptions, signal: AbortSignal): Promise<GitChild> {
+  async #acquire(permits: FairPermits | undefined, span: Span | undefined, signal: AbortSignal): Promise<Disposable | undefined> {
     const { clock } = this.#deps;
     const requestedMs = clock.monotonic();
-    // A child without a deadline serves later calls as well.
-    const span = options.hasDeadline ? this.#deps.tracer?.begin(`git ${options.label}`) : undefined;
-    const permit = await options.permits?.acquire(signal).catch((error: unknown) => {
+    const permit = await permits?.acquire(signal).catch((error: unknown) => {
       span?.end(error);
       throw error;
     });
+    this.#waitingSeconds.observe((clock.monotonic() - requestedMs) / 1000);
+    return permit;
+  }
+
+  async #launch(request: () => SpawnRequest, options: LaunchOptions, signal: AbortSignal): Promise<GitChild> {
+    const { clock } = this.#deps;
+    // A child without a deadline serves later calls as well.
+    const span = options.hasDeadline ? this.#deps.tracer?.begin(`git ${options.label}`) : undefined;
+    const permit = await this.#acquire(options.permits, span, signal);
     const startedMs = clock.monotonic();
-    this.#waitingSeconds.observe((startedMs - requestedMs) / 1000);
     try {
       signal.throwIfAborted();
       const child = await this.#deps.spawner.spawn(request(), options.onStderr);

@@ -15,3 +15,12 @@ export async function joinPackets(packets: Iterable<string>): Promise<Buffer> {
   const last = Buffer.from(text, "latin1");
   return parts.length === 0 ? last : Buffer.concat([...parts, last]);
 }
+
+/** Joins lines for git's standard input, like `joinPackets`. */
+export function joinLines(lines: Iterable<string>): Promise<Buffer> {
+  return joinPackets(terminated(lines));
+}
+
+function* terminated(lines: Iterable<string>): Iterable<string> {
+  for (const line of lines) yield `${line}\n`;
+}

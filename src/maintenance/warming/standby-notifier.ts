@@ -61,7 +61,7 @@ export class StandbyNotifier implements AsyncDisposable {
     this.#deps = { ...deps, logger: deps.logger.child({ part: "standby" }) };
     this.#notifications = deps.metrics.counter(
       "gitaly_cluster_standby_notifications_total",
-      "Changed repositories that another owner was asked to prefetch, by result (delivered, dropped)",
+      "Prefetch requests for changed repositories to other owners, by result (delivered, dropped)",
       ["result"],
     );
   }

@@ -7,7 +7,6 @@ import {
   type Caller,
   type Clock,
   CodedError,
-  neverAborted,
   type Random,
   type RepositoryName,
   randomHex,
@@ -42,15 +41,15 @@ import { readFailure, writeFailure } from "./disk-error.ts";
 import { DiskHousekeeping } from "./disk-housekeeping.ts";
 import { diskObjectPools, unlinkMembers } from "./disk-object-pools.ts";
 import { DiskRepository, type DiskView } from "./disk-repository.ts";
+import { finishAtomicPush } from "./finish-atomic-push.ts";
 import { forkStandalone } from "./fork.ts";
 import { markHeadChosen, writeHead } from "./head-file.ts";
 import { missingParts } from "./is-repository.ts";
 import { KeyedMutex } from "./keyed-mutex.ts";
 import { listRepositories } from "./list-repositories.ts";
+import { moveTarget } from "./move-target.ts";
 import { setProtection } from "./protection-config.ts";
-import { merge } from "./push-settlement.ts";
 import { recoverRefUpdates } from "./recover.ts";
-import { RefMove, type RefMoveTarget } from "./ref-move.ts";
 import { createRepository, removeRepository, sweepDrafts } from "./repository-lifecycle.ts";
 import { setSymbolicRef } from "./set-symbolic-ref.ts";
 import { StandaloneDraft, type StandaloneDraftOptions } from "./standalone-draft.ts";
@@ -221,7 +220,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     checkHead(name, head);
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    const target = await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage);
+    const target = await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage.journalDir);
     const { gitDir } = repository;
     const change = async () => {
       await markHeadChosen(gitDir);
@@ -234,7 +233,7 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
     const settlementTarget = {
-      ...(await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage)),
+      ...(await moveTarget(await this.#readView(storage, repository, signal), name.relativePath, storage.journalDir)),
       repository,
     };
     const change = () => setSymbolicRef(settlementTarget, { ref, target }, this.#deps, signal);
@@ -299,23 +298,12 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     await abortable(Promise.all(this.#background), deadline.signal).catch(() => {});
   }
 
-  /** Completes an atomic push if some of its refs have moved. */
   async #finish(storage: StorageDirectory, relativePath: string, updates: readonly RefUpdate[]): Promise<void> {
     const name = { storageName: storage.name, relativePath };
     // Another program may have removed the repository since.
     if (!(await this.exists(name))) return;
     const { repository } = await this.#find(name);
-    const view = await repository.read(neverAborted);
-    const { live } = await merge(view, updates, false);
-    if (live.length === 0 || live.length === updates.length) return;
-    const target = await moveTarget(view, relativePath, storage);
-    await using move = await RefMove.begin(target, { updates: live, atomic: true }, this.#deps);
-    const failure = await move.move(live);
-    this.#deps.logger.info("an atomic push that a crash had cut was completed", {
-      relativePath,
-      refs: live.length,
-      problem: failure?.reason,
-    });
+    await finishAtomicPush(repository, { relativePath, journalDir: storage.journalDir }, updates, this.#deps);
   }
 
   #storage({ storageName }: Pick<RepositoryName, "storageName">): StorageDirectory {
@@ -386,10 +374,6 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
       .finally(() => this.#background.delete(done));
     this.#background.add(done);
   }
-}
-
-async function moveTarget(view: DiskView, relativePath: string, { journalDir }: StorageDirectory): Promise<RefMoveTarget> {
-  return { snapshot: await view.snapshot(neverAborted), refStorage: view.config.refStorage, relativePath, journalDir };
 }
 
 function checkHead({ relativePath }: RepositoryName, head: ByteString): void {

@@ -8,11 +8,18 @@ export const maxNewerForWalk = 2000;
 const commitsPerStep = 1024;
 const itemsPerStep = 32;
 
-/** Marks the history of `tips` in `seen`, without going below `minLevel` or through marked commits. Returns how many it has marked. */
-function* mark(graph: CommitGraph, tips: readonly number[], seen: Uint8Array, minLevel = 0): Steps<number> {
+/** Where a walk stops. */
+interface Bounds {
+  readonly minLevel?: number;
+  readonly maxCount?: number;
+}
+
+/** Marks the history of `tips` in `seen`, without going through marked commits. Returns how many it has marked. */
+function* mark(graph: CommitGraph, tips: readonly number[], seen: Uint8Array, bounds: Bounds = {}): Steps<number> {
+  const { minLevel = 0, maxCount = graph.size } = bounds;
   const stack = [...tips];
   let count = 0;
-  for (let commit = stack.pop(); commit !== undefined; commit = stack.pop()) {
+  for (let commit = stack.pop(); commit !== undefined && count < maxCount; commit = stack.pop()) {
     if (seen[commit] === 1) continue;
     seen[commit] = 1;
     if (++count % commitsPerStep === 0) yield itemsPerStep;
@@ -22,17 +29,22 @@ function* mark(graph: CommitGraph, tips: readonly number[], seen: Uint8Array, mi
   return count;
 }
 
-/** The number of commits in the history of `included` that are not in the history of `excluded`. */
-export function* countReachable(graph: CommitGraph, included: readonly number[], excluded: readonly number[]): Steps<number> {
+/** The number of commits in the history of `included` that are not in the history of `excluded`, up to `maxCount`. */
+export function* countReachable(
+  graph: CommitGraph,
+  included: readonly number[],
+  excluded: readonly number[],
+  maxCount = graph.size,
+): Steps<number> {
   const seen = new Uint8Array(graph.size);
   yield* mark(graph, excluded, seen);
-  return yield* mark(graph, included, seen);
+  return yield* mark(graph, included, seen, { maxCount });
 }
 
 /** Whether `older` is `newer` or one of its ancestors. */
 export function* reaches(graph: CommitGraph, newer: number, older: number): Steps<boolean> {
   const seen = new Uint8Array(graph.size);
-  yield* mark(graph, [newer], seen, graph.level(older));
+  yield* mark(graph, [newer], seen, { minLevel: graph.level(older) });
   return seen[older] === 1;
 }
 

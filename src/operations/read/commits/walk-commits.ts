@@ -80,9 +80,10 @@ export async function countCommits(
 ): Promise<number> {
   if (revisions.size === 0) return 0;
   const isWhole = !filter.paths?.length && walkFlags({ ...filter, maxCount: undefined }).length === 0;
-  const counted = isWhole ? await countInGraph(version, revisions, signal) : undefined;
   // Git takes a negative maximum for none.
-  if (counted !== undefined) return filter.maxCount === undefined || filter.maxCount < 0 ? counted : Math.min(counted, filter.maxCount);
+  const maxCount = (filter.maxCount ?? -1) < 0 ? undefined : filter.maxCount;
+  const counted = isWhole ? await countInGraph(version, revisions, maxCount, signal) : undefined;
+  if (counted !== undefined) return counted;
   const flags = ["--stdin", "--count", ...walkFlags(filter)];
   // Pack bitmaps can count only unfiltered histories.
   if (flags.length === 2) flags.push("--use-bitmap-index");
@@ -107,6 +108,7 @@ export async function countDiverging(
 async function countInGraph(
   version: Pick<RepositoryVersion, "describeObject" | "commitGraph">,
   revisions: ReadonlySet<ByteString>,
+  maxCount: number | undefined,
   signal: AbortSignal,
 ): Promise<number | undefined> {
   const lines = revisions.size <= maxPeeled ? [...revisions] : [];
@@ -117,7 +119,7 @@ async function countInGraph(
   if (!graph) return undefined;
   const positions = (excluded: boolean) =>
     tips.filter((_, at) => lines[at]?.startsWith("^") === excluded).map((oid) => graph.positionOf(oid) as number);
-  return await runInSlices(countReachable(graph, positions(false), positions(true)), signal);
+  return await runInSlices(countReachable(graph, positions(false), positions(true), maxCount), signal);
 }
 
 async function countsOf(output: AsyncIterable<Uint8Array>): Promise<readonly number[]> {

@@ -113,13 +113,14 @@ onEachKindOfNode((node) => {
     const left = await work.commit("a", "1\n");
     const right = await work.commit("a", `${"x".repeat(9999)}\n`.repeat(1600));
     const repository = await node.publish(work);
-    const trees = [await work.git("rev-parse", `${left}^{tree}`), await work.git("rev-parse", `${right}^{tree}`)].join("\0");
+    // The child reads attributes from the default branch, whose commit is in its environment.
+    const isRunning = () => filesOfProcesses("environ").includes(right);
     const cancel = await node.hold("gitaly.DiffService/RawDiff", { repository, leftCommitId: left, rightCommitId: "main" });
-    expect(filesOfProcesses("cmdline")).toContain(trees);
+    expect(isRunning()).toBe(true);
     await work.commit("a", "3\n");
     await work.git("push", "-q", "--mirror", node.urlOf(repository));
-    expect(filesOfProcesses("cmdline")).toContain(trees);
+    expect(isRunning()).toBe(true);
     cancel();
-    await until("the child has ended", () => !filesOfProcesses("cmdline").includes(trees));
+    await until("the child has ended", () => !isRunning());
   });
 });
