@@ -102,8 +102,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
     await rm(dir, { recursive: true, force: true });
   };
   try {
-    const fsckConfig = storedFsckConfig(all.fsck.pushedObjects, all.fsck.storedObjects);
-    const gate = new ProcessGate({ ...all, fsckConfig }, { clock, metrics, spawner, program, cgroups, tracer: deps.tracer });
+    const gate = new ProcessGate(all, { clock, metrics, spawner, program, cgroups, tracer: deps.tracer });
     const version = await readGitVersion(gate, all.binPath, neverAborted);
     const signer = await openSigner({ ...all, dir }, { clock, gate }, neverAborted);
     const pool = new CatfilePool({ maxProcesses: all.maxCatfileProcesses, idleMs: all.catfileIdleMs, dir }, { clock, metrics, gate });
@@ -166,7 +165,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       historyBytes: (view, tips, signal) => historyBytes(gate, view, tips, signal),
       packHistory: (view, tips, into, signal) => packHistory(gate, view, tips, into, signal),
       indexPackFile: (packFile, objectFormat, signal) => indexPackFile(gate, packFile, objectFormat, signal),
-      fsck: (view, signal) => fsck(gate, view, signal),
+      fsck: (view, signal, tolerance = "harmless") => fsck(gate, view, storedFsckConfig(tolerance, all.fsck), signal),
       peel: (view, oids, signal) => pool.with(view, signal, (catfile) => peelTags(catfile, oids, signal)),
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),

@@ -10,6 +10,7 @@ import type { GitDirectories } from "./processes/git-environment.ts";
 import type { HookRun } from "./processes/run-hook.ts";
 import type { ProgramOutput } from "./processes/run-interactive.ts";
 import type { ChildExit } from "./processes/spawner.ts";
+import type { FsckTolerance } from "./push/fsck-flags.ts";
 import type { WholePack } from "./push/join-packs.ts";
 import type { ListedRefs } from "./refs/list-refs.ts";
 import type { RefTransaction } from "./refs/ref-transaction.ts";
@@ -350,8 +351,8 @@ export interface Git extends AsyncDisposable {
   /** Writes the index of a complete pack beside it, and returns the index's path. `packFile` ends in ".pack". */
   indexPackFile(packFile: string, objectFormat: ObjectFormat, signal: AbortSignal): Promise<string>;
 
-  /** Runs `git fsck`. Returns its findings, one per line; "" if there are none. */
-  fsck(view: RepositoryView, signal: AbortSignal): Promise<string>;
+  /** Runs `git fsck`. Returns its findings, one per line; "" if there are none. Default tolerance: `harmless`. */
+  fsck(view: RepositoryView, signal: AbortSignal, tolerance?: FsckTolerance): Promise<string>;
 
   /** Maps each annotated tag among `oids` to its peeled object. */
   peel(view: RepositoryView, oids: readonly string[], signal: AbortSignal): Promise<ReadonlyMap<string, string>>;

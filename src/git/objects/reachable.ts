@@ -71,10 +71,15 @@ export async function packHistory(
 }
 
 /** Runs `git fsck --full` and returns its findings, one per line. Empty if there are none. */
-export async function fsck(gate: ProcessGate, view: RepositoryView, signal: AbortSignal): Promise<string> {
+export async function fsck(
+  gate: ProcessGate,
+  view: RepositoryView,
+  config: Readonly<Record<string, string>>,
+  signal: AbortSignal,
+): Promise<string> {
   const directories = await view.snapshot(signal, { withRefs: true });
   const flags = ["--full", "--no-dangling", "--no-progress"];
-  const { text, exit } = await readOutput(gate, { command: "fsck", flags, directories }, "", signal);
+  const { text, exit } = await readOutput(gate, { command: "fsck", flags, directories, config }, "", signal);
   if (exit.code === undefined) throw gitFailed("fsck", exit);
   return exit.code === 0 || isDateOverflowInGraph(exit.code, exit.stderr) ? "" : `${text}${exit.stderr}`;
 }

@@ -22,8 +22,6 @@ export interface ProcessGateOptions extends EndOptions {
   readonly maxWaitMs?: number | undefined;
   /** The memory limit of a git process that works on a whole repository. Default: half of the machine's memory. */
   readonly maxProcessBytes?: number | undefined;
-  /** An operator's settings for `git fsck`. Default: none. */
-  readonly fsckConfig: Readonly<Record<string, string>>;
 }
 
 /** The default options. */
@@ -31,7 +29,6 @@ export const defaultProcessGateOptions: ProcessGateOptions = {
   maxWaiting: 512,
   termAfterMs: 500,
   killAfterMs: 3000,
-  fsckConfig: {},
 };
 
 export interface ProcessGateDeps {
@@ -117,7 +114,6 @@ export class ProcessGate {
     const config = {
       ...ownConfig,
       ...invocation.config,
-      ...(command === "fsck" ? this.#options.fsckConfig : {}),
       ...(invocation.onlyWithout && {
         "uploadpack.allowAnySHA1InWant": "false",
         "uploadpack.hideRefs": invocation.onlyWithout.map(displayText),

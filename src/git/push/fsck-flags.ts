@@ -21,16 +21,16 @@ export const toleratedInImports: Readonly<Record<string, Severity>> = Object.fro
   ].map((name) => [name, "ignore"]),
 );
 
-/**
- * The settings for `git fsck`: whatever a push or an import may bring is no error in a stored repository. `pushed` and `stored` come from
- * the operator, and `stored` takes precedence.
- */
+/** Which malformed history `git fsck` passes: only the harmless faults, as in Gitaly, or whatever a push or an import may bring. */
+export type FsckTolerance = "harmless" | "accepted";
+
+/** The configuration for `git fsck`. The operator's severities for stored objects take precedence. */
 export function storedFsckConfig(
-  pushed: Readonly<Record<string, Severity>>,
-  stored: Readonly<Record<string, Severity>>,
+  tolerance: FsckTolerance,
+  { pushedObjects, storedObjects }: Readonly<Record<"pushedObjects" | "storedObjects", Readonly<Record<string, Severity>>>>,
 ): Readonly<Record<string, Severity>> {
-  const accepted = Object.entries(pushed).filter(([, severity]) => severity !== "error");
-  const all = [...Object.entries(harmless), ...Object.entries(toleratedInImports), ...accepted, ...Object.entries(stored)];
+  const accepted = [...Object.entries(toleratedInImports), ...Object.entries(pushedObjects).filter(([, severity]) => severity !== "error")];
+  const all = [...Object.entries(harmless), ...(tolerance === "accepted" ? accepted : []), ...Object.entries(storedObjects)];
   return Object.fromEntries(all.map(([name, severity]) => [`fsck.${name.toLowerCase()}`, severity]));
 }
 

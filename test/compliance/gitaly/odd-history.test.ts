@@ -49,7 +49,6 @@ forUsersOfEachNode((open, kind) => {
     await node.call("gitaly.RepositoryService/CreateRepositoryFromBundle", [{ repository, data: readFileSync(scene.path("bundle")) }]);
     for (const step of ["imported", "repacked"]) {
       if (step === "repacked") await node.call("gitaly.RepositoryService/OptimizeRepository", { repository, strategy: "STRATEGY_EAGER" });
-      expect(String((await node.call("gitaly.RepositoryService/Fsck", { repository })).error), step).toBe("");
       const log = await scene.repo("log", relativePath, "main", "--json");
       expect(JSON.parse(log.stdout).map(({ id }: { id: string }) => id)).toEqual(commits);
     }
@@ -57,6 +56,8 @@ forUsersOfEachNode((open, kind) => {
       expect(await scene.repo("fsck", relativePath)).toMatchObject({ code: 0, stdout: expect.stringContaining("is sound") });
       expect(await scene.repo("history", relativePath)).toMatchObject({ code: 0 });
     }
+    // Like Gitaly's, the RPC passes only the harmless faults.
+    expect(String((await node.call("gitaly.RepositoryService/Fsck", { repository })).error)).toContain("missingEmail");
     expect(await scene.repo("cat", relativePath, "main:odd/file")).toMatchObject({ code: 0, stdout: "content\n" });
     const inBoth = ["commits/main", "tree/main/odd", "branches", ...commits.map((id) => `commit/${id}`)];
     for (const path of [...inBoth, ...inBoth.map((path) => `api/${path}`), "blame/main/odd/file"]) {
@@ -74,6 +75,7 @@ forUsersOfEachNode((open, kind) => {
     }
     const repository = scene.newName();
     expect(await scene.repo("import", work, "--as", repository.relativePath)).toMatchObject({ code: 0, stderr: "" });
+    await scene.node.call("gitaly.RepositoryService/OptimizeRepository", { repository, strategy: "STRATEGY_EAGER" });
     expect(String((await scene.node.call("gitaly.RepositoryService/Fsck", { repository })).error)).toBe("");
     for (const path of ["tags", "api/tags"]) {
       expect(await (await fetch(`${scene.node.urlOf(repository)}/-/${path}`)).text()).toMatch(/anonymous.*dateless|dateless.*anonymous/s);

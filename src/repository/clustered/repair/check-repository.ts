@@ -76,7 +76,7 @@ async function checkLocal(
 ): Promise<{ fsckFindings: readonly string[]; repairedFiles: number }> {
   await using pin = await deps.cache.acquireGeneration(newest, signal);
   const repairedFiles = await deps.cache.reportDamage(pin, signal);
-  const fsckOutput = await new ClusteredVersion(pin, deps).fsck(signal);
+  const fsckOutput = await new ClusteredVersion(pin, deps).read((view) => deps.git.fsck(view, signal, "accepted"), signal);
   const lines = fsckOutput.split("\n").filter((line) => line !== "");
   // Git also prints warnings and notices when it fails. They are not problems.
   const errors = lines.filter((line) => !/^(?:warning|notice)\b/.test(line));
