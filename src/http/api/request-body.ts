@@ -67,7 +67,8 @@ async function readInParts<T>(text: Buffer, { name, borders }: LongArray, schema
 }
 
 function parsed(text: string): unknown {
-  const value = parseJson(text);
+  // Windows tools write a BOM, which RFC 8259 allows a parser to ignore.
+  const value = parseJson(text.replace(/^\ufeff/, ""));
   if (value === undefined) throw notJson();
   return value;
 }

@@ -1,5 +1,5 @@
 import type { ByteString } from "../../base/index.ts";
-import { cleanPath, splitRefAndPath } from "../../operations/read/index.ts";
+import { cleanPath, qualifyRevision, splitRefAndPath } from "../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../repository/index.ts";
 import { decodeBytes } from "../site/index.ts";
 
@@ -15,7 +15,7 @@ export interface RevisionAndPath {
  * Parses the undecoded `{revision}/{path}` of a URL. A client that encodes the revision's slashes as `%2F` gets exactly that revision.
  * Otherwise the longest matching branch or tag name wins. Errors: `invalid_argument`.
  */
-export function parseRevisionAndPath(version: Pick<RepositoryVersion, "refs">, raw: string): RevisionAndPath {
+export function parseRevisionAndPath(version: Pick<RepositoryVersion, "refs" | "objectFormat">, raw: string): RevisionAndPath {
   const slash = raw.indexOf("/");
   const first = slash === -1 ? raw : raw.slice(0, slash);
   if (!/%2f/i.test(first)) {
@@ -24,9 +24,4 @@ export function parseRevisionAndPath(version: Pick<RepositoryVersion, "refs">, r
   }
   const path = slash === -1 ? "" : decodeBytes(raw.slice(slash + 1));
   return { revision: qualifyRevision(version, decodeBytes(first)), path: cleanPath(path) };
-}
-
-/** The full ref name if `text` names a branch or tag, else `text`. A branch wins over a tag of the same name. */
-export function qualifyRevision({ refs }: Pick<RepositoryVersion, "refs">, text: ByteString): ByteString {
-  return [`refs/heads/${text}`, `refs/tags/${text}`].find((name) => refs.get(name)) ?? text;
 }

@@ -1,10 +1,10 @@
 import type { ByteString } from "../../../base/index.ts";
 import { treeOid } from "../../../git/index.ts";
-import { mergeBase } from "../../../operations/read/index.ts";
+import { mergeBase, qualifyRevision } from "../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { decodeBytes } from "../../site/index.ts";
 import { ApiError } from "../api-error.ts";
-import { parseRevisionAndPath, qualifyRevision, type RevisionAndPath } from "../revision-and-path.ts";
+import { parseRevisionAndPath, type RevisionAndPath } from "../revision-and-path.ts";
 import { commitAt, findOrThrow } from "./open.ts";
 
 /** Two trees to compare, by their ids. */

@@ -8,7 +8,7 @@ import { resourceUrl } from "../page.ts";
 import { oidSchema } from "../schemas/commit.ts";
 import { formatText, textInputBytes, textInputSchema, textOrBase64, textSchema } from "../schemas/text.ts";
 import { changeRef } from "./change-ref.ts";
-import { refAt, targetOf } from "./ref-kind.ts";
+import { checkNewName, refAt, targetOf } from "./ref-kind.ts";
 import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operations.ts";
 
 const branchSchema = z
@@ -59,6 +59,7 @@ const createBranch = operation({
     await using write = await openForWrite(deps, request.repository, request);
     const { base } = write;
     const name = textInputBytes(body, "name") ?? "";
+    checkNewName(base, name);
     const { oid } = await targetOf(base, branches, body.target, signal);
     const ref = { name: branches.prefix + name, oid };
     await changeRef(write, { ref: ref.name, oldOid: zeroOid(base.objectFormat), newOid: oid }, [], signal);

@@ -1,11 +1,11 @@
-import { toByteString } from "../../../base/index.ts";
+import { type ByteString, toByteString } from "../../../base/index.ts";
 import type { ObjectInfo } from "../../../git/index.ts";
-import type { RefEntry } from "../../../refs/index.ts";
+import { qualifyRevision } from "../../../operations/read/index.ts";
+import { otherMeaningOf, type RefEntry } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { decodeBytes } from "../../site/index.ts";
 import { ApiError } from "../api-error.ts";
 import { findOrThrow } from "../reads/open.ts";
-import { qualifyRevision } from "../revision-and-path.ts";
 import { formatText } from "../schemas/text.ts";
 
 /** Branches or tags. */
@@ -21,6 +21,13 @@ export function refAt({ refs }: Pick<RepositoryVersion, "refs">, { prefix }: Ref
   const ref = refs.get(prefix + name);
   if (ref) return ref;
   throw new ApiError(404, "no such ref; omit the name to list the refs", { details: formatText("name", name) });
+}
+
+/** Checks the short name of a new branch or tag. The ref update checks git's other rules. Errors: `ApiError`. */
+export function checkNewName(version: RepositoryVersion, name: ByteString): void {
+  const meaning = otherMeaningOf(name, version);
+  if (meaning === undefined) return;
+  throw new ApiError(400, `git would read this name as ${meaning}; choose another name`, { details: formatText("name", name) });
 }
 
 /** Resolves the new target of a ref. A branch must point to a commit. Errors: `ApiError`. */

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type ByteString, trimTrailing } from "../../../base/index.ts";
 import { type NewObject, type ObjectInfo, objectIdOf } from "../../../git/index.ts";
-import { readMailmap, toCommit } from "../../../operations/read/index.ts";
+import { commitDecoder, readMailmap, toCommit } from "../../../operations/read/index.ts";
 import { type Signature, signatureLine } from "../../../operations/write/index.ts";
 import { readPolicy, writePolicy } from "../../../policy/admission/index.ts";
 import { zeroOid } from "../../../refs/index.ts";
@@ -11,10 +11,10 @@ import { jsonResponse } from "../json-response.ts";
 import { type Operation, operation } from "../operation.ts";
 import { resourceUrl } from "../page.ts";
 import { authorSchema, toSignature } from "../schemas/author.ts";
-import { formatPerson, maxMessageBytes, oidSchema, personSchema } from "../schemas/commit.ts";
+import { formatMessage, formatPerson, maxMessageBytes, oidSchema, personSchema } from "../schemas/commit.ts";
 import { formatText, textInputBytes, textInputSchema, textOrBase64, textSchema } from "../schemas/text.ts";
 import { changeRef } from "./change-ref.ts";
-import { refAt, targetOf } from "./ref-kind.ts";
+import { checkNewName, refAt, targetOf } from "./ref-kind.ts";
 import { type DescribedKind, deleteRef, listRefs, moveRef } from "./ref-operations.ts";
 
 const tagFields = {
@@ -52,9 +52,8 @@ const readTag = operation({
     const info = await version.describeObject(ref.oid, {}, request.signal);
     const tag = info?.type === "tag" ? await version.readObject(ref.oid, {}, request.signal) : undefined;
     if (!tag) return jsonResponse(formatted);
-    const { author: tagger, message } = toCommit(tag, await readMailmap(version, request.signal));
-    const text = formatText("message", message.slice(0, maxMessageBytes));
-    return jsonResponse({ ...formatted, tagger: formatPerson(tagger), ...text });
+    const parsed = toCommit(tag, await readMailmap(version, request.signal));
+    return jsonResponse({ ...formatted, tagger: formatPerson(parsed.author, commitDecoder(parsed)), ...formatMessage(parsed) });
   },
 });
 
@@ -85,6 +84,7 @@ const createTag = operation({
     await using write = await openForWrite(deps, request.repository, request);
     const { objectFormat } = write.base;
     const name = textInputBytes(body, "name") ?? "";
+    checkNewName(write.base, name);
     const target = await targetOf(write.base, tags, body.target, signal);
     const object = text === undefined || !body.author ? undefined : tagObject(name, target, toSignature(body.author, deps.clock), text);
     const oid = object ? objectIdOf(object, objectFormat) : target.oid;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Commit, Person } from "../../../operations/read/index.ts";
+import { type Commit, type CommitDecoder, commitDecoder, type Person } from "../../../operations/read/index.ts";
 import { formatText, textSchema } from "./text.ts";
 
 /** Longer subjects are truncated. */
@@ -44,25 +44,37 @@ export const commitSchema = z
   .meta({ id: "Commit", description: "A commit." });
 
 /** A commit as a list has it. */
-export function formatListedCommit({ oid, tree, parents, author, committer, subject }: Commit): z.input<typeof listedCommitSchema> {
+export function formatListedCommit(commit: Commit): z.input<typeof listedCommitSchema> {
+  const { oid, tree, parents, author, committer, subject } = commit;
+  const decoder = commitDecoder(commit);
   return {
     id: oid,
     tree,
     parents: [...parents],
-    author: formatPerson(author),
-    committer: formatPerson(committer),
-    ...formatText("subject", subject.slice(0, maxSubjectBytes)),
+    author: formatPerson(author, decoder),
+    committer: formatPerson(committer, decoder),
+    ...formatText("subject", subject.slice(0, maxSubjectBytes), decoder.message),
   };
 }
 
 /** A commit with its message. */
 export function formatCommit(commit: Commit): z.input<typeof commitSchema> {
-  return { ...formatListedCommit(commit), ...formatText("message", commit.message.slice(0, maxMessageBytes)) };
+  return { ...formatListedCommit(commit), ...formatMessage(commit) };
+}
+
+/** The message of a commit or annotated tag. */
+export function formatMessage(commit: Commit): Pick<z.input<typeof commitSchema>, "message" | "message_base64"> {
+  return formatText("message", commit.message.slice(0, maxMessageBytes), commitDecoder(commit).message);
 }
 
 /** An author, committer or tagger. A missing one has empty fields. */
-export function formatPerson({ name = "", email = "", seconds, timezone = "" }: Partial<Person> = {}): z.input<typeof personSchema> {
-  return { ...formatText("name", name), ...formatText("email", email), date: formatDate(seconds, timezone) };
+export function formatPerson(person: Person | undefined, decoder: CommitDecoder): z.input<typeof personSchema> {
+  const { name = "", email = "", seconds, timezone = "" } = person ?? {};
+  return {
+    ...formatText("name", name, decoder.identity),
+    ...formatText("email", email, decoder.identity),
+    date: formatDate(seconds, timezone),
+  };
 }
 
 function formatDate(seconds: number | undefined, timezone: string): string | null {

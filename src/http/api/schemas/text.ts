@@ -1,15 +1,15 @@
-import { isUtf8 } from "node:buffer";
 import { z } from "zod";
 import { type ByteString, toByteString } from "../../../base/index.ts";
+import { decodeText } from "../../../operations/read/index.ts";
 
-/** A text field, plus its bytes in base64 if they are not valid UTF-8. */
+/** A text field, plus its bytes in base64 if they are not that text in UTF-8. */
 type TextField<N extends string> = { readonly [K in N]: string } & { readonly [K in `${N}_base64`]?: string };
 
-/** Formats a text field for a response. */
-export function formatText<N extends string>(name: N, bytes: ByteString): TextField<N> {
-  const buffer = Buffer.from(bytes, "latin1");
-  const text = { [name]: buffer.toString("utf8") };
-  return (isUtf8(buffer) ? text : { ...text, [`${name}_base64`]: buffer.toString("base64") }) as TextField<N>;
+/** Formats a text field for a response. `decode` detects the encoding by default. */
+export function formatText<N extends string>(name: N, bytes: ByteString, decode: (bytes: ByteString) => string = decodeText): TextField<N> {
+  const text = decode(bytes);
+  const base64 = toByteString(text) === bytes ? {} : { [`${name}_base64`]: Buffer.from(bytes, "latin1").toString("base64") };
+  return { [name]: text, ...base64 } as TextField<N>;
 }
 
 /** The schema of a field that `formatText` returns. */

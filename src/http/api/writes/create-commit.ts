@@ -8,6 +8,7 @@ import { ApiError } from "../api-error.ts";
 import { operation } from "../operation.ts";
 import { resolveCommitId } from "../reads/open.ts";
 import { toApiError } from "../refs/change-ref.ts";
+import { checkNewName } from "../refs/ref-kind.ts";
 import { maxItems } from "../request-body.ts";
 import { authorSchema, toSignature } from "../schemas/author.ts";
 import { maxMessageBytes } from "../schemas/commit.ts";
@@ -43,6 +44,7 @@ export const createCommit = operation({
     await using write = await openForWrite(deps, request.repository, request);
     const branch = textInputBytes(body, "branch") ?? "";
     const ref = `refs/heads/${branch}`;
+    if (!write.base.refs.get(ref)) checkNewName(write.base, branch);
     const start = await resolveParent(write.base, ref, body.parent, signal);
     await using contents = new NewContents(write);
     const commit = {

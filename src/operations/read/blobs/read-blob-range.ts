@@ -9,16 +9,19 @@ import { maxBufferedBlobBytes, readBlob } from "./read-blob.ts";
 export async function readBlobRange(
   version: Pick<RepositoryVersion, "readObject" | "output">,
   blob: { readonly oid: string; readonly sizeBytes: number },
-  { from, to }: { readonly from: number; readonly to: number },
+  range: { readonly from: number; readonly to: number },
   signal: AbortSignal,
 ): Promise<Uint8Array | AsyncIterable<Uint8Array>> {
-  const chunks = skipBytes(readBlob(version, blob, to, signal), from);
+  const chunks = streamBlobRange(version, blob, range, signal);
   return blob.sizeBytes <= maxBufferedBlobBytes ? await readAll(chunks) : chunks;
 }
 
-async function* skipBytes(chunks: AsyncIterable<Uint8Array>, from: number): AsyncGenerator<Uint8Array> {
+/** The same as a stream, whatever the size. */
+export async function* streamBlobRange(
+  ...[version, blob, { from, to }, signal]: Parameters<typeof readBlobRange>
+): AsyncGenerator<Uint8Array> {
   let at = 0;
-  for await (const chunk of chunks) {
+  for await (const chunk of readBlob(version, blob, to, signal)) {
     if (at + chunk.length > from) yield chunk.subarray(Math.max(0, from - at));
     at += chunk.length;
   }

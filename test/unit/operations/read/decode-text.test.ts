@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { decodeText } from "../../../../src/operations/read/index.ts";
+import { encodeText } from "../../../support/encode-text.ts";
+
+test.each([
+  ["GBK", "你好"],
+  ["GBK", "// 这是一个中文注释\nint main() { return 0; }\n"],
+  ["BIG5", "這是一個測試檔案"],
+  ["SHIFT_JIS", "テスト"],
+  ["SHIFT_JIS", "山田太郎"],
+  ["SHIFT_JIS", `${"int a;\n".repeat(5000)}// バグを修正\n`],
+  ["EUC-JP", "こんにちは世界"],
+  ["EUC-KR", "안녕하세요 세계"],
+  ["CP1251", "// Это комментарий на русском языке\nint main() { return 0; }\n"],
+  ["KOI8-R", "Привет, это тест"],
+  ["ISO-8859-1", "Größe"],
+  ["ISO-8859-1", "André Müller"],
+  ["ISO-8859-1", "Grüße äöüß"],
+  ["CP1252", "It’s “quoted” – 5 €"],
+  ["UTF-8", "\ufeffa name keeps its BOM"],
+])("%s is detected in text %#", (encoding, text) => {
+  expect(decodeText(encodeText(encoding, text).toString("latin1"))).toBe(text);
+});
+
+test("a truncated character does not make UTF-8 another encoding", () => {
+  const text = "Привет, это длинный тест";
+  expect(decodeText(Buffer.from(text).subarray(0, -1).toString("latin1"))).toBe(`${text.slice(0, -1)}\ufffd`);
+});
