@@ -66,7 +66,6 @@ describe("git's requests", () => {
     "/%2e%2e/etc/info/refs?service=git-upload-pack",
     "/a/..%2f..%2fetc/git-upload-pack",
     "/a%2Fb/info/refs?service=git-upload-pack",
-    "//etc/info/refs?service=git-upload-pack",
     "/a%00/info/refs?service=git-upload-pack",
     "/a%/info/refs?service=git-upload-pack",
     "/%ff%fe/info/refs?service=git-upload-pack",

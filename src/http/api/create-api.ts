@@ -38,7 +38,7 @@ export function createApi(deps: ApiDeps): WebSite {
 /** The API description is public. */
 function nodeRoute(address: string): WebRoute {
   const serve = async (request: WebRequest) => {
-    if (address === "openapi.json") return withEtag(request, jsonResponse(describeApi("/{repository}/-/api")));
+    if (address === "openapi.json") return withEtag(request, jsonResponse(describeApi(`${request.basePath}/{repository}/-/api`)));
     return new ApiError(404, "the API of a repository begins with /REPOSITORY/-/api; /-/api/openapi.json describes it").response;
   };
   return { policy: openPolicy, serve };
@@ -46,15 +46,15 @@ function nodeRoute(address: string): WebRoute {
 
 function routeOf(method: string, address: string, deps: RouteDeps): WebRoute {
   const [, name = "", rest = ""] = /^([^/]*)\/?(.*)$/s.exec(address) ?? [];
+  const urlOf = (request: WebRequest) => apiUrl({ ...request, repository: repositoryOf(request) }, deps);
   if (address === "openapi.json") {
     return {
       policy: unlimitedRead,
-      serve: async (request) => withEtag(request, jsonResponse(describeApi(apiUrl(repositoryOf(request), deps)))),
+      serve: async (request) => withEtag(request, jsonResponse(describeApi(urlOf(request)))),
     };
   }
   if (address === "") {
-    const index = async (request: WebRequest) =>
-      jsonResponse({ description: `${apiUrl(repositoryOf(request), deps)}/openapi.json`, addresses });
+    const index = async (request: WebRequest) => jsonResponse({ description: `${urlOf(request)}/openapi.json`, addresses });
     return { policy: unlimitedRead, serve: index };
   }
   const matching = operations.filter((operation) => matchesPath(operation, name, rest));

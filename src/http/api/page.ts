@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { ByteString, RepositoryName } from "../../base/index.ts";
+import type { ByteString } from "../../base/index.ts";
 import { encodeBytes, repositoryPath, type WebResponse } from "../site/index.ts";
 import type { ApiDeps } from "./api-deps.ts";
 import { jsonResponse } from "./json-response.ts";
@@ -44,16 +44,19 @@ export function pageResponse(request: ApiRequest<object>, items: readonly unknow
   if (next === undefined) return jsonResponse(items);
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries({ ...request.query, cursor: next })) query.set(name, String(value));
-  const url = `${apiUrl(request.repository, deps)}${request.path.slice("api".length)}?${query}`;
+  const url = `${apiUrl(request, deps)}${request.path.slice("api".length)}?${query}`;
   return jsonResponse(items, { headers: { Link: `<${url}>; rel="next"` } });
 }
 
 /** The base URL of a repository's API. It has no host, because the client may be talking to another node than the one that responds. */
-export function apiUrl(repository: RepositoryName, { storageNames }: Pick<ApiDeps, "storageNames">): string {
-  return `${repositoryPath(repository, repository.storageName !== storageNames[0])}/-/api`;
+export function apiUrl(
+  { repository, basePath }: Pick<ApiRequest, "repository" | "basePath">,
+  { storageNames }: Pick<ApiDeps, "storageNames">,
+): string {
+  return `${basePath}${repositoryPath(repository, repository.storageName !== storageNames[0])}/-/api`;
 }
 
 /** The URL of a resource, from the path segments that follow `apiUrl`. */
-export function resourceUrl({ repository }: ApiRequest, deps: ApiDeps, ...names: readonly ByteString[]): string {
-  return [apiUrl(repository, deps), ...names.map(encodeBytes)].join("/");
+export function resourceUrl(request: ApiRequest, deps: ApiDeps, ...names: readonly ByteString[]): string {
+  return [apiUrl(request, deps), ...names.map(encodeBytes)].join("/");
 }

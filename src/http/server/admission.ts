@@ -1,7 +1,8 @@
 import type { IncomingMessage } from "node:http";
-import { type Caller, CodedError, type RepositoryName, unmapIpv4Host } from "../../base/index.ts";
+import { type Caller, CodedError, type RepositoryName } from "../../base/index.ts";
 import { type AdmittedRequest, type IncomingRequest, localRead, type RoutePolicy } from "../../policy/admission/index.ts";
 import { type Operation, type Principal, readCredentials, relayHeader } from "../../policy/auth/index.ts";
+import { asSentBy, type Client } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import { unresolvedHeader } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
@@ -41,14 +42,14 @@ export class Admission {
     exchange: Exchange,
     serve: (admitted: AdmittedRequest) => Promise<void>,
   ): Promise<void> {
-    const { request, response, signal } = exchange;
+    const { request, response, client, signal } = exchange;
     const isRelayed = request.headers[relayHeader] !== undefined;
     const incoming: IncomingRequest = {
-      ...this.#sender(request, target.action, signal),
+      ...this.#sender(request, client, target.action, signal),
       // The relaying node has resolved the name, and its credential holds for no other.
       names: isRelayed ? target.names.slice(0, 1) : target.names,
       authorize: async (operation) => {
-        exchange.principal = await this.#authorize(request, operation, signal);
+        exchange.principal = await this.#authorize(request, client, operation, signal);
         // A relaying node sends the body only after 100 Continue.
         if (isRelayed) response.writeContinue();
         return exchange.principal;
@@ -70,11 +71,11 @@ export class Admission {
   }
 
   /** Authorizes a request that a route of the server itself serves, such as `/metrics`. Errors: those of `HttpAccess.admit`. */
-  async admitToNode(request: IncomingMessage, action: string, signal: AbortSignal): Promise<void> {
+  async admitToNode(request: IncomingMessage, client: Client, action: string, signal: AbortSignal): Promise<void> {
     const incoming: IncomingRequest = {
-      ...this.#sender(request, action, signal),
+      ...this.#sender(request, client, action, signal),
       names: [],
-      authorize: (operation) => this.#authorize(request, operation, signal),
+      authorize: (operation) => this.#authorize(request, client, operation, signal),
       forward: async () => false,
       acquirePermit: () => undefined,
       markStale: () => {},
@@ -82,15 +83,16 @@ export class Admission {
     await this.#deps.pipeline.run(localRead, incoming, async () => {});
   }
 
-  #sender({ headers: { authorization }, socket }: IncomingMessage, action: string, signal: AbortSignal) {
+  #sender({ headers: { authorization } }: IncomingMessage, { address }: Client, action: string, signal: AbortSignal) {
     const user = readCredentials(authorization)?.user ?? "";
-    const caller: Caller = { user, protocol: "http", address: unmapIpv4Host(socket.remoteAddress ?? ""), action };
+    const caller: Caller = { user, protocol: "http", address, action };
     return { caller, hasCredentials: authorization !== undefined, signal, maxStalenessMs: undefined };
   }
 
-  async #authorize(request: IncomingMessage, operation: Operation, signal: AbortSignal): Promise<Principal> {
+  async #authorize(incoming: IncomingMessage, client: Client, operation: Operation, signal: AbortSignal): Promise<Principal> {
     const { access } = this.#deps;
     const { repository } = operation;
+    const request = asSentBy(client, incoming);
     if (!repository) return await access.admitToNode(request, signal, operation.access);
     const principal = await access.admit(request, operation, signal);
     if (!this.#options.storageNames.includes(repository.storageName))

@@ -7,6 +7,7 @@ import { Acceptor, type ListenerAddress, type NodeTls } from "../../network/inde
 import type { Tracer } from "../../observability/index.ts";
 import { relayHeader } from "../../policy/auth/index.ts";
 import { Admission } from "./admission.ts";
+import { asSentBy, type Client, clientResolver } from "./client.ts";
 import { Connections } from "./connections.ts";
 import type { Exchange } from "./exchanges.ts";
 import { Exchanges } from "./exchanges.ts";
@@ -14,12 +15,13 @@ import { Forwarder } from "./forwarder.ts";
 import type { Gateway } from "./gateway.ts";
 import { defaultGatewayOptions, type GatewayDeps, type GatewayOptions } from "./gateway-options.ts";
 import { GitHandler } from "./git-handler.ts";
+import { GoImportHandler, isGoImportRequest } from "./go-import-handler.ts";
 import { httpError } from "./http-error.ts";
 import { LfsHandler, lfsMediaType } from "./lfs-handler.ts";
 import { parseLfsUrl } from "./lfs-url.ts";
 import { ObjectHandler, objectRoute } from "./object-handler.ts";
 import { Relay } from "./relay.ts";
-import { parseRepositoryUrl, splitTarget, traceInUrl } from "./repository-url.ts";
+import { parseRepositoryUrl, splitTarget, traceInUrl, withMergedSlashes } from "./repository-url.ts";
 import { WebHandler } from "./web-handler.ts";
 import { isFromGit, parseCloneUrl, parseWebUrl } from "./web-url.ts";
 
@@ -39,8 +41,10 @@ const gitRoute = "/-/git";
 const lfsRoute = "/-/lfs";
 /** The same for pages and the JSON API. */
 const webRoute = "/-/web";
+/** The same for the `go` command. */
+const goImportRoute = "/-/go-import";
 /** These handlers authorize each request themselves, because they know whether it reads or writes. */
-const selfAuthorizingRoutes: readonly (string | undefined)[] = [gitRoute, lfsRoute, webRoute];
+const selfAuthorizingRoutes: readonly (string | undefined)[] = [gitRoute, lfsRoute, webRoute, goImportRoute];
 /** Routes without authentication: they reveal nothing sensitive, or the URL is signed. */
 const publicRoutes: readonly (string | undefined)[] = ["/-/health", "/-/ready", objectRoute];
 
@@ -56,6 +60,7 @@ class HttpGateway implements Gateway {
   readonly #forwarder: Forwarder;
   readonly #admission: Admission;
   readonly #web: WebHandler;
+  readonly #clientOf: (request: IncomingMessage) => Client;
   readonly #connections = new Connections();
   readonly #tlsAcceptor = new Acceptor((socket) => void this.#app.server.emit("connection", socket));
   #closing = false;
@@ -63,6 +68,7 @@ class HttpGateway implements Gateway {
   constructor(options: GatewayOptions, deps: GatewayDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#clientOf = clientResolver(options);
     this.#exchanges = new Exchanges(options, deps);
     this.#relay = new Relay(options, deps, this.#exchanges);
     this.#forwarder = new Forwarder(options, deps, this.#exchanges, this.#relay);
@@ -100,11 +106,15 @@ class HttpGateway implements Gateway {
       if (this.#closing) reply.header("Connection", "close");
       const { url: route } = request.routeOptions;
       if (publicRoutes.includes(route)) return;
-      this.#deps.access.checkSite(request.raw);
+      const client = this.#clientOf(request.raw);
+      this.#deps.access.checkSite(asSentBy(client, request.raw));
+      // A redirect, because a proxy's access rules must see the path that is served.
+      const merged = withMergedSlashes(request.originalUrl);
+      if (merged !== undefined) return await reply.redirect(client.baseUrl + merged, 307);
       if (selfAuthorizingRoutes.includes(route)) return;
       using deadline = startDeadline(this.#deps.clock, admitTimeoutMs);
       // The route is undefined if the node has no such address.
-      await this.#admission.admitToNode(request.raw, `${request.method} ${route ?? ""}`.trimEnd(), deadline.signal);
+      await this.#admission.admitToNode(request.raw, client, `${request.method} ${route ?? ""}`.trimEnd(), deadline.signal);
     });
     app.setErrorHandler(async (error, request, reply) => {
       if (CodedError.is(error)) {
@@ -136,12 +146,14 @@ class HttpGateway implements Gateway {
       [lfsRoute, lfs],
       [objectRoute, objects],
       [webRoute, this.#web],
+      [goImportRoute, new GoImportHandler(this.#deps, this.#admission)],
     ] as const;
     for (const [route, handler] of handlers) {
       app.all(route, (request, reply) => {
         reply.hijack();
         const { originalUrl } = request;
-        void this.#exchanges.run(request.raw, reply.raw, this.#closing, (exchange) => {
+        const incoming = { request: request.raw, response: reply.raw, client: this.#clientOf(request.raw) };
+        void this.#exchanges.run(incoming, this.#closing, (exchange) => {
           const serve = () => handler.serve(originalUrl, exchange).catch((error: unknown) => this.#exchanges.fail(exchange, error));
           return tracer ? traceRequest(tracer, originalUrl, exchange, serve) : serve();
         });
@@ -158,6 +170,7 @@ class HttpGateway implements Gateway {
 
   /** The route that serves a request: that of a handler, or the request's own target. */
   #routeOf(method: string, target: string): string {
+    if (isGoImportRequest(method, target)) return goImportRoute;
     const isWeb = () => {
       const url = parseWebUrl(target);
       return url !== undefined && this.#web.has(method, url);

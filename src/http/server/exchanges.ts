@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { CodedError, Semaphore, sharedAbortController } from "../../base/index.ts";
 import type { Principal } from "../../policy/auth/index.ts";
+import type { Client } from "./client.ts";
 import { discardBody } from "./discard-body.ts";
 import { type GatewayMetrics, gatewayMetrics } from "./gateway-metrics.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
@@ -22,6 +23,7 @@ const maxDiscardedBytes = 64 * 1024 * 1024;
 export interface Exchange {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
+  readonly client: Client;
   /** Aborts when the client disconnects or is idle for too long. */
   readonly signal: AbortSignal;
   readonly onIdle: () => void;
@@ -61,12 +63,11 @@ export class Exchanges {
 
   /** Runs one request. `serve` responds to it, and never rejects. */
   run(
-    request: IncomingMessage,
-    response: ServerResponse,
+    { request, response, client }: Pick<Exchange, "request" | "response" | "client">,
     lastOnConnection: boolean,
     serve: (exchange: Exchange) => Promise<void>,
   ): Promise<void> {
-    const running = this.#run(request, response, lastOnConnection, serve).finally(() => this.#running.delete(running));
+    const running = this.#run({ request, response, client }, lastOnConnection, serve).finally(() => this.#running.delete(running));
     this.#running.add(running);
     return running;
   }
@@ -136,21 +137,21 @@ export class Exchanges {
   }
 
   async #run(
-    request: IncomingMessage,
-    response: ServerResponse,
+    { request, response, client }: Pick<Exchange, "request" | "response" | "client">,
     lastOnConnection: boolean,
     serve: (exchange: Exchange) => Promise<void>,
   ): Promise<void> {
     const { clock, logger } = this.#deps;
     const startedMs = clock.monotonic();
-    const client = sharedAbortController();
+    const ended = sharedAbortController();
     const exchange: Exchange = {
       request,
       response,
-      signal: client.signal,
+      client,
+      signal: ended.signal,
       onIdle: () => {
         this.metrics.idleClients.add();
-        client.abort(new CodedError("deadline_exceeded", "client idle timeout"));
+        ended.abort(new CodedError("deadline_exceeded", "client idle timeout"));
         response.destroy();
       },
       headers: { ...noCacheHeaders, "Gitaly-Node": this.#options.nodeName, ...(lastOnConnection ? { Connection: "close" } : {}) },
@@ -158,7 +159,7 @@ export class Exchanges {
       sendError: ({ status, message, headers }) => sendText(exchange, status, message, headers),
     };
     response.on("close", () => {
-      if (!response.writableFinished) client.abort(new CodedError("cancelled", "the client disconnected"));
+      if (!response.writableFinished) ended.abort(new CodedError("cancelled", "the client disconnected"));
     });
     response.on("error", () => {});
     this.metrics.inFlight.add(1);

@@ -1,7 +1,6 @@
-import type { IncomingMessage } from "node:http";
 import type { RepositoryName } from "../../base/index.ts";
 import type { Operation } from "../../policy/auth/index.ts";
-import { clientBaseUrl, clientUrlHeader } from "./client-url.ts";
+import { clientUrlHeader } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type Owner, remoteOwners } from "./owner-urls.ts";
@@ -38,7 +37,7 @@ export class Forwarder {
    * relay. `tail` is the end of the request's URL. False if this node has to serve the request.
    */
   async forward(operation: RoutedOperation, tail: string, exchange: Exchange, followsRedirects: boolean): Promise<boolean> {
-    const mayRedirect = followsRedirects && this.#mayRedirect(exchange.request);
+    const mayRedirect = followsRedirects && this.#mayRedirect(exchange);
     const owners = this.#owners(operation, mayRedirect);
     const [owner] = mayRedirect ? owners : [];
     if (!owner) return await this.#relayToOwners(owners, operation, tail, exchange);
@@ -60,8 +59,9 @@ export class Forwarder {
     return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, this.#owners(operation, false), exchange);
   }
 
-  /** Git forgets a redirect that follows a 401. */
-  #mayRedirect({ headers }: IncomingMessage): boolean {
+  /** Git forgets a redirect that follows a 401, and a proxy's clients must stay on its URL. */
+  #mayRedirect({ request: { headers }, client }: Exchange): boolean {
+    if (client.isBehindTrustedProxy) return false;
     if (this.#options.http === "relay" || this.#deps.access.requiresAuth || headers.authorization !== undefined) return false;
     return String(headers["gitaly-redirect"]).toLowerCase() !== "never";
   }
@@ -84,7 +84,7 @@ export class Forwarder {
     const headers = {
       ...credential,
       ...(exchange.isUnresolved && { [unresolvedHeader]: "1" }),
-      [clientUrlHeader]: clientBaseUrl(request, this.#options.advertisedUrl),
+      [clientUrlHeader]: exchange.client.baseUrl,
     };
     return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, owners, exchange);
   }

@@ -16,6 +16,8 @@ export interface GatewayOptions {
   readonly storageNames: readonly string[];
   /** The URL that others reach this node by, if one is configured. */
   readonly advertisedUrl: string | undefined;
+  /** The networks of the proxies whose `X-Forwarded-*` headers apply, such as `10.0.0.0/8`. */
+  readonly trustedProxies: readonly string[];
   /**
    * How requests reach an owner of the repository. `redirect` redirects anonymous clients and relays other requests, because git forgets a
    * redirect that follows a 401. `relay` relays all of them.
@@ -39,6 +41,7 @@ export interface GatewayOptions {
 
 export const defaultGatewayOptions: Omit<GatewayOptions, "nodeName" | "storageNames"> = {
   advertisedUrl: undefined,
+  trustedProxies: [],
   http: "redirect",
   metricsRoute: true,
   idleTimeoutMs: 120_000,

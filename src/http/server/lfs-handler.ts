@@ -10,7 +10,7 @@ import {
 import type { LfsService, NodeLinks, Pointer } from "../../lfs/index.ts";
 import { lfsNames, type RoutePolicy } from "../../policy/admission/index.ts";
 import type { Admission } from "./admission.ts";
-import { clientBaseUrl } from "./client-url.ts";
+import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
@@ -107,7 +107,7 @@ export class LfsHandler {
   }
 
   async #batch({ exchange, memory, url, name, lfs }: Call): Promise<void> {
-    const root = clientBaseUrl(exchange.request, this.#options.advertisedUrl) + url.root;
+    const root = exchange.client.baseUrl + url.root;
     const links: NodeLinks = {
       download: (oid) => `${root}/objects/${oid}`,
       upload: ({ oid, size }) => `${root}/uploads/${oid}/${size}`,
@@ -116,7 +116,7 @@ export class LfsHandler {
     };
     const body = await this.#readJson({ exchange, memory });
     if ((body as { readonly operation?: unknown } | null)?.operation === "upload") {
-      await this.#deps.access.admit(exchange.request, { access: "write", repository: name }, exchange.signal);
+      await this.#deps.access.admit(asSentBy(exchange.client, exchange.request), { access: "write", repository: name }, exchange.signal);
     }
     sendJson(exchange, 200, await lfs.batch(name, body, links, exchange.signal));
   }

@@ -86,6 +86,16 @@ export function splitTarget(target: string): { rawPath: string; query: string } 
   return mark < 0 ? { rawPath: local, query: "" } : { rawPath: local.slice(0, mark), query: local.slice(mark + 1) };
 }
 
+/** The target with repeated slashes merged in the repository's path, as nginx and Apache do. Undefined if it has none there. */
+export function withMergedSlashes(target: string): string | undefined {
+  const { rawPath, query } = splitTarget(target);
+  const end = rawPath.includes("/-/") ? rawPath.indexOf("/-/") + 3 : rawPath.length;
+  const start = rawPath.slice(0, end);
+  // `parseLocator` ignores one slash after the repository.
+  if (!start.startsWith("/") || !start.replace(/\/(?=\/(?:info\/|git-\w+-pack$|-\/$))/, "").includes("//")) return undefined;
+  return `${start.replace(/\/{2,}/g, "/")}${rawPath.slice(end)}${query === "" ? "" : `?${query}`}`;
+}
+
 /** Percent-decodes `raw` once. Node's parser passes each byte as one character. */
 function decode(raw: string): string {
   const bytes: number[] = [];

@@ -2,7 +2,7 @@ import { CodedError, type KnownRepository, wrongRepositoryError } from "../../ba
 import { type AdmittedRequest, gitNames } from "../../policy/admission/index.ts";
 import type { WebRequest, WebResponse, WebRoute, WebSite } from "../site/index.ts";
 import type { Admission, HttpTarget } from "./admission.ts";
-import { clientBaseUrl } from "./client-url.ts";
+import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { Forwarder } from "./forwarder.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
@@ -49,7 +49,9 @@ export class WebHandler {
     let site = this.#deps.sites?.at(-1);
     let about: Pick<WebRequest, "repository" | "path"> = { repository: undefined, path: "" };
     exchange.sendError = async (failure) => {
-      const page = (await site?.errorResponse(failure, { ...about, headers })) ?? { body: `${failure.message}\n` };
+      const page = (await site?.errorResponse(failure, { ...about, headers, basePath: exchange.client.basePath })) ?? {
+        body: `${failure.message}\n`,
+      };
       await this.#send({ ...page, status: failure.status, headers: { ...page.headers, ...failure.headers } }, exchange);
     };
     const url = parseWebUrl(target) ?? parseCloneUrl(target);
@@ -100,9 +102,9 @@ export class WebHandler {
   }
 
   #requestOf(url: WebUrl, admitted: AdmittedRequest, exchange: Exchange): WebRequest {
-    const { request, signal } = exchange;
+    const { request, client, signal } = exchange;
     const authorize = async (access: "read" | "write", name: KnownRepository) => {
-      const { repositoryId } = await this.#deps.access.admit(request, { access, repository: name }, signal);
+      const { repositoryId } = await this.#deps.access.admit(asSentBy(client, request), { access, repository: name }, signal);
       if (repositoryId !== undefined && repositoryId !== name.id) throw wrongRepositoryError();
     };
     return {
@@ -112,7 +114,8 @@ export class WebHandler {
       query: new URLSearchParams(url.query),
       headers: request.headers,
       requiresAuth: this.#deps.access.requiresAuth,
-      baseUrl: clientBaseUrl(request, this.#options.advertisedUrl),
+      baseUrl: client.baseUrl,
+      basePath: client.basePath,
       closing: this.#exchanges.closing,
       body: () => this.#exchanges.body(exchange),
       create: (policy, name, work) => {

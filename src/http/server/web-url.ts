@@ -48,7 +48,9 @@ export function parseCloneUrl(target: string): WebUrl | undefined {
 /** Whether a request comes from git or git-lfs, although its URL could also be that of a page. */
 export function isFromGit(method: string, target: string): boolean {
   const { rawPath, query } = splitTarget(target);
-  if (/\/info\/lfs\/(objects|uploads|locks)(\/|$)/.test(rawPath)) return true;
+  // A page's URL may end with any file path.
+  if (rawPath.includes(".git/-/")) return false;
+  if (/\/info\/lfs\/(?:objects\/(?:batch|verify|[0-9a-f]{64})$|uploads\/[0-9a-f]{64}\/|locks(?:\/|$))/.test(rawPath)) return true;
   if (rawPath.endsWith("/info/refs")) return new URLSearchParams(query).has("service");
   return method === "POST" && /\/git-(?:upload|receive)-pack$/.test(rawPath);
 }

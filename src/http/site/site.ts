@@ -13,6 +13,8 @@ export interface WebRequest extends AdmittedRequest {
   readonly requiresAuth: boolean;
   /** The base URL under which the client reaches this node, for example `http://127.0.0.1:8076`. */
   readonly baseUrl: string;
+  /** The path of `baseUrl`, with which every link starts: "" at the root, or for example `/git`. */
+  readonly basePath: string;
   /** Aborts when the node stops. Event streams must end then. */
   readonly closing: AbortSignal;
   /** The body, inflated if it is compressed. */
@@ -62,5 +64,5 @@ export interface WebSite {
    */
   find(method: string, path: string, hasRepository: boolean): WebRoute | undefined;
   /** The response to a failed or rejected request. `request` lacks what was not yet known at that point. */
-  errorResponse(error: WebError, request: Pick<WebRequest, "repository" | "path" | "headers">): Promise<WebResponse>;
+  errorResponse(error: WebError, request: Pick<WebRequest, "repository" | "path" | "headers" | "basePath">): Promise<WebResponse>;
 }

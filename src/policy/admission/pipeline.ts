@@ -110,6 +110,11 @@ export class Pipeline {
     }
   }
 
+  /** For a route that does not open its repository. Errors: `repository_not_found`, those of the lookup. */
+  async checkExists(name: KnownRepository, signal: AbortSignal): Promise<void> {
+    if (!(await this.#deps.exists(name, signal))) throw new CodedError("repository_not_found", "repository not found");
+  }
+
   /** Logs the failed authentication of a request whose transport checks credentials before it reads which repository is meant. */
   auditRefusal({ access }: RoutePolicy, caller: Caller, error: unknown): void {
     this.#deps.audit?.write({ access: access === "write" ? "write" : "read", caller, error });

@@ -155,6 +155,7 @@ async function createHttp(config: Config, pipeline: Pipeline, deps: ListenersDep
       http: config.routing.http,
       metricsRoute: config.prometheus === undefined,
       advertisedUrl: config.advertiseHttp,
+      trustedProxies: config.httpAccess.trustedProxies ?? [],
     },
     {
       access,
