@@ -1,6 +1,14 @@
 // A redirect from another node leaves a mark in the address. Without it, the address can be shared.
-const marked = location.pathname.match(/^\/-\/hop\/1(?:\/-\/trace\/[^/]+)?(\/.*)$/);
-if (marked) history.replaceState(null, "", marked[1] + location.search + location.hash);
+const basePath = new URL(document.currentScript.src).pathname.replace(/\/-\/assets\/.*$/, "");
+const marked = location.pathname.slice(basePath.length).match(/^\/-\/hop\/1(?:\/-\/trace\/[^/]+)?(\/.*)$/);
+if (marked) history.replaceState(null, "", basePath + marked[1] + location.search + location.hash);
+
+// The ids in a Markdown document have a prefix, which links from other sites lack.
+if (location.hash && !document.querySelector(":target")) {
+  const wanted = `#user-content-${location.hash.slice(1)}`.toLowerCase();
+  const anchors = [...document.querySelectorAll(".document [id]")];
+  anchors.find(({ id }) => `#${encodeURIComponent(id)}`.toLowerCase() === wanted)?.scrollIntoView();
+}
 
 // Buttons that copy a command are of no use without a script, so they are hidden until now.
 for (const button of document.querySelectorAll("button[data-copy]")) {

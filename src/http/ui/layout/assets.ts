@@ -19,8 +19,8 @@ const files = new Map(
 );
 
 /** The URL of a static asset. It includes a content hash, so browsers can cache it forever. */
-export function assetUrl(name: string): string {
-  return `/-/assets/${files.get(name)?.version}/${name}`;
+export function assetUrl(basePath: string, name: string): string {
+  return `${basePath}/-/assets/${files.get(name)?.version}/${name}`;
 }
 
 export const assetPages: Pages = {

@@ -14,10 +14,10 @@ export interface CsrfToken {
 }
 
 /** The token for a page with a form. An existing cookie is reused, so that forms in several tabs work. */
-export function csrfToken({ headers, baseUrl }: WebRequest, random: Random): CsrfToken {
+export function csrfToken({ headers, baseUrl, basePath }: WebRequest, random: Random): CsrfToken {
   const value = cookieOf(headers.cookie) ?? randomHex(random, 16);
   const secure = baseUrl.startsWith("https:") ? "; Secure" : "";
-  return { value, headers: { "Set-Cookie": `${cookieName}=${value}; Path=/; HttpOnly; SameSite=Strict${secure}` } };
+  return { value, headers: { "Set-Cookie": `${cookieName}=${value}; Path=${basePath}/; HttpOnly; SameSite=Strict${secure}` } };
 }
 
 /** Reads the fields of a form and verifies its CSRF token. Errors: `permission_denied` if the token does not match, `limit_exceeded`. */

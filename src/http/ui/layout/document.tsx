@@ -1,8 +1,7 @@
 import { type Child, Fragment } from "hono/jsx";
-import type { KnownRepository } from "../../../base/index.ts";
 import type { WebResponse } from "../../site/index.ts";
 import { assetUrl } from "./assets.ts";
-import { pageUrl } from "./page-url.ts";
+import { type LinkedRepository, pageUrl } from "./page-url.ts";
 
 /** Allows only the node's own styles, scripts and images, and form submissions to the node. */
 const contentSecurityPolicy = [
@@ -11,13 +10,14 @@ const contentSecurityPolicy = [
   ...["form-action 'self'", "base-uri 'none'", "frame-ancestors 'none'"],
 ].join("; ");
 
-export interface DocumentOptions {
+/** What the links of a page start with: the repository that it shows, or `WebRequest.basePath` if it is about the node. */
+export type DocumentLinks = { readonly repository: LinkedRepository } | { readonly repository?: undefined; readonly basePath: string };
+
+export type DocumentOptions = DocumentLinks & {
   readonly title: string;
-  /** The repository that the page shows. */
-  readonly repository?: KnownRepository | undefined;
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-}
+};
 
 /** Renders a whole page. */
 export async function documentResponse(options: DocumentOptions, content: Child): Promise<WebResponse> {
@@ -51,7 +51,9 @@ export async function renderPart(content: Child): Promise<string> {
 
 const documentHeaders = { "Content-Type": "text/html; charset=utf-8", "Content-Security-Policy": contentSecurityPolicy };
 
-function frame({ title, repository }: DocumentOptions, content: Child): Child {
+function frame(options: DocumentOptions, content: Child): Child {
+  const { title, repository } = options;
+  const { basePath } = options.repository === undefined ? options : options.repository;
   return (
     <html lang="en">
       <head>
@@ -59,9 +61,9 @@ function frame({ title, repository }: DocumentOptions, content: Child): Child {
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta name="color-scheme" content="light dark" />
         <title>{title}</title>
-        <link rel="icon" href={assetUrl("icon.svg")} />
-        <link rel="stylesheet" href={assetUrl("pages.css")} />
-        <script src={assetUrl("pages.js")} defer />
+        <link rel="icon" href={assetUrl(basePath, "icon.svg")} />
+        <link rel="stylesheet" href={assetUrl(basePath, "pages.css")} />
+        <script src={assetUrl(basePath, "pages.js")} defer />
       </head>
       <body>
         <a class="skip" href="#content">
@@ -69,8 +71,8 @@ function frame({ title, repository }: DocumentOptions, content: Child): Child {
         </a>
         <header class="top">
           <nav aria-label="Node">
-            <a href="/">Repositories</a>
-            <a href="/-/cluster">Cluster</a>
+            <a href={`${basePath}/`}>Repositories</a>
+            <a href={`${basePath}/-/cluster`}>Cluster</a>
           </nav>
           {repository && (
             <a class="path" href={pageUrl(repository)}>

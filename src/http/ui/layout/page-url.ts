@@ -1,10 +1,21 @@
 import type { ByteString, KnownRepository } from "../../../base/index.ts";
-import { encodeBytes, repositoryPath } from "../../site/index.ts";
+import { encodeBytes, repositoryPath, type WebRequest } from "../../site/index.ts";
 
 /** A repository as the target of links. */
 export interface LinkedRepository extends KnownRepository {
+  /** See `WebRequest.basePath`. */
+  readonly basePath: string;
   /** Whether its URLs include the storage name. That of the node's first storage may be omitted. */
-  readonly namesStorage?: boolean;
+  readonly namesStorage: boolean;
+}
+
+/** Adds to a repository's name what its links need. */
+export function linkedRepository(
+  name: KnownRepository,
+  { basePath }: Pick<WebRequest, "basePath">,
+  { storageNames }: { readonly storageNames: readonly string[] },
+): LinkedRepository {
+  return { ...name, basePath, namesStorage: name.storageName !== storageNames[0] };
 }
 
 /**
@@ -13,5 +24,5 @@ export interface LinkedRepository extends KnownRepository {
  */
 export function pageUrl(repository: LinkedRepository, name = "", ...parts: readonly ByteString[]): string {
   const rest = parts.filter((part) => part !== "").map(encodeBytes);
-  return `${repositoryPath(repository, repository.namesStorage)}/-/${[name, ...rest].join("/")}`;
+  return `${repository.basePath}${repositoryPath(repository, repository.namesStorage)}/-/${[name, ...rest].join("/")}`;
 }

@@ -3,7 +3,7 @@ import { CodedError, checkRelativePath } from "../../../base/index.ts";
 import { localRead } from "../../../policy/admission/index.ts";
 import type { WebRequest, WebResponse } from "../../site/index.ts";
 import { documentResponse } from "../layout/document.tsx";
-import { pageUrl } from "../layout/page-url.ts";
+import { linkedRepository, pageUrl } from "../layout/page-url.ts";
 import { plainText } from "../layout/plain-text.ts";
 import type { Pages } from "../page.ts";
 import type { PagesDeps } from "../pages-deps.ts";
@@ -25,12 +25,12 @@ export const clusterPages: Pages = {
   route: { policy: localRead, serve: routePage },
 };
 
-async function clusterPage(_request: WebRequest, _rest: string, { cluster }: PagesDeps): Promise<WebResponse> {
+async function clusterPage({ basePath }: WebRequest, _rest: string, { cluster }: PagesDeps): Promise<WebResponse> {
   const snapshot = await cluster.read();
   const { verdict, nodes, checks, database, events } = clusterParts(snapshot);
   return await documentResponse(
-    { title: "Cluster · gitaly" },
-    <div data-news="/-/events">
+    { title: "Cluster · gitaly", basePath },
+    <div data-news={`${basePath}/-/events`}>
       <h1>Cluster</h1>
       <p id="verdict" role="status">
         {verdict}
@@ -38,7 +38,7 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
       <p class="quiet">
         As seen by {plainText(snapshot.self)}. <span data-news-state />
         <noscript>
-          <a href="/-/cluster">Refresh</a>
+          <a href={`${basePath}/-/cluster`}>Refresh</a>
         </noscript>
       </p>
       <div id="nodes">{nodes}</div>
@@ -59,7 +59,7 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
             </section>
             <section>
               <h2>Repository lookup</h2>
-              <RouteForm path="" />
+              <RouteForm basePath={basePath} path="" />
             </section>
           </>
         )}
@@ -68,21 +68,21 @@ async function clusterPage(_request: WebRequest, _rest: string, { cluster }: Pag
   );
 }
 
-async function routePage({ query }: WebRequest, _rest: string, { cluster, storageNames }: PagesDeps): Promise<WebResponse> {
+async function routePage({ query, basePath }: WebRequest, _rest: string, { cluster, storageNames }: PagesDeps): Promise<WebResponse> {
   const path = query.get("path") ?? "";
   const [storageName = ""] = storageNames;
   const pathError = path === "" ? "" : pathErrorOf(path);
   const isValid = path !== "" && pathError === "";
   return await documentResponse(
-    { title: "Repository lookup · gitaly", ...(pathError !== "" && { status: 400 }) },
+    { title: "Repository lookup · gitaly", basePath, ...(pathError !== "" && { status: 400 }) },
     <>
       <h1>Repository lookup</h1>
-      <RouteForm path={path} />
+      <RouteForm basePath={basePath} path={path} />
       {pathError !== "" && <p class="bad">{pathError}</p>}
       {isValid && (
         <>
           <h2>
-            <a href={pageUrl({ storageName, relativePath: path })}>{plainText(path)}</a>
+            <a href={pageUrl(linkedRepository({ storageName, relativePath: path }, { basePath }, { storageNames }))}>{plainText(path)}</a>
           </h2>
           <OwnersView owners={cluster.ownersOf({ storageName, relativePath: path })} />
         </>
@@ -101,9 +101,9 @@ function pathErrorOf(path: string): string {
   }
 }
 
-function RouteForm({ path }: { readonly path: string }): Child {
+function RouteForm({ basePath, path }: { readonly basePath: string; readonly path: string }): Child {
   return (
-    <form class="fields" action="/-/route">
+    <form class="fields" action={`${basePath}/-/route`}>
       <label for="path">Path</label>
       <input id="path" name="path" value={path} placeholder="demo/app.git" required />
       <button class="button" type="submit">

@@ -6,7 +6,7 @@ import type { WebRequest, WebResponse } from "../../site/index.ts";
 import { csrfToken } from "../layout/csrf-token.ts";
 import { documentResponse } from "../layout/document.tsx";
 import { formatSize } from "../layout/format-size.ts";
-import { pageUrl } from "../layout/page-url.ts";
+import { linkedRepository, pageUrl } from "../layout/page-url.ts";
 import { RelativeTime } from "../layout/relative-time.tsx";
 import { TableHead } from "../layout/table-head.tsx";
 import type { Pages } from "../page.ts";
@@ -20,7 +20,7 @@ const title = "Repositories · gitaly";
 
 /** The node's start page: the repositories that the caller may read. */
 async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
-  const { query, headers } = request;
+  const { query, headers, basePath } = request;
   const isAnonymous = headers.authorization === undefined;
   if (isAnonymous && query.has("sign-in")) throw signInRequired();
   const storageName = storageOf(query, deps.storageNames);
@@ -32,34 +32,34 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
     if (!CodedError.is(error, "database_unavailable")) throw error;
     return undefined;
   });
-  if (!found) return await databaseUnavailablePage();
+  if (!found) return await databaseUnavailablePage(basePath);
   const isEmpty = found.visible.length === 0 && found.end === "last" && prefix === "" && after === "";
   if (isEmpty && isAnonymous && !mayReadExample) throw signInRequired();
   const last = found.visible.at(-1);
   const token = csrfToken(request, deps.random);
   return await documentResponse(
-    { title, headers: token.headers },
+    { title, basePath, headers: token.headers },
     isEmpty && !found.hidesSome ? (
       <FirstSteps>
-        <NewRepository storageName={storageName} token={token.value} path="demo/app.git" />
+        <NewRepository basePath={basePath} storageName={storageName} token={token.value} path="demo/app.git" />
       </FirstSteps>
     ) : (
       <>
         <div class="bar">
           <h1>Repositories</h1>
           <nav aria-label="Actions">
-            {isAnonymous && request.requiresAuth && <a href="/?sign-in">Sign in to see more</a>}
-            <a class="button" href={`/-/new?${new URLSearchParams({ storage: storageName })}`}>
+            {isAnonymous && request.requiresAuth && <a href={`${basePath}/?sign-in`}>Sign in to see more</a>}
+            <a class="button" href={`${basePath}/-/new?${new URLSearchParams({ storage: storageName })}`}>
               New repository
             </a>
           </nav>
         </div>
         <Search {...{ storageName, prefix, storageNames: deps.storageNames }} />
-        <RepositoryTable {...{ storageName, deps, found }} />
+        <RepositoryTable {...{ basePath, storageName, deps, found }} />
         {found.end === "late" && <p class="quiet">The search timed out. Enter a longer prefix to find more repositories.</p>}
         {found.end !== "last" && last && (
           <nav class="pages" aria-label="Pages">
-            <a rel="next" href={`/?${new URLSearchParams({ storage: storageName, search: prefix, after: last.path })}`}>
+            <a rel="next" href={`${basePath}/?${new URLSearchParams({ storage: storageName, search: prefix, after: last.path })}`}>
               Next
             </a>
           </nav>
@@ -70,14 +70,14 @@ async function listPage(request: WebRequest, _rest: string, deps: PagesDeps): Pr
 }
 
 /** The page refreshes itself, because a node that has just started may still be waiting for its database. */
-async function databaseUnavailablePage(): Promise<WebResponse> {
+async function databaseUnavailablePage(basePath: string): Promise<WebResponse> {
   return await documentResponse(
-    { title, status: 503, headers: { Refresh: "5" } },
+    { title, basePath, status: 503, headers: { Refresh: "5" } },
     <>
       <h1>Repository list unavailable</h1>
       <p>The catalog database does not respond. Git and the pages of each repository work without it.</p>
       <p>
-        <a href="/-/new">New repository</a>
+        <a href={`${basePath}/-/new`}>New repository</a>
       </p>
     </>,
   );
@@ -127,23 +127,24 @@ function Search({ storageName, prefix, storageNames }: SearchProps): Child {
 }
 
 interface RepositoryTableProps {
+  readonly basePath: string;
   readonly storageName: string;
   readonly found: VisibleRepositories;
   readonly deps: PagesDeps;
 }
 
-function RepositoryTable({ storageName, found: { visible }, deps: { clock, storageNames } }: RepositoryTableProps): Child {
+function RepositoryTable({ basePath, storageName, found: { visible }, deps }: RepositoryTableProps): Child {
   if (visible.length === 0) return <p class="quiet">The search found no repository that you may read.</p>;
   const row = ({ path, sizeBytes, updatedAtMs }: RepositoryInfo) => (
     <tr>
       <td>
-        <a href={pageUrl({ storageName, relativePath: path, namesStorage: storageName !== storageNames[0] })}>
+        <a href={pageUrl(linkedRepository({ storageName, relativePath: path }, { basePath }, deps))}>
           <bdi>{path}</bdi>
         </a>
       </td>
       <td>{formatSize(sizeBytes)}</td>
       <td>
-        <RelativeTime seconds={updatedAtMs / 1000} nowMs={clock.now()} />
+        <RelativeTime seconds={updatedAtMs / 1000} nowMs={deps.clock.now()} />
       </td>
     </tr>
   );

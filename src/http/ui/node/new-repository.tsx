@@ -6,12 +6,13 @@ import type { WebRequest, WebResponse } from "../../site/index.ts";
 import { csrfToken, readForm } from "../layout/csrf-token.ts";
 import { documentResponse } from "../layout/document.tsx";
 import { GitCommands } from "../layout/git-commands.tsx";
-import { pageUrl } from "../layout/page-url.ts";
+import { linkedRepository, pageUrl } from "../layout/page-url.ts";
 import { withTimeLimit } from "../layout/with-time-limit.ts";
 import type { PagesDeps } from "../pages-deps.ts";
 import { storageOf } from "./storage-of.ts";
 
 interface NewRepositoryProps {
+  readonly basePath: string;
   readonly storageName: string;
   readonly token: string;
   /** The initial value of the field. */
@@ -21,9 +22,9 @@ interface NewRepositoryProps {
 }
 
 /** The form that creates a repository. */
-export function NewRepository({ storageName, token, path = "", problem }: NewRepositoryProps): Child {
+export function NewRepository({ basePath, storageName, token, path = "", problem }: NewRepositoryProps): Child {
   return (
-    <form class="fields" method="post" action="/-/create">
+    <form class="fields" method="post" action={`${basePath}/-/create`}>
       <input type="hidden" name="token" value={token} />
       <input type="hidden" name="storage" value={storageName} />
       <label>
@@ -49,16 +50,17 @@ export async function newPage(request: WebRequest, _rest: string, { storageNames
 
 async function formPage(
   request: WebRequest,
-  props: Omit<NewRepositoryProps, "token">,
+  props: Omit<NewRepositoryProps, "basePath" | "token">,
   random: PagesDeps["random"],
   status = 200,
 ): Promise<WebResponse> {
+  const { basePath } = request;
   const token = csrfToken(request, random);
   return await documentResponse(
-    { title: "New repository · gitaly", status, headers: token.headers },
+    { title: "New repository · gitaly", basePath, status, headers: token.headers },
     <>
       <h1>New repository</h1>
-      <NewRepository {...props} token={token.value} />
+      <NewRepository {...props} basePath={basePath} token={token.value} />
     </>,
   );
 }
@@ -86,7 +88,7 @@ export async function createPage(request: WebRequest, _rest: string, deps: Pages
   }
   const token = repositories.openToken([]);
   if (token) await withTimeLimit(deps, settleMs, (deadlineSignal) => repositories.settle(name, token, deadlineSignal), signal);
-  const repository = { ...name, namesStorage: name.storageName !== deps.storageNames[0] };
+  const repository = linkedRepository(name, request, deps);
   return await documentResponse(
     { title: `${path} · gitaly`, status: 201, repository },
     <>

@@ -12,7 +12,7 @@ import { repositoryOf } from "./repository-view.ts";
 export const ownersPages: Pages = { owners: { policy: unlimitedRead, serve: ownersPage } };
 
 async function ownersPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
-  const repository = repositoryOf(request);
+  const repository = repositoryOf(request, deps);
   // Opens the repository first, so that this page does not reveal whether one exists.
   await using _version = await openForRead(deps, repository, request);
   const { cluster } = deps;

@@ -5,12 +5,13 @@ import { blamePage } from "./files/blame-page.tsx";
 import { directoryPage } from "./files/directory-page.tsx";
 import { filePage } from "./files/file-page.tsx";
 import { rawPage } from "./files/raw-page.ts";
+import { orRoot } from "./revision-menu.tsx";
 
 export const treePages: Pages = {
   "": { policy: readPolicy("CommitService/GetTreeEntries"), serve: directoryPage },
-  tree: { policy: readPolicy("CommitService/GetTreeEntries"), serve: directoryPage },
-  blob: { policy: readPolicy("CommitService/TreeEntry"), serve: filePage },
-  blame: { policy: readPolicy("CommitService/RawBlame"), serve: blamePage },
+  tree: { policy: readPolicy("CommitService/GetTreeEntries"), serve: orRoot(directoryPage) },
+  blob: { policy: readPolicy("CommitService/TreeEntry"), serve: orRoot(filePage) },
+  blame: { policy: readPolicy("CommitService/RawBlame"), serve: orRoot(blamePage) },
   archive: { policy: readPolicy("RepositoryService/GetArchive"), serve: archiveResponse },
   raw: { policy: readPolicy("CommitService/TreeEntry"), serve: rawPage },
 };

@@ -1,13 +1,40 @@
-import type { Element, Nodes, Root } from "hast";
+import { footnote } from "@mdit/plugin-footnote";
+import { tasklist } from "@mdit/plugin-tasklist";
+import type { Element, Root } from "hast";
 import { fromParse5 } from "hast-util-from-parse5";
 import { defaultSchema, type Schema, sanitize } from "hast-util-sanitize";
 import { toHtml } from "hast-util-to-html";
 import MarkdownIt from "markdown-it";
 import { parseFragment } from "parse5";
 import { highlightBlock } from "./highlight.ts";
+import { addAnchors } from "./markdown-anchors.ts";
+import { type LinkContext, rewriteImage, rewriteLink } from "./markdown-links.ts";
 import type { MarkdownTask } from "./text-task.ts";
 
-const markdown = new MarkdownIt({ html: true, linkify: true, highlight: highlightBlock });
+const markdown = new MarkdownIt({ html: true, linkify: true, highlight: highlightBlock })
+  .use(tasklist, { label: false })
+  .use(footnote)
+  // GitHub has no `^[inline footnotes]`.
+  .disable("footnoteInline");
+
+// As on GitHub, text without a scheme is a link only if it starts with `www.`: `setup.py` is a file, not a site in Paraguay.
+markdown.linkify
+  .set({ fuzzyLink: false })
+  .add("//", null)
+  .add("www.", {
+    validate: (text, at, linkify) => Math.max(0, linkify.testSchemaAt(`//www.${text.slice(at)}`, "http:", 0) - "//www.".length),
+    normalize: (match) => {
+      match.url = `http://${match.url}`;
+    },
+  });
+
+// The sanitizer removes `style`, in which table columns have their alignment.
+markdown.core.ruler.push("align", ({ tokens }) => {
+  for (const token of tokens) {
+    const alignment = token.attrGet("style")?.replace("text-align:", "");
+    if (alignment !== undefined) token.attrSet("align", alignment);
+  }
+});
 
 /** GitHub's sanitization allowlist, minus the elements that load external images, plus the classes of highlighted code. */
 const schema: Schema = {
@@ -16,93 +43,36 @@ const schema: Schema = {
   attributes: {
     ...defaultSchema.attributes,
     "*": ["align", "alt", "colSpan", "dir", "height", "id", "lang", "open", "rowSpan", "start", "title", "width"],
+    a: [...(defaultSchema.attributes?.["a"] ?? []), "name"],
+    input: [...(defaultSchema.attributes?.["input"] ?? []), "checked"],
     span: [["className", /^hl-/]],
   },
 };
 
-/** A placeholder origin for the repository while URLs are resolved. */
-const placeholderOrigin = "http://repository.invalid";
-
-type Urls = Pick<MarkdownTask, "directory" | "urls">;
-
 /** Renders Markdown to sanitized HTML: no scripts run, and only the repository's images load. */
-export function renderMarkdown({ text, ...urls }: MarkdownTask): string {
-  const tree = sanitize(fromParse5(parseFragment(markdown.render(text), { scriptingEnabled: false })), schema);
-  rewriteElements(tree as Root, urls, new Set(), false);
+export function renderMarkdown({ text, directory, urls }: MarkdownTask): string {
+  const tree = sanitize(fromParse5(parseFragment(markdown.render(fenceFrontMatter(text)), { scriptingEnabled: false })), schema) as Root;
+  rewriteElements(tree, { directory, urls, ids: addAnchors(tree) }, false);
   return toHtml(tree);
 }
 
-/** Adds ids to headings, and rewrites links and images to the repository's pages. */
-function rewriteElements(parent: Root | Element, urls: Urls, ids: Set<string>, inLink: boolean): void {
+/** Turns YAML front matter into a code block. As Markdown, it would be a rule and a heading. */
+function fenceFrontMatter(text: string): string {
+  const [block, yaml] = /^---\r?\n([\w"'-]+:.*?\n)---\r?(?:\n|$)/s.exec(text) ?? [];
+  if (block === undefined || yaml === undefined) return text;
+  const fence = "`".repeat((yaml.match(/`+/g) ?? []).reduce((longest, run) => Math.max(longest, run.length + 1), 3));
+  return `${fence}yaml\n${yaml}${fence}\n${text.slice(block.length)}`;
+}
+
+/** Points links and images to the repository's pages. */
+function rewriteElements(parent: Root | Element, context: LinkContext, inLink: boolean): void {
   parent.children = parent.children.map((node) => {
     if (node.type !== "element") return node;
-    if (/^h[1-6]$/.test(node.tagName)) node.properties["id"] ??= idFor(textOf(node), ids);
     // Long lines scroll, so keyboard users must be able to focus the block.
     if (node.tagName === "pre") node.properties["tabIndex"] = 0;
-    if (node.tagName === "a") rewriteLink(node, urls);
-    if (node.tagName === "img") return rewriteImage(node, urls, inLink);
-    rewriteElements(node, urls, ids, inLink || node.tagName === "a");
+    if (node.tagName === "a") rewriteLink(node, context);
+    if (node.tagName === "img") return rewriteImage(node, context, inLink);
+    rewriteElements(node, context, inLink || node.properties["href"] !== undefined);
     return node;
   }) as Element["children"];
-}
-
-function rewriteLink({ properties }: Element, { directory, urls }: Urls): void {
-  const href = String(properties["href"] ?? "");
-  delete properties["href"];
-  const url = resolveUrl(href, directory);
-  if (!url) return;
-  // A document's ids have this prefix, so that they do not collide with the page's own.
-  if (href.startsWith("#")) properties["href"] = `#user-content-${tryDecode(href.slice(1)).toLowerCase()}`;
-  else if (url.origin === placeholderOrigin) {
-    properties["href"] = `${url.pathname.endsWith("/") ? urls.tree : urls.blob}${url.pathname}${url.hash}`;
-  } else if (/^(?:https?|mailto):$/.test(url.protocol)) {
-    properties["href"] = url.href;
-    properties["rel"] = ["nofollow", "noreferrer"];
-  }
-}
-
-/** An external image would reveal the reader to its host, so it is replaced by a link. */
-function rewriteImage(node: Element, { directory, urls }: Urls, inLink: boolean): Nodes {
-  const { properties } = node;
-  const src = String(properties["src"] ?? "");
-  const url = src === "" ? undefined : resolveUrl(src, directory);
-  const alt = String(properties["alt"] ?? "");
-  if (url?.origin === placeholderOrigin) {
-    Object.assign(properties, { alt, src: `${urls.raw}${url.pathname}`, loading: "lazy" });
-    return node;
-  }
-  const text: Nodes = { type: "text", value: alt || "image" };
-  if (inLink || !url || !/^https?:$/.test(url.protocol)) return text;
-  return { type: "element", tagName: "a", properties: { href: url.href, rel: ["nofollow", "noreferrer"] }, children: [text] };
-}
-
-/** Undefined if it is not a valid URL. */
-function resolveUrl(href: string, directory: string): URL | undefined {
-  const base = `${placeholderOrigin}/${directory}${directory === "" ? "" : "/"}`;
-  return URL.canParse(href, base) ? new URL(href, base) : undefined;
-}
-
-function tryDecode(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
-function idFor(title: string, ids: Set<string>): string {
-  const slug = title
-    .toLowerCase()
-    .trim()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
-    .replace(/\s/g, "-");
-  let id = slug;
-  for (let count = 1; ids.has(id); count++) id = `${slug}-${count}`;
-  ids.add(id);
-  return `user-content-${id}`;
-}
-
-function textOf(node: Nodes): string {
-  if (node.type === "text") return node.value;
-  return "children" in node ? node.children.map(textOf).join("") : "";
 }

@@ -50,3 +50,52 @@ test("blocks of code are highlighted if their language is known", () => {
   );
   expect(render("```nothing\na < b\n```")).toBe('<pre tabindex="0"><code class="language-nothing">a &#x3C; b\n</code></pre>');
 });
+
+test.each([
+  ["## MixedCase\n[x](#MixedCase)", 'id="user-content-mixedcase"', 'href="#user-content-mixedcase"'],
+  ['<a name="Old"></a>[x](#Old)', '<a id="user-content-old"></a>', 'href="#user-content-old"'],
+  ['<p id="Own">[x](#user-content-Own)</p>\n\n[x](#user-content-Own)', 'id="user-content-own"', 'href="#user-content-own"'],
+  ["# Top\n[x](#top)", 'id="user-content-top"', 'href="#user-content-top"'],
+  ["# 🚀 C++ & हिन्दी\n[x](#-c--हिन्दी)", 'id="user-content--c--हिन्दी"', 'href="#user-content--c--हिन्दी"'],
+  ["a[^n]\n\n[^n]: note", '<li id="user-content-footnote1"', 'href="#user-content-footnote1"'],
+  ["a[^n]\n\n[^n]: note", 'id="user-content-footnote-ref1"', 'href="#user-content-footnote-ref1"'],
+])("the link in %j has its anchor", (text, anchor, link) => {
+  expect(render(text)).toContain(anchor);
+  expect(render(text)).toContain(link);
+});
+
+test.each([
+  ["b.md#Set-Up", "/a.git/-/blob/main/b.md#user-content-set-up"],
+  ["a.c#L10-L20", "/a.git/-/blob/main/a.c#L10-L20"],
+  ["config.example?raw=1", "/a.git/-/raw/main/config.example"],
+  ["b.md?plain=1#L3", "/a.git/-/blob/main/b.md?source#L3"],
+  ["#", "#"],
+  ["#top", "#top"],
+])("a link to %s leads to %s", (target, href) => {
+  expect(render(`[x](${target})`)).toBe(`<p><a href="${href}">x</a></p>`);
+});
+
+test("file names stay text, and sites become links", () => {
+  expect(render("setup.py README.md run.sh example.com //a.io www.")).toBe("<p>setup.py README.md run.sh example.com //a.io www.</p>");
+  expect(render("see www.example.com/a.")).toContain('<a href="http://www.example.com/a" rel="nofollow noreferrer">www.example.com/a</a>.');
+  expect(render("ada@example.com")).toContain('href="mailto:ada@example.com"');
+});
+
+test("task lists have checkboxes that cannot be changed", () => {
+  const boxes = render('- [x] done\n- [ ] open\n\n<input type="text">').match(/<input[^>]*>/g) ?? [];
+  expect(boxes.map((box) => ["checkbox", "disabled", "checked"].filter((word) => box.includes(word)).join())).toEqual([
+    "checkbox,disabled,checked",
+    "checkbox,disabled",
+    "checkbox,disabled",
+  ]);
+});
+
+test("front matter is shown as YAML, not as a heading", () => {
+  const html = render("---\r\ntitle: <b>A</b>\r\n---\r\n# B\r\n");
+  expect(html).toMatch(/^<pre tabindex="0"><code class="language-yaml">.*title.*&#x3C;b>.*<\/pre>\n<h1/s);
+  expect(render("---\ntext\n\n---\n")).toBe("<hr>\n<p>text</p>\n<hr>");
+});
+
+test("table columns keep their alignment", () => {
+  expect(render("| a |\n|--:|\n| 1 |")).toContain('<td align="right">1</td>');
+});

@@ -1,15 +1,17 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, type KnownRepository, startDeadline } from "../../../../base/index.ts";
+import { type ByteString, startDeadline } from "../../../../base/index.ts";
 import { treeOid } from "../../../../git/index.ts";
 import { type CountedFiles, countedFiles, type DiffLimits, fileDiffs, type TreePair } from "../../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
+import type { LinkedRepository } from "../../layout/page-url.ts";
 import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { ChangedPath, FileSection, fileAnchor, LineCounts, longPatchBytes } from "./file-section.tsx";
+import { DiffDecoder } from "./readable-diff.ts";
 
 /** Two commits to compare, and how the page shows them. */
 export interface DiffView {
-  readonly repository: KnownRepository;
+  readonly repository: LinkedRepository;
   readonly version: RepositoryVersion;
   /** Undefined for a root commit, where every file is new. */
   readonly oldCommit: string | undefined;
@@ -29,8 +31,9 @@ const pageLimits: DiffLimits = {
   collapseAfter: { files: 3000, lines: 3000, bytes: 250_000 },
   patchBytes: longPatchBytes,
 };
+const maxPatchBytes = 1024 * 1024;
 /** The limits of a page with one file. */
-const fileLimits: DiffLimits = { patchBytes: 1024 * 1024 };
+const fileLimits: DiffLimits = { patchBytes: maxPatchBytes };
 const maxListed = 1000;
 const statsTimeoutMs = 1000;
 const diffTimeoutMs = 10_000;
@@ -49,6 +52,7 @@ export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortS
 
   using deadline = startDeadline(deps.clock, diffTimeoutMs, signal);
   const options = { limits: path === "" ? pageLimits : fileLimits, paths: path === "" ? [] : pathsOf(path, counted) };
+  const decoder = new DiffDecoder(version, oldCommit, newCommit);
   let lastPath: ByteString | undefined;
   try {
     for await (const diff of fileDiffs(version, trees, options, deadline.signal)) {
@@ -58,7 +62,8 @@ export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortS
       }
       const { path: filePath } = diff.file;
       const ownUrl = path === "" ? urlOf(filePath) : undefined;
-      yield <FileSection {...view} diff={diff} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
+      const readable = await decoder.decode(diff, path === "" ? longPatchBytes : maxPatchBytes, deadline.signal);
+      yield <FileSection {...view} diff={readable} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
       lastPath = filePath;
     }
     if (path !== "" && lastPath === undefined) yield <p>No net change to this file.</p>;

@@ -1,16 +1,17 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, displayText, type RepositoryName } from "../../../../base/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
 import { isSymbolicLink, typeOfMode } from "../../../../git/index.ts";
-import type { ChangedFile, FileDiff } from "../../../../operations/read/index.ts";
+import { type ChangedFile, decodeText, type FileDiff } from "../../../../operations/read/index.ts";
 import { encodeBytes } from "../../../site/index.ts";
-import { pageUrl } from "../../layout/page-url.ts";
+import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { patchLines } from "./patch-lines.ts";
 import { PatchTable } from "./patch-table.tsx";
+import type { ReadableDiff } from "./readable-diff.ts";
 
 interface FileSectionProps {
-  readonly repository: RepositoryName;
-  readonly diff: FileDiff;
+  readonly repository: LinkedRepository;
+  readonly diff: ReadableDiff;
   /** The commits that have the file before and after the change. Undefined where there is none. */
   readonly oldCommit: string | undefined;
   readonly newCommit: string;
@@ -44,11 +45,11 @@ export function FileSection(props: FileSectionProps): Child {
       <details open>
         <summary>
           <ChangedPath file={file} />
-          <span class="quiet">{describeChange(file)}</span>
+          <span class="quiet">{describeChange(diff)}</span>
           <LineCounts added={patch.linesAdded} removed={patch.linesRemoved} />
         </summary>
         {reason === undefined ? (
-          <PatchTable lines={patchLines(patch.content)} isSplit={isSplit} />
+          <PatchTable lines={patchLines(patch.content, diff.encodings)} isSplit={isSplit} />
         ) : (
           <p class="quiet">
             {reason} <FullDiffLink {...props} />
@@ -70,8 +71,8 @@ export function LineCounts({ added, removed }: { readonly added: number; readonl
 
 /** The path of a file, with its old path if it was renamed or copied. */
 export function ChangedPath({ file }: { readonly file: Pick<ChangedFile, "path" | "oldPath"> }): Child {
-  const path = plainText(displayText(file.path));
-  return <code>{file.oldPath === file.path ? path : `${plainText(displayText(file.oldPath))} → ${path}`}</code>;
+  const path = plainText(decodeText(file.path));
+  return <code>{file.oldPath === file.path ? path : `${plainText(decodeText(file.oldPath))} → ${path}`}</code>;
 }
 
 function FullDiffLink({ diff, ownUrl, plainUrl }: FileSectionProps): Child {
@@ -93,10 +94,10 @@ function missingReason({ file, patch, ...limitStatus }: FileDiff): string | unde
 const statusLabels: Readonly<Record<ChangedFile["status"], string>> = { A: "new", C: "copied", D: "deleted", M: "", R: "renamed", T: "" };
 
 /** How the file changed besides its content, in a few words. */
-function describeChange({ status, oldMode, mode }: ChangedFile): string {
+function describeChange({ file: { status, oldMode, mode }, encodingChange }: ReadableDiff): string {
   const isModeChanged = oldMode !== 0 && mode !== 0 && oldMode !== mode;
   const executable = isModeChanged ? ((mode & 0o111) !== 0 ? "now executable" : "no longer executable") : "";
-  return [statusLabels[status], typeLabel(mode || oldMode), executable].filter(Boolean).join(", ");
+  return [statusLabels[status], typeLabel(mode || oldMode), executable, encodingChange].filter(Boolean).join(", ");
 }
 
 function typeLabel(mode: number): string {

@@ -1,3 +1,5 @@
+import { decodeAs } from "../../../../operations/read/index.ts";
+
 /** One line of a patch, for display. */
 export interface PatchLine {
   /** `heading` is a hunk header; `note` is a remark by git, for example that the file is binary. */
@@ -11,9 +13,20 @@ export interface PatchLine {
 
 const hunk = /^@@ -(\d+)(?:,\d+)? \+(\d+)(?:,\d+)? @@ ?(.*)$/s;
 
-/** Reads the hunks of one file, as `Patch.content` has them. Bytes that are not UTF-8 become U+FFFD. */
-export function patchLines(content: Buffer): readonly PatchLine[] {
-  const texts = content.toString("utf8").split("\n");
+/** The encodings of a file before and after a change. */
+export interface PatchEncodings {
+  readonly before: string;
+  readonly after: string;
+}
+
+/** The encodings of most patches. */
+export const utf8Encodings: PatchEncodings = { before: "utf-8", after: "utf-8" };
+
+/** Reads the hunks of one file, as `Patch.content` has them. */
+export function patchLines(content: Buffer, { before, after }: PatchEncodings = utf8Encodings): readonly PatchLine[] {
+  const newTexts = decodeAs(after, content).split("\n");
+  const oldTexts = before === after ? newTexts : decodeAs(before, content).split("\n");
+  const texts = newTexts.map((text, at) => (text.startsWith("-") ? (oldTexts[at] ?? text) : text));
   if (texts.at(-1) === "") texts.pop();
   // Hide carriage returns if every line ends with one.
   const changed = texts.filter((text) => /^[ +-]/.test(text));

@@ -28,6 +28,6 @@ export function plainDiffResponse(
 }
 
 /** A response that browsers show as text, whatever its content. */
-export function plainTextResponse(body: WebResponse["body"]): WebResponse {
-  return { headers: { "Content-Type": "text/plain; charset=utf-8" }, body };
+export function plainTextResponse(body: WebResponse["body"], charset = "utf-8"): WebResponse {
+  return { headers: { "Content-Type": `text/plain; charset=${charset}` }, body };
 }

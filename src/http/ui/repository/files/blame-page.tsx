@@ -1,6 +1,5 @@
 import type { Child } from "hono/jsx";
-import { displayText } from "../../../../base/index.ts";
-import { type BlamedLines, blamedLines } from "../../../../operations/read/index.ts";
+import { type BlamedLines, blamedLines, decodeAs, decodeText, isUtf16 } from "../../../../operations/read/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
@@ -10,9 +9,10 @@ import { withTimeLimit } from "../../layout/with-time-limit.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import { RepositoryFrame } from "../repository-frame.tsx";
 import { openView, type RepositoryView } from "../repository-view.ts";
-import { blobAt } from "./blob-at.ts";
+import { entryAt } from "./entry-at.ts";
 import { FileBar } from "./file-bar.tsx";
 import { LineLinks, lineStart } from "./line-links.tsx";
+import { openFile, type TextFile, withEncoding } from "./open-file.ts";
 import { SourceLines } from "./source-lines.tsx";
 import { type TextWindow, textWindow } from "./text-window.ts";
 
@@ -23,24 +23,36 @@ const blameTimeoutMs = 10_000;
 export async function blamePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, path } = view;
-    const blob = await blobAt(view, request.signal);
-    const window = await textWindow(view, blob, lineStart(request.query), request.signal);
+    const file = await withEncoding(view, await openFile(view, await entryAt(view, request.signal), deps));
+    const window = await textWindow(file, lineStart(request.query));
     async function* parts(): AsyncGenerator<Child> {
       yield (
         <RepositoryFrame repository={repository} tab="Files" view={view} page="blame">
-          <FileBar view={view} page="blame" sizeBytes={blob.sizeBytes} />
+          <FileBar view={view} page="blame" file={file} />
         </RepositoryFrame>
       );
-      yield await content(view, window, request.signal, deps);
+      const unsupported = unsupportedKind(file);
+      if (unsupported) yield <p class="notice">Blame is not available for {unsupported}.</p>;
+      else yield await content(view, window, request.signal, deps);
     }
-    return streamedResponse({ title: `Blame · ${displayText(path)} · ${repository.relativePath}`, repository }, parts());
+    return streamedResponse({ title: `Blame · ${decodeText(path)} · ${repository.relativePath}`, repository }, parts());
   });
+}
+
+/** The kind of file, if the lines that git blames are not those of the page. */
+function unsupportedKind({ lfs, encoding, start, sizeBytes }: TextFile): string | undefined {
+  if (lfs === "stored") return "LFS objects";
+  if (encoding === undefined) return "binary files";
+  if (!isUtf16(encoding)) return undefined;
+  // Git ends a line at each byte 0x0A, which in UTF-16 may be half of another character.
+  const isAligned =
+    start.length === sizeBytes && start.toString("latin1").split("\n").length === decodeAs(encoding, start).split("\n").length;
+  return isAligned ? undefined : "this UTF-16 file";
 }
 
 async function content(view: RepositoryView, window: TextWindow, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
   const { repository, revision, path, version, commitOid = "" } = view;
-  const { lines, first, next, isBinary, isCut } = window;
-  if (isBinary) return <p class="notice">Blame is not available for binary files.</p>;
+  const { lines, first, next, isCut } = window;
   if (isCut) return <p class="notice">Some lines of this file are too long.</p>;
   if (lines.length === 0) return <p class="quiet">There are no lines here.</p>;
   const find = async (deadlineSignal: AbortSignal) => {
@@ -57,7 +69,7 @@ async function content(view: RepositoryView, window: TextWindow, signal: AbortSi
       </p>
     );
   }
-  const fileName = displayText(path.slice(path.lastIndexOf("/") + 1));
+  const fileName = decodeText(path.slice(path.lastIndexOf("/") + 1));
   const highlighted = await deps.text.render({ kind: "highlight", fileName, text: lines.join("\n") }, signal);
   return (
     <>
@@ -85,10 +97,10 @@ interface BlameCommitProps {
 }
 
 function BlameCommit({ view: { repository }, group: { commit }, nowMs }: BlameCommitProps): Child {
-  const summary = plainText(displayText(commit.summary)) || commit.oid.slice(0, 10);
+  const summary = plainText(decodeText(commit.summary)) || commit.oid.slice(0, 10);
   return (
     <div class="origin">
-      <a class="subject" href={pageUrl(repository, "commit", commit.oid)} title={`${summary}\n${plainText(displayText(commit.author))}`}>
+      <a class="subject" href={pageUrl(repository, "commit", commit.oid)} title={`${summary}\n${plainText(decodeText(commit.author))}`}>
         {summary}
       </a>{" "}
       <RelativeTime seconds={commit.seconds} nowMs={nowMs} />

@@ -1,5 +1,5 @@
 import type { Child } from "hono/jsx";
-import { displayText } from "../../../../base/index.ts";
+import { decodeText } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { projectName } from "../project-name.ts";
@@ -16,10 +16,10 @@ export function Breadcrumbs({ view: { repository, revision, path } }: { readonly
         <>
           <span class="quiet">/</span>
           {at === parts.length - 1 ? (
-            <bdi>{plainText(displayText(part))}</bdi>
+            <bdi>{plainText(decodeText(part))}</bdi>
           ) : (
             <a href={pageUrl(repository, "tree", revision, parts.slice(0, at + 1).join("/"))}>
-              <bdi>{plainText(displayText(part))}</bdi>
+              <bdi>{plainText(decodeText(part))}</bdi>
             </a>
           )}
         </>

@@ -1,9 +1,11 @@
 import type { Child } from "hono/jsx";
+import { shortRefName } from "../../../../refs/index.ts";
 import { Command } from "../../layout/command.tsx";
 import { cloneUrl, GitCommands } from "../../layout/git-commands.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
-import { RepositoryFrame, shortRevision } from "../repository-frame.tsx";
+import { RepositoryFrame } from "../repository-frame.tsx";
 import type { RepositoryView } from "../repository-view.ts";
+import { shortRevision } from "../short-revision.ts";
 
 interface CloneProps {
   readonly view: RepositoryView;
@@ -22,7 +24,7 @@ export function CloneMenu({ view, baseUrl }: CloneProps): Child {
         <div class="pages">
           {["tar.gz", "zip"].map((format) => (
             <a href={pageUrl(repository, "archive", `${revision}.${format}`)}>
-              {shortRevision(revision)}.{format}
+              {shortRevision(shortRefName(revision))}.{format}
             </a>
           ))}
         </div>
@@ -36,7 +38,7 @@ export function EmptyRepository({ view, baseUrl }: CloneProps): Child {
   return (
     <RepositoryFrame repository={view.repository} tab="Files" view={view}>
       <h1>Nothing was pushed yet</h1>
-      <GitCommands repository={view.repository} branch={shortRevision(view.revision)} baseUrl={baseUrl} />
+      <GitCommands repository={view.repository} branch={shortRevision(shortRefName(view.fullName))} baseUrl={baseUrl} />
     </RepositoryFrame>
   );
 }

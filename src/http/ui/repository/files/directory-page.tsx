@@ -1,5 +1,5 @@
 import type { Child } from "hono/jsx";
-import { displayText } from "../../../../base/index.ts";
+import { decodeText } from "../../../../operations/read/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
@@ -20,10 +20,11 @@ const pageSize = 250;
 export async function directoryPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, revision, path } = view;
-    const title = `${path === "" ? "" : `${displayText(path)} · `}${repository.relativePath}`;
+    const title = `${path === "" ? "" : `${decodeText(path)} · `}${repository.relativePath}`;
     if (view.commitOid === undefined)
       return streamedResponse({ title, repository }, once(<EmptyRepository view={view} baseUrl={request.baseUrl} />));
     const entry = await entryAt(view, request.signal);
+    if (entry.type === "commit") return streamedResponse({ title, repository }, once(<Submodule view={view} oid={entry.oid} />));
     if (entry.type !== "tree") return { status: 302, headers: { Location: pageUrl(repository, "blob", revision, path) }, body: "" };
     const start = pageStart(request.query);
     const listed = await listDirectory(view, entry.oid, { start, count: pageSize }, request.signal);
@@ -61,7 +62,20 @@ async function* parts(
       <PageLinks url={pageUrl(repository, "tree", revision, path)} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />
     </>
   );
-  if (readme) yield await readmeOf(view, readme, request.signal, deps);
+  if (readme) yield await readmeOf(view, path === "" ? readme.name : `${path}/${readme.name}`, deps);
+}
+
+function Submodule({ view, oid }: { readonly view: RepositoryView; readonly oid: string }): Child {
+  return (
+    <RepositoryFrame repository={view.repository} tab="Files" view={view}>
+      <div class="bar">
+        <Breadcrumbs view={view} />
+      </div>
+      <p class="notice">
+        This is a submodule, at commit <code>{oid}</code> of another repository.
+      </p>
+    </RepositoryFrame>
+  );
 }
 
 async function* once(part: Child): AsyncGenerator<Child> {

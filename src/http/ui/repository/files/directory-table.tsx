@@ -1,6 +1,7 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, displayText } from "../../../../base/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
 import { isSymbolicLink } from "../../../../git/index.ts";
+import { decodeText } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
@@ -60,7 +61,7 @@ export function DirectoryTable({ view, entries, commits, nowMs }: DirectoryTable
 function EntryName({ view, entry }: Pick<DirectoryTableProps, "view"> & { readonly entry: ListedEntry }): Child {
   const { repository, revision, path } = view;
   const { name, type, mode, oid } = entry;
-  const text = <bdi>{plainText(displayText(name))}</bdi>;
+  const text = <bdi>{plainText(decodeText(name))}</bdi>;
   if (type === "commit") {
     return (
       <>

@@ -3,26 +3,28 @@ import { formatSize } from "../../layout/format-size.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { Breadcrumbs } from "./breadcrumbs.tsx";
+import type { TextFile } from "./open-file.ts";
 
 interface FileBarProps {
   readonly view: RepositoryView;
   readonly page: "blob" | "blame";
-  readonly sizeBytes: number;
+  readonly file: TextFile;
   /** Whether the file has both a rendered view and a source view. */
   readonly isDocument?: boolean;
   readonly asSource?: boolean;
 }
 
 /** The path of a file, and links to its views. */
-export function FileBar({ view, page, sizeBytes, isDocument = false, asSource = false }: FileBarProps): Child {
+export function FileBar({ view, page, file, isDocument = false, asSource = false }: FileBarProps): Child {
   const { repository, revision, path } = view;
   const blob = pageUrl(repository, "blob", revision, path);
   const isCode = page === "blob" && (!isDocument || asSource);
+  const facts = [formatSize(file.sizeBytes), file.encoding !== "utf-8" && file.encoding, file.lfs && "Git LFS"];
   return (
     <div class="bar">
       <Breadcrumbs view={view} />
       <nav aria-label="File">
-        <span class="quiet">{formatSize(sizeBytes)}</span>
+        <span class="quiet">{facts.filter(Boolean).join(" · ")}</span>
         {isDocument && (
           <a href={blob} aria-current={page === "blob" && !asSource ? "page" : undefined}>
             Document

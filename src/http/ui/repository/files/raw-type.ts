@@ -1,4 +1,4 @@
-import type { ByteString } from "../../../../base/index.ts";
+import type { OpenFile } from "./open-file.ts";
 
 const images: Readonly<Record<string, string>> = {
   avif: "image/avif",
@@ -12,8 +12,9 @@ const images: Readonly<Record<string, string>> = {
   webp: "image/webp",
 };
 
-/** The media type of an image, by its file name. Undefined for other files. */
-export function imageType(path: ByteString): string | undefined {
+/** The media type of an image, by its file name. Undefined for other files, symbolic links and LFS pointers. */
+export function imageType({ path, isLink, lfs }: OpenFile): string | undefined {
+  if (isLink || lfs === "missing") return undefined;
   const extension = /\.([a-z]+)$/i.exec(path)?.[1]?.toLowerCase() ?? "";
   return Object.hasOwn(images, extension) ? images[extension] : undefined;
 }

@@ -1,32 +1,37 @@
 import type { Child } from "hono/jsx";
-import { displayText } from "../../../../base/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
+import { typeOfMode } from "../../../../git/index.ts";
+import { decodeText, followLinks } from "../../../../operations/read/index.ts";
 import { pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import type { RepositoryView } from "../repository-view.ts";
-import type { ListedEntry } from "./directory.ts";
-import { isMarkdown, renderedMarkdown } from "./rendered-markdown.tsx";
+import { openFile, type TextFile, withEncoding } from "./open-file.ts";
+import { isMarkdown, renderedMarkdown, TruncatedNotice } from "./rendered-markdown.tsx";
 import { textWindow } from "./text-window.ts";
 
-/** Renders the README of the directory that a view shows. */
-export async function readmeOf(view: RepositoryView, entry: ListedEntry, signal: AbortSignal, deps: PagesDeps): Promise<Child> {
-  const { repository, revision, version } = view;
-  const blob = await version.describeObject(entry.oid, {}, signal);
-  if (!blob) return null;
-  const { lines, isBinary, isCut, next } = await textWindow(view, blob, 1, signal);
-  if (isBinary) return null;
-  const path = view.path === "" ? entry.name : `${view.path}/${entry.name}`;
-  const text = lines.join("\n");
-  const document = isMarkdown(path) ? await renderedMarkdown(view, path, text, signal, deps) : undefined;
-  const url = pageUrl(repository, "blob", revision, path);
+/** Renders the README at `path`. For a symbolic link, that is its target, and relative links start in the target's directory. */
+export async function readmeOf(view: RepositoryView, path: ByteString, deps: PagesDeps): Promise<Child> {
+  const { version, commitOid = "", signal } = view;
+  const name = plainText(decodeText(path.slice(path.lastIndexOf("/") + 1)));
+  const entry = await followLinks(version, commitOid, path, signal);
+  if (!entry || typeOfMode(entry.mode) !== "blob") return <p class="notice">{name} is a symbolic link to no file of this repository.</p>;
+  const file = await withEncoding(view, await openFile(view, entry, deps));
+  if (file.encoding === undefined) return null;
+  const document = isMarkdown(path) || isMarkdown(file.path) ? await renderedMarkdown(view, file, deps) : undefined;
   return (
-    <section class="readme" aria-label={displayText(entry.name)}>
-      {document ?? <pre class="plain">{plainText(text)}</pre>}
-      {(isCut || next !== undefined) && (
-        <p class="notice">
-          This file is truncated. <a href={url}>View the whole file</a>
-        </p>
-      )}
+    <section class="readme" aria-label={name}>
+      {document ?? (await plainReadme(view, file))}
     </section>
+  );
+}
+
+async function plainReadme({ repository, revision }: RepositoryView, file: TextFile): Promise<Child> {
+  const { lines, isCut, next } = await textWindow(file, 1);
+  return (
+    <>
+      <pre class="plain">{plainText(lines.join("\n"))}</pre>
+      {(isCut || next !== undefined) && <TruncatedNotice url={pageUrl(repository, "blob", revision, file.path)} />}
+    </>
   );
 }

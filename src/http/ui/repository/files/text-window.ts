@@ -1,7 +1,6 @@
 import { CodedError } from "../../../../base/index.ts";
-import type { ObjectInfo } from "../../../../git/index.ts";
-import { readBlob } from "../../../../operations/read/index.ts";
-import type { RepositoryView } from "../repository-view.ts";
+import { transcode } from "../../../../operations/read/index.ts";
+import type { TextFile } from "./open-file.ts";
 
 /** A range of a file's lines. */
 export interface TextWindow {
@@ -20,26 +19,29 @@ export interface TextWindow {
 export const windowLines = 2000;
 const windowBytes = 192 * 1024;
 const maxLineLength = 4000;
-/** Git treats a file as binary if this many leading bytes contain a NUL. */
-const probedBytes = 8000;
 /** Lines further into a file take too long to find. */
 const maxSearchedBytes = 64 * 1024 * 1024;
 
 const newline = 0x0a;
 
 /** Reads the lines of a file from the line `first` on, as many as a page shows. Errors: `invalid_argument` if they are too far into the file. */
-export async function textWindow({ version }: RepositoryView, blob: ObjectInfo, first: number, signal: AbortSignal): Promise<TextWindow> {
+export async function textWindow(file: TextFile, first: number): Promise<TextWindow> {
+  if (file.encoding === undefined) return { lines: [], first, next: undefined, isCut: false, isBinary: true };
   const search = new LineSearch(first);
   let readBytes = 0;
-  for await (const chunk of readBlob(version, blob, Number.POSITIVE_INFINITY, signal)) {
-    if (readBytes === 0 && chunk.subarray(0, probedBytes).includes(0))
-      return { lines: [], first, next: undefined, isCut: false, isBinary: true };
+  for await (const chunk of transcode(file.encoding, chunksOf(file))) {
     readBytes += chunk.length;
-    if (search.add(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength))) break;
+    if (search.add(chunk)) break;
     if (readBytes > maxSearchedBytes)
       throw new CodedError("invalid_argument", "these lines are too far into the file; download it instead");
   }
   return { first, isBinary: false, ...search.result() };
+}
+
+/** Most pages need only the start, which is in memory. */
+async function* chunksOf({ start, sizeBytes, read }: TextFile): AsyncGenerator<Uint8Array> {
+  yield start;
+  if (start.length < sizeBytes) yield* read({ from: start.length, to: sizeBytes });
 }
 
 class LineSearch {

@@ -1,9 +1,9 @@
 import type { Child } from "hono/jsx";
-import { displayText, type RepositoryName } from "../../../../base/index.ts";
-import { openForRead, type RepositoryChange } from "../../../../repository/index.ts";
+import { decodeText } from "../../../../operations/read/index.ts";
+import { openForRead, type RepositoryChange, type RepositoryVersion } from "../../../../repository/index.ts";
 import type { WebRequest, WebResponse } from "../../../site/index.ts";
 import { documentResponse } from "../../layout/document.tsx";
-import { pageUrl } from "../../layout/page-url.ts";
+import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { plainText } from "../../layout/plain-text.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import { TableHead } from "../../layout/table-head.tsx";
@@ -18,7 +18,7 @@ type MovedRef = NonNullable<RepositoryChange["refs"]>[number];
 
 /** Who changed the repository and when, the newest change first. */
 export async function changesPage(request: WebRequest, _rest: string, deps: PagesDeps): Promise<WebResponse> {
-  const repository = repositoryOf(request);
+  const repository = repositoryOf(request, deps);
   await using version = await openForRead(deps, repository, request);
   const { clock, repositories } = deps;
   const { generations } = repositories.value;
@@ -40,6 +40,7 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
   const end = ofName.findIndex(({ repoId }) => repoId !== undefined && repoId !== version.repoId);
   const changes = end < 0 ? ofName : ofName.slice(0, end);
   const next = changes[pageSize];
+  const isLinked = (ref: MovedRef) => hasPages(version, ref, request.signal);
   return await documentResponse(
     { title, repository },
     <RepositoryFrame repository={repository} tab="Changes">
@@ -48,7 +49,7 @@ export async function changesPage(request: WebRequest, _rest: string, deps: Page
         <TableHead columns={["Generation", "What", "Who", "When", "Branches and tags"]} />
         <tbody>
           {changes.slice(0, pageSize).map((change) => (
-            <ChangeRow repository={repository} change={change} nowMs={clock.now()} />
+            <ChangeRow repository={repository} isLinked={isLinked} change={change} nowMs={clock.now()} />
           ))}
         </tbody>
       </table>
@@ -72,13 +73,15 @@ function Title(): Child {
 }
 
 interface ChangeRowProps {
-  readonly repository: RepositoryName;
+  readonly repository: LinkedRepository;
+  readonly isLinked: (ref: MovedRef) => Promise<boolean>;
   readonly change: RepositoryChange;
   readonly nowMs: number;
 }
 
-function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
+async function ChangeRow({ repository, isLinked, change, nowMs }: ChangeRowProps): Promise<Child> {
   const { generation, kind, actor, node, writtenAtMs, refs } = change;
+  const linked = await Promise.all((refs ?? []).slice(0, maxRefs).map(isLinked));
   return (
     <tr>
       <td>{generation}</td>
@@ -92,9 +95,9 @@ function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
       <td>
         {refs ? (
           <ul class="moved">
-            {refs.slice(0, maxRefs).map((ref) => (
+            {refs.slice(0, maxRefs).map((ref, at) => (
               <li>
-                <RefChange repository={repository} moved={ref} />
+                <RefChange repository={repository} moved={ref} isLinked={linked[at] === true} />
               </li>
             ))}
             {refs.length > maxRefs && <li class="quiet">and more</li>}
@@ -107,25 +110,31 @@ function ChangeRow({ repository, change, nowMs }: ChangeRowProps): Child {
   );
 }
 
-/** A ref update. Its objects may have been pruned since, and then the linked page says so. */
-function RefChange({ repository, moved }: { readonly repository: RepositoryName; readonly moved: MovedRef }): Child {
+/** Whether both ids of a ref update lead to commits. They may name other objects, or have been pruned since. */
+async function hasPages(version: RepositoryVersion, { oldOid, newOid }: MovedRef, signal: AbortSignal): Promise<boolean> {
+  const oids = [oldOid, newOid].filter((oid) => oid !== undefined);
+  return (await Promise.all(oids.map((oid) => version.describeObject(oid, { as: "commit" }, signal)))).every(Boolean);
+}
+
+interface RefChangeProps {
+  readonly repository: LinkedRepository;
+  readonly moved: MovedRef;
+  readonly isLinked: boolean;
+}
+
+function RefChange({ repository, moved, isLinked }: RefChangeProps): Child {
   const { name, oldOid, newOid } = moved;
-  const text = plainText(displayText(name.replace(/^refs\/heads\//, "").replace(/^refs\//, "")));
+  const text = plainText(decodeText(name.replace(/^refs\/heads\//, "").replace(/^refs\//, "")));
   const short = (oid: string) => oid.slice(0, 10);
   if (newOid === undefined) return <>{text} deleted</>;
-  if (oldOid === undefined) {
-    return (
-      <>
-        {text} created at <a href={pageUrl(repository, "commit", newOid)}>{short(newOid)}</a>
-      </>
-    );
-  }
+  const [label, url] =
+    oldOid === undefined
+      ? [short(newOid), pageUrl(repository, "commit", newOid)]
+      : [`${short(oldOid)} → ${short(newOid)}`, pageUrl(repository, "compare", `${oldOid}..${newOid}`)];
   return (
     <>
-      {text}{" "}
-      <a href={pageUrl(repository, "compare", `${oldOid}..${newOid}`)}>
-        {short(oldOid)} → {short(newOid)}
-      </a>
+      {text} {oldOid === undefined && "created at "}
+      {isLinked ? <a href={url}>{label}</a> : label}
     </>
   );
 }

@@ -1,6 +1,5 @@
 import type { Child } from "hono/jsx";
-import type { RepositoryName } from "../../../../base/index.ts";
-import { pageUrl } from "../../layout/page-url.ts";
+import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import type { FormattedCommit } from "./formatted-commit.ts";
 
@@ -9,7 +8,7 @@ const maxOpenParents = 8;
 const maxParents = 100;
 
 interface CommitDetailsProps {
-  readonly repository: RepositoryName;
+  readonly repository: LinkedRepository;
   readonly commit: FormattedCommit;
   readonly nowMs: number;
 }

@@ -1,8 +1,8 @@
 import type { Child } from "hono/jsx";
-import type { ByteString, RepositoryName } from "../../../../base/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
 import { readCommits, readMailmap, toCommit } from "../../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
-import { pageUrl } from "../../layout/page-url.ts";
+import { type LinkedRepository, pageUrl } from "../../layout/page-url.ts";
 import { RelativeTime } from "../../layout/relative-time.tsx";
 import type { GraphRow } from "./commit-graph.ts";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
@@ -30,14 +30,15 @@ export async function listedCommits(version: RepositoryVersion, oids: readonly s
 }
 
 interface CommitListProps extends ListedCommits {
-  readonly repository: RepositoryName;
+  readonly repository: LinkedRepository;
+  readonly version: RepositoryVersion;
   readonly nowMs: number;
   /** The graph beside the commits, a row for each. */
   readonly graph: ReadonlyMap<string, GraphRow> | undefined;
 }
 
 /** A list of commits, with links to their changes. */
-export function CommitList({ repository, commits, refs, nowMs, graph }: CommitListProps): Child {
+export function CommitList({ repository, version, commits, refs, nowMs, graph }: CommitListProps): Child {
   const lanes = graph && Math.max(...Array.from(graph.values(), lanesOf));
   return (
     <ol class="commits">
@@ -51,7 +52,7 @@ export function CommitList({ repository, commits, refs, nowMs, graph }: CommitLi
                 <a class="subject" href={pageUrl(repository, "commit", oid)}>
                   {subject}
                 </a>
-                <RefLabels repository={repository} names={refs.get(oid) ?? []} max={maxLabels} />
+                <RefLabels repository={repository} version={version} names={refs.get(oid) ?? []} max={maxLabels} />
               </div>
               <div class="quiet">
                 <bdi>{author.name}</bdi> <RelativeTime {...committer} nowMs={nowMs} />

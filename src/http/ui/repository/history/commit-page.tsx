@@ -1,7 +1,7 @@
 import type { Child } from "hono/jsx";
 import { type ByteString, CodedError } from "../../../../base/index.ts";
 import type { GitObject } from "../../../../git/index.ts";
-import { readMailmap, refsContaining, toCommit } from "../../../../operations/read/index.ts";
+import { commitDecoder, readMailmap, refsContaining, toCommit } from "../../../../operations/read/index.ts";
 import type { RefEntry } from "../../../../refs/index.ts";
 import { decodeBytes, responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
@@ -29,8 +29,9 @@ export async function commitPage(request: WebRequest, rest: string, deps: PagesD
   return await responseFrom(await openView(request, id ?? rest, deps), async (view) => {
     const { repository, version } = view;
     const object = await readCommit(view, signal);
-    if (format === "txt") return plainTextResponse(object.content);
-    const commit = formatCommit(toCommit(object, await readMailmap(version, signal)));
+    const parsed = toCommit(object, await readMailmap(version, signal));
+    if (format === "txt") return plainTextResponse(object.content, commitDecoder(parsed).encoding);
+    const commit = formatCommit(parsed);
     const range = { oldCommit: commit.parents[0], newCommit: commit.oid };
     if (format === "diff" || format === "patch") {
       return plainDiffResponse(version, { ...range, format, path: decodeBytes(filePath) }, signal);
@@ -63,7 +64,7 @@ async function* commitParts(view: RepositoryView, commit: FormattedCommit, reque
   else if (containing.length > 0) {
     yield (
       <p class="quiet">
-        Contained in <RefLabels repository={repository} names={containing.map(({ name }) => name)} max={maxRefLabels} />
+        Contained in <RefLabels repository={repository} version={version} names={containing.map(({ name }) => name)} max={maxRefLabels} />
       </p>
     );
   }

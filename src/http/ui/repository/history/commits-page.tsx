@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, displayText } from "../../../../base/index.ts";
-import { walkCommits, walkWithParents } from "../../../../operations/read/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
+import { decodeText, walkCommits, walkWithParents } from "../../../../operations/read/index.ts";
 import { responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { PageLinks, pageStart } from "../../layout/page-links.tsx";
@@ -22,7 +22,7 @@ const walkTimeoutMs = 5000;
 export async function commitsPage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   return await responseFrom(await openView(request, rest, deps), async (view) => {
     const { repository, revision, path } = view;
-    const name = plainText(displayText(path === "" ? revision : path));
+    const name = plainText(decodeText(path === "" ? revision : path));
     const title = `Commits of ${name} · ${repository.relativePath}`;
     return streamedResponse({ title, repository }, commitsParts(view, request, deps));
   });
@@ -61,7 +61,8 @@ async function* commitsParts(view: RepositoryView, { query, signal }: WebRequest
   const { oids, graph } = found;
   const pageOids = oids.slice(0, pageSize);
   if (pageOids.length === 0) yield <p>There are no {start > 0 ? "older " : ""}commits.</p>;
-  else yield <CommitList {...{ repository, graph, nowMs: deps.clock.now() }} {...(await listedCommits(version, pageOids, signal))} />;
+  else
+    yield <CommitList {...{ repository, version, graph, nowMs: deps.clock.now() }} {...(await listedCommits(version, pageOids, signal))} />;
   // Later pages are pinned to this commit, whatever is pushed meanwhile.
   const url = pageUrl(repository, "commits", commitOid, path);
   yield <PageLinks url={url} start={start} pageSize={pageSize} hasMore={oids.length > pageSize} names={["Newer", "Older"]} />;
@@ -102,7 +103,7 @@ async function pathHistoryOf(
 function CommitsOf({ path }: { readonly path: ByteString }): Child {
   return (
     <>
-      Commits that changed <code>{plainText(displayText(path))}</code>
+      Commits that changed <code>{plainText(decodeText(path))}</code>
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { Child } from "hono/jsx";
-import { type ByteString, displayText, toByteString } from "../../../../base/index.ts";
-import { walkCommits } from "../../../../operations/read/index.ts";
+import { type ByteString, toByteString } from "../../../../base/index.ts";
+import { decodeText, walkCommits } from "../../../../operations/read/index.ts";
 import { decodeBytes, responseFrom, type WebRequest, type WebResponse } from "../../../site/index.ts";
 import { streamedResponse } from "../../layout/document.tsx";
 import { pageUrl } from "../../layout/page-url.ts";
@@ -24,7 +24,7 @@ const walkTimeoutMs = 2000;
  */
 export async function comparePage(request: WebRequest, rest: string, deps: PagesDeps): Promise<WebResponse> {
   const { query, signal } = request;
-  const repository = repositoryOf(request);
+  const repository = repositoryOf(request, deps);
   const [from, to] = ["from", "to"].map((name) => toByteString(query.get(name) ?? ""));
   if (from && to) return { status: 303, headers: { Location: pageUrl(repository, "compare", `${from}...${to}`) }, body: "" };
   const text = decodeBytes(rest);
@@ -35,7 +35,7 @@ export async function comparePage(request: WebRequest, rest: string, deps: Pages
       const { fromCommit, toCommit, base = fromCommit, path } = range;
       return plainDiffResponse(view.version, { oldCommit: base, newCommit: toCommit, format, path }, signal);
     }
-    const title = `${range ? plainText(displayText(text)) : "Compare"} · ${repository.relativePath}`;
+    const title = `${range ? plainText(decodeText(text)) : "Compare"} · ${repository.relativePath}`;
     return streamedResponse({ title, repository }, compareParts(view, range ?? text, request, deps));
   });
 }
@@ -52,7 +52,7 @@ async function* compareParts(
     <RepositoryFrame repository={repository} tab="Branches">
       <div class="bar">
         <h1>Compare</h1>
-        <CompareForm repository={repository} refs={version.refs} from={from} to={to} />
+        <CompareForm repository={repository} version={version} from={from} to={to} />
       </div>
     </RepositoryFrame>
   );
@@ -96,7 +96,7 @@ async function commitsBetween(
       <div class="bar">
         <h2>{count}</h2>
       </div>
-      <CommitList {...{ repository, ...listed, nowMs: deps.clock.now(), graph: undefined }} />
+      <CommitList {...{ repository, version, ...listed, nowMs: deps.clock.now(), graph: undefined }} />
     </>
   );
 }

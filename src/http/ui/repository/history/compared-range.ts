@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../../../base/index.ts";
-import { mergeBase, splitRefAndPath } from "../../../../operations/read/index.ts";
+import { mergeBase, qualifyRevision, splitRefAndPath, unambiguousName } from "../../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
 
 /** A resolved `A...B` or `A..B`, with a path that may follow `B`. */
@@ -7,6 +7,7 @@ export interface ComparedRange {
   /** As written in the input. */
   readonly from: ByteString;
   readonly dots: ByteString;
+  /** For links, in which a path may follow it. */
   readonly to: ByteString;
   /** "" for all files. */
   readonly path: ByteString;
@@ -25,9 +26,9 @@ export async function comparedRange(version: RepositoryVersion, text: ByteString
     if (!commit) throw new CodedError("not_found", "the repository has no such branch, tag or commit");
     return commit.oid;
   };
-  const { revision: to, fullName, path } = splitRefAndPath(version, rest);
-  const start = splitRefAndPath(version, from);
-  const fromCommit = await commitOf(start.path === "" ? start.fullName : from);
+  const { fullName, path } = splitRefAndPath(version, rest);
+  const to = unambiguousName(version, fullName);
+  const fromCommit = await commitOf(qualifyRevision(version, from));
   const toCommit = await commitOf(fullName);
   const base = dots === ".." ? fromCommit : await mergeBase(version, [fromCommit, toCommit], signal);
   return { from, dots, to, path, fromCommit, toCommit, base };

@@ -1,5 +1,5 @@
-import { type ByteString, displayText } from "../../../../base/index.ts";
-import type { Commit, Person } from "../../../../operations/read/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
+import { type Commit, commitDecoder, decodeText, type Person } from "../../../../operations/read/index.ts";
 import { plainText } from "../../layout/plain-text.ts";
 
 /** A commit or annotated tag, decoded for display. */
@@ -23,11 +23,13 @@ const maxBodyBytes = 32 * 1024;
 const maxSignatureBytes = 16 * 1024;
 
 /** Decodes and truncates a commit's texts. */
-export function formatCommit({ oid, parents, author, committer, subject, message, encoding, signature }: Commit): FormattedCommit {
-  const decode = decoderOf(encoding);
+export function formatCommit(commit: Commit): FormattedCommit {
+  const { oid, parents, author, committer, subject, message, signature } = commit;
+  const decoder = commitDecoder(commit);
+  const decode = (bytes: ByteString) => plainText(decoder.message(bytes));
   const person = ({ name = "", email = "", seconds, timezone = "" }: Partial<Person> = {}): Person => ({
-    name: decode(name.slice(0, maxSubjectBytes)) || "nobody",
-    email: decode(email.slice(0, maxSubjectBytes)),
+    name: plainText(decoder.identity(name.slice(0, maxSubjectBytes))) || "nobody",
+    email: plainText(decoder.identity(email.slice(0, maxSubjectBytes))),
     seconds,
     timezone,
   });
@@ -43,19 +45,6 @@ export function formatCommit({ oid, parents, author, committer, subject, message
       .replace(/^\s*\n/, "")
       .trimEnd(),
     isTruncated: message.length > maxBodyBytes + maxSubjectBytes,
-    signature: signature && plainText(displayText(signature.slice(0, maxSignatureBytes))),
+    signature: signature && plainText(decodeText(signature.slice(0, maxSignatureBytes))),
   };
-}
-
-/** Commits name their encoding if it is not UTF-8. Unknown encodings are ignored. */
-function decoderOf(encoding: string | undefined): (bytes: ByteString) => string {
-  if (encoding !== undefined) {
-    try {
-      const decoder = new TextDecoder(encoding);
-      return (bytes) => plainText(decoder.decode(Buffer.from(bytes, "latin1")));
-    } catch {
-      // As if it had no encoding.
-    }
-  }
-  return (bytes) => plainText(displayText(bytes));
 }

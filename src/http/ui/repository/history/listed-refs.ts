@@ -1,6 +1,8 @@
-import { mapAhead, readMailmap, toCommit } from "../../../../operations/read/index.ts";
+import type { ByteString } from "../../../../base/index.ts";
+import { mapAhead, readMailmap, toCommit, unambiguousName } from "../../../../operations/read/index.ts";
 import type { RefEntry } from "../../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
+import { namesCommit } from "../names-commit.ts";
 import { type FormattedCommit, formatCommit } from "./formatted-commit.ts";
 
 /** A branch or tag, with the commit or the annotated tag that it names. */
@@ -8,6 +10,8 @@ export interface ListedRef {
   readonly ref: RefEntry;
   /** Undefined if it names something else, such as a file. */
   readonly object: FormattedCommit | undefined;
+  /** Its name in links. Undefined if it does not lead to a commit, and so has no pages. */
+  readonly revision: ByteString | undefined;
 }
 
 /** Larger commits and tags are listed without their message. */
@@ -24,7 +28,8 @@ export async function listedRefs(
     const info = await version.describeObject(ref.oid, {}, signal);
     const isReadable = (info?.type === "commit" || info?.type === "tag") && info.sizeBytes <= maxObjectBytes;
     const object = isReadable ? await version.readObject(ref.oid, {}, signal) : undefined;
-    return { ref, object: object && formatCommit(toCommit(object, mailmap)) };
+    const revision = (await namesCommit(version, ref, signal)) ? unambiguousName(version, ref.name) : undefined;
+    return { ref, revision, object: object && formatCommit(toCommit(object, mailmap)) };
   };
   const listed: ListedRef[] = [];
   for await (const one of mapAhead(refs, read)) listed.push(one);

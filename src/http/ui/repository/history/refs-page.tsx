@@ -57,7 +57,7 @@ async function* refsParts(kind: Kind, view: RepositoryView, { query, signal }: W
   const shared = { repository, nowMs: deps.clock.now(), refs: listed };
   if (listed.length === 0) yield <p>{search === "" ? `There is no ${singular}.` : `No ${singular} matches.`}</p>;
   else if (kind === "tags") yield <TagTable {...shared} />;
-  else yield <BranchTable {...shared} head={version.head} divergence={await divergenceOf(version, refs, deps, signal)} />;
+  else yield <BranchTable {...shared} version={version} divergence={await divergenceOf(version, refs, deps, signal)} />;
   if (!isByDate) yield <p class="quiet">There are {total}, sorted by name.</p>;
   const links = { url: pageUrl(repository, kind), query: search === "" ? {} : { search } };
   yield <PageLinks {...links} start={start} pageSize={pageSize} hasMore={start + pageSize < total} />;
@@ -69,7 +69,8 @@ function TagTable(listed: ListedRefs): Child {
     <RefTable
       {...listed}
       columns={["Tag", "Message", "When", "Download"]}
-      last={(_ref, name) =>
+      last={({ name }) =>
+        // With the full name, a copied link stays right if a branch of the same name is created later.
         ["tar.gz", "zip"].map((format) => (
           <>
             <a href={pageUrl(listed.repository, "archive", `${name}.${format}`)}>{format}</a>{" "}
