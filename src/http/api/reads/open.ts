@@ -3,7 +3,7 @@ import type { ObjectInfo } from "../../../git/index.ts";
 import { qualifyRevision } from "../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { ApiError } from "../api-error.ts";
-import { type RevisionAndPath } from "../revision-and-path.ts";
+import type { RevisionAndPath } from "../revision-and-path.ts";
 import { formatText } from "../schemas/text.ts";
 
 /** The 404 error for a revision or path that does not resolve. */

@@ -22,7 +22,7 @@ export function linkedRepository(
  * The URL of a repository's page, for example `/demo/app.git/-/tree/main/src`. `parts` are names of refs or files: bytes, which need not be
  * valid UTF-8.
  */
-export function pageUrl(repository: LinkedRepository, name = "", ...parts: readonly ByteString[]): string {
+export function pageUrl(repository: KnownRepository & Partial<LinkedRepository>, name = "", ...parts: readonly ByteString[]): string {
   const rest = parts.filter((part) => part !== "").map(encodeBytes);
-  return `${repository.basePath}${repositoryPath(repository, repository.namesStorage)}/-/${[name, ...rest].join("/")}`;
+  return `${repository.basePath ?? ""}${repositoryPath(repository, repository.namesStorage)}/-/${[name, ...rest].join("/")}`;
 }

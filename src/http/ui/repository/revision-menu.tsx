@@ -44,7 +44,7 @@ async function MenuSection({
 }: RevisionMenuProps & { readonly title: string; readonly prefix: ByteString }): Promise<Child> {
   const { repository, version, fullName, path, signal } = view;
   const refs = firstRefs(version.refs, prefix, maxMenuRefs + 1);
-  if (refs.length === 0) return <></>;
+  if (refs.length === 0) return null;
   const listed = refs.slice(0, maxMenuRefs);
   const hasPages = await Promise.all(listed.map((ref) => namesCommit(version, ref, signal)));
   const urlOf = (name: ByteString) =>
