@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { browserSuite, TestBrowser } from "../support/browser.ts";
+import { startPagesNode } from "../support/pages-node.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 import { runGit } from "../support/stock-git.ts";
 import { TempRepo } from "../support/temp-repo.ts";
@@ -66,3 +67,14 @@ testInBrowser(
     await plain.check();
   },
 );
+
+testInBrowser("a link from another site finds a README's heading, and task lists and footnotes are accessible", async () => {
+  await using node = await startPagesNode("plain disk");
+  await using work = await TempRepo.create();
+  await work.commit("README.md", `# Plan\n\n- [x] Done[^1]\n- [ ] Open\n\n${"Text\n\n".repeat(100)}## Größe\n\n[^1]: A note\n`);
+  const url = await node.push(work, "app.git");
+  await using browser = await TestBrowser.open();
+  const { page, check } = await browser.visit(`${url}#Größe`);
+  expect((await page.getByRole("heading", { name: "Größe" }).boundingBox())?.y).toBeLessThan(900);
+  await check();
+});

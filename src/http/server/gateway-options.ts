@@ -7,7 +7,7 @@ import type { Pipeline } from "../../policy/admission/index.ts";
 import type { HttpAccess } from "../../policy/auth/index.ts";
 import type { SmartHttp } from "../../repository/index.ts";
 import type { MemberView, ReadSpread } from "../../routing/index.ts";
-import type { ByteRange, WebSite } from "../site/index.ts";
+import type { StoredFile, WebSite } from "../site/index.ts";
 
 export interface GatewayOptions {
   /** The value of the response header `Gitaly-Node`. */
@@ -51,12 +51,6 @@ export const defaultGatewayOptions: Omit<GatewayOptions, "nodeName" | "storageNa
   maxHeaderBytes: 16 * 1024,
   keepAliveTimeoutMs: 75_000,
 };
-
-/** A file in a store. */
-export interface StoredFile {
-  readonly sizeBytes: number;
-  read(range: ByteRange): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
-}
 
 export interface GatewayDeps {
   readonly access: HttpAccess;

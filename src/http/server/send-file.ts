@@ -1,7 +1,6 @@
 import { type Clock, CodedError } from "../../base/index.ts";
-import { parseRange } from "../site/index.ts";
+import { parseRange, type StoredFile } from "../site/index.ts";
 import type { Exchange } from "./exchanges.ts";
-import type { StoredFile } from "./gateway-options.ts";
 import { sendResponse } from "./send-response.ts";
 
 /**

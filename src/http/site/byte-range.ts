@@ -4,6 +4,12 @@ export interface ByteRange {
   readonly to: number;
 }
 
+/** A file in a store. */
+export interface StoredFile {
+  readonly sizeBytes: number;
+  read(range: ByteRange): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
+}
+
 /**
  * Parses a `Range` header for a file of `sizeBytes`. Returns undefined if the whole file is to be sent, as for multiple ranges, and
  * "outside" if the range starts at or beyond the end of the file.

@@ -1,4 +1,4 @@
-export { type ByteRange, parseRange } from "./byte-range.ts";
+export { type ByteRange, parseRange, type StoredFile } from "./byte-range.ts";
 export { fileResponse } from "./file-response.ts";
 export { matchesEtag, notModified } from "./not-modified.ts";
 export { decodeBytes, encodeBytes } from "./path-bytes.ts";

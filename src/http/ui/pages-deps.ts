@@ -1,20 +1,14 @@
 import type { Clock, KnownRepository, LateInit, Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { Repositories } from "../../repository/index.ts";
-import type { ByteRange } from "../site/index.ts";
+import type { StoredFile } from "../site/index.ts";
 import type { ClusterStatusSource } from "./node/cluster-status.ts";
 import type { LastCommits } from "./repository/files/last-commits.ts";
 import type { TextRenderer } from "./text/text-renderer.ts";
 
-/** An LFS object that is open for reading. */
-interface StoredLfsObject {
-  readonly sizeBytes: number;
-  read(range: ByteRange): Promise<{ readonly body: AsyncIterable<Uint8Array> } & AsyncDisposable>;
-}
-
 export interface PagesDeps {
   /** Errors of `open`: `not_found`. */
-  readonly lfs: { readonly value: { open(name: KnownRepository, oid: string, signal: AbortSignal): Promise<StoredLfsObject> } };
+  readonly lfs: { readonly value: { open(name: KnownRepository, oid: string, signal: AbortSignal): Promise<StoredFile> } };
   readonly repositories: Pick<LateInit<Repositories>, "value">;
   /** The first one needs no name in URLs. */
   readonly storageNames: readonly string[];

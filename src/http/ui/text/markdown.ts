@@ -64,12 +64,13 @@ function fenceFrontMatter(text: string): string {
   return `${fence}yaml\n${yaml}${fence}\n${text.slice(block.length)}`;
 }
 
-/** Points links and images to the repository's pages. */
+/** Points links and images to the repository's pages, and adds what screen readers and keyboards need. */
 function rewriteElements(parent: Root | Element, context: LinkContext, inLink: boolean): void {
   parent.children = parent.children.map((node) => {
     if (node.type !== "element") return node;
     // Long lines scroll, so keyboard users must be able to focus the block.
     if (node.tagName === "pre") node.properties["tabIndex"] = 0;
+    if (node.tagName === "input") node.properties["ariaLabel"] = "Task";
     if (node.tagName === "a") rewriteLink(node, context);
     if (node.tagName === "img") return rewriteImage(node, context, inLink);
     rewriteElements(node, context, inLink || node.properties["href"] !== undefined);

@@ -3,7 +3,16 @@ import { splitRefAndPath } from "../../../../src/operations/read/index.ts";
 import type { RefView } from "../../../../src/refs/index.ts";
 
 const oid = "1".repeat(40);
-const names = ["refs/heads/feature", "refs/heads/feature/x", "refs/heads/main", "refs/notes/n", "refs/tags/main", "refs/tags/v1"];
+const shadowing = ["HEAD", oid, "refs/heads/main"].map((name) => `refs/heads/${name}`);
+const names = [
+  "refs/heads/feature",
+  "refs/heads/feature/x",
+  "refs/heads/main",
+  "refs/notes/n",
+  "refs/tags/main",
+  "refs/tags/v1",
+  ...shadowing,
+];
 const entryOf = (name: string) => ({ name, oid });
 const refs = {
   get: (name: string) => (names.includes(name) ? entryOf(name) : undefined),
@@ -18,9 +27,12 @@ test.each([
   ["v1/a", "v1", "refs/tags/v1", "a"],
   ["refs/notes/n/a", "refs/notes/n", "refs/notes/n", "a"],
   [`${oid}/a/b`, oid, oid, "a/b"],
+  ["HEAD/a", "HEAD", "HEAD", "a"],
+  ["refs/heads/main/a", "refs/heads/main", "refs/heads/main", "a"],
+  ["feature/x~2/a", "feature/x~2", "refs/heads/feature/x~2", "a"],
   ["", "", "", ""],
 ])("%s means the longest ref that exists", (text, revision, fullName, path) => {
-  expect(splitRefAndPath({ refs }, text)).toEqual({ revision, fullName, path });
+  expect(splitRefAndPath({ refs, objectFormat: "sha1" }, text)).toEqual({ revision, fullName, path });
 });
 
 test("a path with many slashes costs few looks at the refs", () => {
@@ -30,6 +42,8 @@ test("a path with many slashes costs few looks at the refs", () => {
     return refs.get(name);
   };
   const path = "a/".repeat(5000);
-  expect(splitRefAndPath({ refs: Object.assign(Object.create(refs), { get }) }, `feature/x/${path}`).path).toBe(path.slice(0, -1));
+  expect(splitRefAndPath({ refs: Object.assign(Object.create(refs), { get }), objectFormat: "sha1" }, `feature/x/${path}`).path).toBe(
+    path.slice(0, -1),
+  );
   expect(looks).toBeLessThan(10);
 });
