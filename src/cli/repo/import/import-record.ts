@@ -53,7 +53,7 @@ export class ImportRecord {
     return this.#digests.get(lfsKeyOf(pair)) === digest;
   }
 
-  /** Saves the digest of the refs if the repository has their LFS objects; undefined if it lacks some. */
+  /** Saves the digest of the refs if the repository equals its source and has all LFS objects; else undefined. */
   async saveLfsObjects(pair: ImportPair, digest: string | undefined): Promise<void> {
     await this.#save(lfsKeyOf(pair), digest);
   }

@@ -78,7 +78,7 @@ interface UpdatePlan {
 
 const emptyPlan: UpdatePlan = { updates: [], afterHead: [], newHead: undefined, notSymbolic: [], symbolic: [], keptRefs: 0, problems: [] };
 
-/** The import of a repository that differs from its source. */
+/** The import of a repository that differs from its source, or may lack LFS objects. */
 class Update {
   readonly #job: ImportJob;
   readonly #options: ImportOptions;
@@ -112,8 +112,9 @@ class Update {
     if (!dryRun) {
       await this.#apply(plan, push, signal);
       const digest = refsDigest(push);
-      await record.save(this.#job, digest === refsDigest(refs) ? digest : undefined);
-      await record.saveLfsObjects(this.#job, lfsProblems.length === 0 ? digest : undefined);
+      const mirrored = digest === refsDigest(refs) ? digest : undefined;
+      await record.save(this.#job, mirrored);
+      await record.saveLfsObjects(this.#job, lfsProblems.length === 0 ? mirrored : undefined);
     }
     const { updates, afterHead, notSymbolic, symbolic, newHead, keptRefs } = plan;
     const planned = updates.length + afterHead.length + notSymbolic.length + symbolic.length;
