@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
@@ -74,9 +75,11 @@ describe.skipIf(missing !== undefined && !required).each([
     base = `http://127.0.0.1:${port}/git`;
     work = await open(TempRepo.create({ init: false }));
     const hook = await open(
-      listenHttp(async (request, response) => {
-        hookAddresses.push(JSON.parse(Buffer.concat(await request.toArray()).toString()).address);
-        response.end(JSON.stringify({ version: 1, result: "allow" }));
+      listenHttp((request, response) => {
+        void json(request).then((payload) => {
+          hookAddresses.push((payload as { readonly address: unknown }).address);
+          response.end(JSON.stringify({ version: 1, result: "allow" }));
+        });
       }),
     );
     backend = await open(start({ ...env(base), GITALY_AUDIT_FILE: join(work.dir, "audit.log"), GITALY_HOOKS_PRE_RECEIVE_URL: hook.url }));
@@ -122,10 +125,10 @@ describe.skipIf(missing !== undefined && !required).each([
 
   if (location === example)
     test("an encoded slash still ends a revision", async () => {
-      const json = { "content-type": "application/json" };
+      const headers = { "content-type": "application/json" };
       const api = `/git/${backend.path}/-/api`;
-      await ask(port, `${api}/branches`, { headers: json, body: JSON.stringify({ name: "fix/a", target: "main" }) });
-      await ask(port, `${api}/tags`, { headers: json, body: JSON.stringify({ name: "fix/a/large.bin", target: "main" }) });
+      await ask(port, `${api}/branches`, { headers, body: JSON.stringify({ name: "fix/a", target: "main" }) });
+      await ask(port, `${api}/tags`, { headers, body: JSON.stringify({ name: "fix/a/large.bin", target: "main" }) });
       expect(await (await fetch(`${url}/-/api/raw/fix%2Fa/large.bin`)).text()).toContain("oid sha256:");
     });
 

@@ -13,18 +13,13 @@ const westernEncoding = "windows-1252";
 export function detectEncoding(bytes: Buffer): string {
   const context = contextOf(bytes);
   if (isMostlyUtf8(context)) return "utf-8";
-  const text = context.toString("latin1");
-  // In Latin scripts, letters outside ASCII rarely follow one another. In Shift JIS, only the first byte of a pair need be one.
-  const isDense = /[\x80-\xff]{3}|(?:[\x81-\x9f][\x40-\xfc]){2}/.test(text);
-  if (!isDense) return bestOf(analyse(context).filter(isLatin), context) ?? westernEncoding;
   // In source code, the ASCII around a comment would outweigh it.
-  const words = `${text
-    .split(/[\0-\x3f]+/)
-    .filter((word) => /[\x80-\xff]/.test(word))
-    .join(" ")} `;
+  const pieces = context.toString("latin1").split(/[\0-\x3f]+/);
+  const words = `${pieces.filter((word) => /[\x80-\xff]/.test(word)).join(" ")} `;
+  if (isLatinScript(words)) return bestOf(analyse(context).filter(isLatin), context) ?? westernEncoding;
   const sample = Buffer.from(words.repeat(Math.ceil(minSampleBytes / words.length)), "latin1");
   const likely = analyse(sample).filter((match) => match.confidence > noEvidence && !isLatin(match));
-  return bestOf([...likely, ...fallbacksFor(text)], sample) ?? westernEncoding;
+  return bestOf([...likely, ...fallbacksFor(words)], sample) ?? westernEncoding;
 }
 
 /** The lines with bytes outside ASCII, up to the size of a sample. Of a long line, the part around the first such byte. */
@@ -34,8 +29,11 @@ function contextOf(bytes: Buffer): Buffer {
   for (let at = 0; at < bytes.length && budget > 0; at++) {
     if ((bytes[at] as number) < 0x80) continue;
     const start = Math.max(bytes.lastIndexOf(0x0a, at) + 1, at - 64);
-    at = Math.min(bytes.indexOf(0x0a, at) + 1 || bytes.length, at + budget) - 1;
-    lines.push(bytes.subarray(start, at + 1));
+    at = Math.min(bytes.indexOf(0x0a, at) + 1 || bytes.length, at + maxSampleBytes) - 1;
+    const line = bytes.subarray(start, at + 1);
+    // No multi-byte character has a byte below 0x30, so a truncated line can end there.
+    const boundary = at + 1 < bytes.length ? line.findLastIndex((byte) => byte < 0x30) : -1;
+    lines.push(boundary > 64 ? line.subarray(0, boundary + 1) : line);
     budget -= at + 1 - start;
   }
   return Buffer.concat(lines);
@@ -45,6 +43,13 @@ function contextOf(bytes: Buffer): Buffer {
 function isMostlyUtf8(bytes: Buffer): boolean {
   const characters = bytes.toString("utf8").replace(/[\0-\x7f]+/g, "");
   return characters.replace(/[^\ufffd]+/g, "").length * 4 <= characters.length;
+}
+
+/** In Latin scripts, most letters are ASCII, and few others follow one another. In Shift JIS, the second byte of a pair may be ASCII too. */
+function isLatinScript(words: string): boolean {
+  if (/(?:[\x81-\x83][\x40-\xfc]){2}/.test(words)) return false;
+  const letters = words.replaceAll(" ", "");
+  return !/[\x80-\xff]{3}/.test(words) || letters.replace(/[^\x80-\xff]+/g, "").length * 2 < letters.length;
 }
 
 function isLatin({ name }: { readonly name: string }): boolean {

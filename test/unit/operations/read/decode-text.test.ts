@@ -16,10 +16,20 @@ test.each([
   ["ISO-8859-1", "Größe"],
   ["ISO-8859-1", "André Müller"],
   ["ISO-8859-1", "Grüße äöüß"],
+  ["ISO-8859-2", "Příští týden se podíváme na to, jak je možné používat nové funkce pro práci se soubory."],
   ["CP1252", "It’s “quoted” – 5 €"],
   ["UTF-8", "\ufeffa name keeps its BOM"],
 ])("%s is detected in text %#", (encoding, text) => {
   expect(decodeText(encodeText(encoding, text).toString("latin1"))).toBe(text);
+});
+
+test.each([
+  ["GBK", "这是一个用于测试的文件，它包含了中文的内容。"],
+  ["GBK", "int a = 0; /* 这是注释 */ "],
+  ["SHIFT_JIS", "int a = 0; /* 値を返します */\n"],
+])("%s is detected wherever the sample of %j ends", (encoding, part) => {
+  const bytes = encodeText(encoding, part.repeat(40)).toString("latin1");
+  for (let indent = 0; indent < 40; indent++) expect(decodeText(" ".repeat(indent) + bytes).trimStart()).toBe(part.repeat(40));
 });
 
 test("a truncated character does not make UTF-8 another encoding", () => {
