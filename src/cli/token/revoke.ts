@@ -1,4 +1,4 @@
-import { readWholeBody } from "../../base/index.ts";
+import { decodeTextFile, readWholeBody } from "../../base/index.ts";
 import type { CliContext, CliIo } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatJson, plain } from "../output.ts";
@@ -23,5 +23,5 @@ export async function runTokenRevoke(given: string | undefined, options: AddrOpt
 async function readToken(io: CliIo): Promise<string> {
   if (io.isTerminal) return await io.ask("Token to revoke: ");
   const bytes = await readWholeBody(io.stdin, maxInputBytes, () => new UsageError("standard input has more than one token", hint));
-  return bytes.toString("utf8");
+  return decodeTextFile(bytes);
 }

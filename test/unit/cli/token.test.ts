@@ -36,6 +36,7 @@ test("token revoke takes the token as an argument or from standard input, and ne
   );
   const { stdout } = await runFakeCli("token revoke --json", { deps, stdin: [Buffer.from("\uFEFFgitaly-token-1.x \r\n")] });
   expect(JSON.parse(stdout)).toEqual({ repository_id: "1234", write: true, expires_at: "2023-11-14T22:13:20.000Z" });
-  expect(requests).toEqual([{ token: "gitaly-token-1.x" }, { token: "gitaly-token-1.x" }]);
+  await runFakeCli("token revoke", { deps, stdin: [Buffer.from("\uFEFFgitaly-token-1.x\r\n", "utf16le")] });
+  expect(requests).toEqual(Array(3).fill({ token: "gitaly-token-1.x" }));
   expect(await runFakeCli("token revoke", { deps, stdin: [Buffer.from("\n")] })).toMatchObject({ code: 2, stdout: "" });
 });
