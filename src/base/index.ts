@@ -29,7 +29,6 @@ export { LateInit } from "./late-init.ts";
 export { decodeLfsPointer, encodeLfsPointer, type LfsObjectId, lfsPointerCutoffBytes } from "./lfs-pointer.ts";
 export { parseLifetime } from "./lifetime.ts";
 export { makeDir } from "./make-dir.ts";
-export { maskWebhookUrl } from "./mask-url.ts";
 export { MemoryBudget, type MemoryReservation } from "./memory-budget.ts";
 export { Mutex } from "./mutex.ts";
 export { createNetworkFilter } from "./network-filter.ts";

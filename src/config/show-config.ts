@@ -1,8 +1,8 @@
 import { stringify } from "smol-toml";
-import { maskWebhookUrl } from "../base/index.ts";
 import type { KeySpec } from "./key-spec.ts";
 import { type KeyName, keys } from "./keys.ts";
 import { loadConfig } from "./load-config.ts";
+import { maskWebhookUrl } from "./mask-webhook-url.ts";
 import { type ConfigInput, mergeSources } from "./merge.ts";
 import { isInapplicable } from "./storages.ts";
 import { maskUrl } from "./urls.ts";

@@ -1,4 +1,4 @@
-import { CodedError, hostPort, maskWebhookUrl } from "../base/index.ts";
+import { CodedError, hostPort } from "../base/index.ts";
 import { type Config, isLoopback } from "../config/index.ts";
 import { readPasswords } from "../policy/auth/index.ts";
 import { describePrincipals } from "./describe-access.ts";
@@ -30,11 +30,11 @@ async function usersOf(passwordFile: string): Promise<string> {
 }
 
 function describeWebhook({ url, secret }: { readonly url: string; readonly secret: string | undefined }): string {
-  const { protocol, hostname } = new URL(url);
+  const { protocol, hostname, origin } = new URL(url);
   const isPlaintext = protocol === "http:" && !isLoopback(hostname.replace(/^\[|\]$/g, ""));
   const risks = [
     ...(isPlaintext ? ["gets passwords without TLS"] : []),
     ...(secret === undefined ? ["cannot tell the node from others without http.webhook_secret"] : []),
   ];
-  return `${maskWebhookUrl(url)} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
+  return `the webhook at ${origin} decides who may read and write${risks.length > 0 ? ` (it ${risks.join(", and ")})` : ""}`;
 }

@@ -93,6 +93,8 @@ test.each([
   ["https://ann:p@ss@ci.test:8443/job/?key=s3&s3&czM=", "https://***@ci.test:8443/job/?key=***&***&***"],
   ["https://s3@ci.test", "https://***@ci.test"],
   ["https://chat.test/services/T01/aB3dEfGhIjKlMnOpQrStUvWx", "https://chat.test/services/T01/***"],
+  ["https://chat.test/api/webhooks/7/aB3dEf-GhIjKl_MnOpQr-StUvWx", "https://chat.test/api/webhooks/7/***"],
+  ["https://chat.test/hooks/xkqjzmwbrtnfdphsgcvlyaeiou", "https://chat.test/hooks/***"],
 ])("the webhook %s stays as written, and is displayed as %s", async (url, displayed) => {
   const toml = `
     hooks = { pre_receive_url = "${url}", update_url = "${url}", post_receive_url = "${url}" }
@@ -102,5 +104,5 @@ test.each([
   const urls = { "pre-receive": url, update: url, "post-receive": url };
   expect(config).toMatchObject({ hooks: { urls }, httpAccess: { auth: { url } }, gitlab: { url } });
   expect(showConfig(configInput({ toml })).settings.filter(({ value }) => value === displayed)).toHaveLength(5);
-  expect(await describeHttpAccess(config)).toContain(` ${displayed} decides`);
+  expect(await describeHttpAccess(config)).toContain(` the webhook at ${new URL(url).origin} decides`);
 });

@@ -1,6 +1,6 @@
 const mask = "***";
-/** Chat and deployment services put their secret into the path: a UUID, or a long run of random letters and digits. */
-const randomSegment = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|(?=[a-z]*[A-Z\d])[A-Za-z\d]{16}/;
+/** Chat and deployment services put their secret into the path. Of long segments, only lowercase words count as harmless. */
+const randomSegment = /^(?=.*[A-Z\d]).{16}|[a-z]{16}/;
 
 /** A webhook's URL for display. Any part of its user information or query may be a secret, and so may a random segment of its path. */
 export function maskWebhookUrl(url: string): string {
