@@ -90,12 +90,32 @@ test("mirror, checkout, clone and pull give what they give under stock git, whic
   await work.git("-C", at("out-cluster", "pulled"), "fsck");
 });
 
+test("a pull in a clone fails visibly unless the script unsets GIT_DIR, and changes neither repository", async () => {
+  await using work = await TempRepo.create();
+  const first = await work.commit("a", "one\n");
+  await work.git("clone", "-q", ".", at("clone"));
+  await work.commit("a", "two\n");
+  await standalone.repositories.create(named("pull.git"), plain, neverAborted);
+  await cluster[0].deps.repositories.value.create(named("pull.git"), plain, neverAborted);
+  for (const [{ url }, hooks] of [
+    [standalone, join(standalone.root, "pull.git", "custom_hooks")],
+    [cluster[0], clusterHooksOf("pull.git")],
+  ] as const) {
+    await writeHook(hooks, "post-receive", `cd ${at("clone")}; git pull || echo failed; git reset --hard ${first} || echo failed`);
+    const { stderr } = await work.tryGit("push", "-q", `${url}/pull.git`, "main");
+    expect(stderr.match(/failed/g)).toHaveLength(2);
+    expect(await work.git("ls-remote", `${url}/pull.git`, "main")).not.toContain(first);
+    expect(await work.git("-C", at("clone"), "status", "--porcelain")).toBe("");
+  }
+});
+
 test("a standalone node logs once that a hook in git's own directory does not run", async () => {
   await standalone.repositories.create(named("stock.git"), plain, neverAborted);
-  await writeHook(join(standalone.root, "stock.git", "hooks"), "pre-receive", "exit 1");
   await using work = await TempRepo.create();
   await work.commit("a", "one\n");
-  for (const branch of ["main", "other"]) await work.git("push", "-q", `${standalone.url}/stock.git`, `main:${branch}`);
+  await work.git("push", "-q", `${standalone.url}/stock.git`, "main");
+  await writeHook(join(standalone.root, "stock.git", "hooks"), "pre-receive", "exit 1");
+  for (const branch of ["one", "two"]) await work.git("push", "-q", `${standalone.url}/stock.git`, `main:${branch}`);
   expect(warnings).toEqual([{ ...named("stock.git"), files: [join(standalone.root, "stock.git", "hooks", "pre-receive")] }]);
 });
 

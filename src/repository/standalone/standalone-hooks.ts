@@ -29,13 +29,13 @@ export function standaloneHooks(deps: StandaloneHooksDeps): PushHooks {
       return undefined;
     }
   };
-  const checked = new LRUCache<string, true>({ max: 10_000 });
+  const warned = new LRUCache<string, true>({ max: 10_000 });
   const hooksDirs = async (repository: RepositoryName) => {
     const { gitDir } = await find(repository);
-    if (!checked.has(gitDir)) {
-      checked.set(gitDir, true);
-      const files = await findMisplacedScripts(join(gitDir, "hooks"));
-      if (files.length > 0) logger.warn("a repository's hooks run only from its custom_hooks directory", { ...repository, files });
+    const files = warned.has(gitDir) ? [] : await findMisplacedScripts(join(gitDir, "hooks"));
+    if (files.length > 0) {
+      warned.set(gitDir, true);
+      logger.warn("a repository's hooks run only from its custom_hooks directory", { ...repository, files });
     }
     return [join(gitDir, "custom_hooks")];
   };
