@@ -6,6 +6,7 @@ import { neverAborted } from "../../src/base/index.ts";
 import { openClient } from "../../src/cli/open-client.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { runFakeCli } from "../support/fake-cli.ts";
+import { writeHook } from "../support/hook-scenes.ts";
 import { downloadLfs, lfsOid, uploadLfs } from "../support/model/lfs.ts";
 import { repositoryAt } from "../support/model/world.ts";
 import { readAll } from "../support/read-all.ts";
@@ -35,7 +36,7 @@ const purge = (path: string, ...args: string[]) =>
 
 beforeEach(async () => {
   fixture = await ServerFixture.open();
-  nodes = [await fixture.start("n1", { "node-name": "n1" })];
+  nodes = [await fixture.start("n1", { "node-name": "n1" }, { toml: `[hooks]\ncustom_hooks_dir = "${join(fixture.root, "hooks")}"\n` })];
   await first().server.whenReady(neverAborted);
   client = clientOf(first());
   work = join(fixture.root, "work");
@@ -115,6 +116,16 @@ test("a purge erases a secret from the store and three caches, once the forks th
     code: "not_found",
   });
   expect(await purge("a.git", blob)).toMatchObject({ code: 0, stdout: expect.stringContaining(`${blob} was not in the store`) });
+});
+
+test("a purge removes the copies in which post-receive scripts ran, also those of forks", async () => {
+  await writeHook(join(fixture.root, "hooks", "post-receive.d"), "log", "git log -1");
+  await fork("a.git", "fork.git");
+  for (const path of ["a.git", "fork.git"]) await rewrite(path);
+  expect(await holds(join(first().dataDir, "cache", "tmp", "hooks"), secret)).toBe(true);
+  await purge("fork.git", blob);
+  expect(await purge("a.git", blob)).toMatchObject({ code: 0 });
+  expect(await placesOf(secret)).toEqual([false, false]);
 });
 
 test("a purge reaches an earlier repository at the path, and names a node that is down", async () => {

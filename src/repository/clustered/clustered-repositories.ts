@@ -137,6 +137,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     this.generations = new ClusteredGenerations({
       ...deps,
       attachments,
+      hookCopies: this.#hookCopies,
       onChanged: (generation) => this.#updateCatalog(generation, Promise.resolve()),
     });
   }

@@ -1,16 +1,22 @@
 import { CodedError } from "../../../base/index.ts";
 import type { RepositoryCache } from "../../../cache/index.ts";
 import { artifactsOf, type RepositoryStorage, type StorageHousekeeping } from "../../../storage/index.ts";
+import type { HookCopies } from "../../custom-hooks/hook-copies.ts";
 import type { SharedFetches } from "../fetches/shared-fetches.ts";
 
 export interface PurgeCacheDeps {
   readonly storage: Pick<RepositoryStorage, "newest"> & Pick<StorageHousekeeping, "purge">;
   readonly cache: RepositoryCache;
+  readonly hookCopies: Pick<HookCopies, "purge">;
   readonly fetches?: SharedFetches | undefined;
 }
 
 /** See `Generations.purgeCache`. */
-export async function purgeCache(path: string, { storage, cache, fetches }: PurgeCacheDeps, signal: AbortSignal): Promise<void> {
+export async function purgeCache(
+  path: string,
+  { storage, cache, hookCopies, fetches }: PurgeCacheDeps,
+  signal: AbortSignal,
+): Promise<void> {
   const pools = await storage.purge.poolsOf(path, signal);
   const ofAllPools = async (list: (pool: (typeof pools)[number]) => Promise<readonly string[]>) => {
     const all = new Set<string>();
@@ -24,6 +30,7 @@ export async function purgeCache(path: string, { storage, cache, fetches }: Purg
   for (const name of cache.onlyCopies.of(path)) if (!needed.has(name)) await cache.onlyCopies.release(path, name);
   const storedNames = async (limited: AbortSignal) =>
     new Set([...needed, ...(await ofAllPools((pool) => storage.purge.storedNames(pool, limited)))]);
+  await hookCopies.purge(repoIds);
   const files = await cache.purge({ repoIds, storedNames }, signal);
   fetches?.evictRepositories(repoIds);
   if (files > 0)

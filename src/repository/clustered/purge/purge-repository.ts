@@ -10,9 +10,9 @@ import {
 import type { PurgeRequest, PurgeResult } from "../../generations.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "../clustered-version.ts";
 import { IndexSearch } from "./index-search.ts";
-import { purgeCache } from "./purge-cache.ts";
+import { type PurgeCacheDeps, purgeCache } from "./purge-cache.ts";
 
-export interface PurgeDeps extends ClusteredVersionDeps {
+export interface PurgeDeps extends ClusteredVersionDeps, Pick<PurgeCacheDeps, "hookCopies"> {
   readonly storage: RepositoryStorage & StorageHousekeeping;
   /** Drops the objects of a repository that no ref reaches. */
   readonly prune: (relativePath: string, signal: AbortSignal) => Promise<void>;
