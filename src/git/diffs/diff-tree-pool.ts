@@ -81,7 +81,10 @@ export class DiffTreePool implements AsyncDisposable {
   }
 
   #release(key: string, process: DiffTreeProcess): void {
-    if (this.#isClosed || !process.isReusable || process.uses >= maxUses) return this.#end(process);
+    if (this.#isClosed || !process.isReusable || process.uses >= maxUses) {
+      this.#end(process);
+      return;
+    }
     const idle: Idle = { key, process, timer: this.#deps.clock.timer(idleMs, () => this.#end(this.#take(idle))) };
     this.#idle.add(idle);
     const [oldest] = this.#idle;

@@ -125,7 +125,11 @@ export class HookCopies implements AsyncDisposable {
 
   #release(relativePath: string, copy: Copy): void {
     if (--copy.users > 0) return;
-    if (copy.isObsolete) return this.#remove(relativePath);
+    if (copy.isObsolete) this.#remove(relativePath);
+    else this.#beginIdle(relativePath);
+  }
+
+  #beginIdle(relativePath: string): void {
     this.#idle.set(
       relativePath,
       this.#deps.clock.timer(lingerMs, () => this.#remove(relativePath)),
