@@ -1,9 +1,11 @@
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
-import { expect, test } from "vitest";
-import { CodedError, systemClock } from "../../src/base/index.ts";
+import { text } from "node:stream/consumers";
+import { expect, test, vi } from "vitest";
+import { CodedError, LateInit, systemClock } from "../../src/base/index.ts";
 import type { GatewayDeps } from "../../src/http/server/index.ts";
+import type { LfsService, NodeLinks } from "../../src/lfs/index.ts";
 import { type ClientTls, NodeTls } from "../../src/network/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { MemberView } from "../../src/routing/index.ts";
@@ -239,4 +241,42 @@ test("a credential of a node counts for its request only, and nobody else can ma
   }
   await clock.advance(61_000);
   expect(await status(refs, relay)).toBe(403);
+});
+
+test("a withdrawn node behind a proxy relays LFS requests with the client's URL and address, uploads included", async () => {
+  const lfs = new LateInit<LfsService>();
+  const oid = "a".repeat(64);
+  lfs.set({
+    batch: async (_name: unknown, _body: unknown, links: NodeLinks) => ({ upload: links.upload({ oid, size: 5 }) }),
+    receivedBytes: async () => 2,
+    receive: async (_name: unknown, _pointer: unknown, offset: number, body: AsyncIterable<Uint8Array>) =>
+      offset + (await text(body)).length,
+  } as unknown as LfsService);
+  const access = await openAccess(["x"], keys);
+  const admit = vi.spyOn(access, "admit");
+  await using far = await startGateway(new EchoSmartHttp(), { nodeName: "owner" }, { access, lfs });
+  const owners = [memberInfo("owner", { httpUrl: far.url })];
+  const ring = { fingerprint: "", replicas: 1, zones: new Set(), owners: () => owners } as unknown as MemberView["ring"];
+  const view = () => ({ self: "entry", members: [...owners, memberInfo("entry", { weight: 0 })], ring });
+  const options = { nodeName: "entry", trustedProxies: ["127.0.0.1/32"] };
+  await using near = await startGateway(new EchoSmartHttp(), options, { view, access: await openAccess(["x"], keys) });
+  const headers = { authorization, "X-Forwarded-Host": "localhost:81", "X-Forwarded-Prefix": "/git", "X-Forwarded-For": "192.0.2.1" };
+  const upload = `/a.git/info/lfs/uploads/${oid}/5`;
+
+  const body = JSON.stringify({ operation: "upload" });
+  const batch = await ask(near.port, "/a.git/info/lfs/objects/batch", { headers, body });
+  expect(JSON.parse(batch.body)).toEqual({ upload: `http://localhost:81/git${upload}` });
+  // Only the body says that the batch needs write access, so the owner checks the client's credentials.
+  const [request, operation] = admit.mock.lastCall ?? [];
+  expect([request?.socket.remoteAddress, request?.headers.authorization, operation?.access]).toEqual(["192.0.2.1", authorization, "write"]);
+
+  expect(await ask(near.port, upload, { method: "HEAD", headers })).toMatchObject({ status: 200, headers: { "upload-offset": "2" } });
+  const resumed = await ask(near.port, upload, { method: "PATCH", headers: { ...headers, "Upload-Offset": "2" }, body: "abc" });
+  expect(resumed).toMatchObject({ status: 204, headers: { "upload-offset": "5", "gitaly-node": "owner" } });
+});
+
+test("a client that claims to be a relaying node does not choose the target of a redirect", async () => {
+  await using node = await owner();
+  const headers = { "Gitaly-Relay": "forged", "Gitaly-Client-Url": "https://other.example" };
+  expect((await ask(node.port, `/${refs}`, { headers })).headers.location).toBeUndefined();
 });

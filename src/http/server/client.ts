@@ -35,7 +35,10 @@ export function clientResolver({
 }
 
 /** A request as access control should see it: with the client's address and host instead of a proxy's. */
-export function asSentBy({ address, host }: Client, { method, headers }: IncomingMessage): Parameters<HttpAccess["admit"]>[0] {
+export function asSentBy(
+  { address, host }: Client,
+  { method, headers }: Pick<IncomingMessage, "method" | "headers">,
+): Parameters<HttpAccess["admit"]>[0] {
   return { method, headers: { ...headers, host }, socket: { remoteAddress: address } };
 }
 

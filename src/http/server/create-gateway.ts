@@ -109,7 +109,8 @@ class HttpGateway implements Gateway {
       const client = this.#clientOf(request.raw);
       this.#deps.access.checkSite(asSentBy(client, request.raw));
       // A redirect, because a proxy's access rules must see the path that is served.
-      const merged = withMergedSlashes(request.originalUrl);
+      // Nodes relay no such URL, and nothing has verified yet that a node sent the client's URL.
+      const merged = request.headers[relayHeader] === undefined ? withMergedSlashes(request.originalUrl) : undefined;
       if (merged !== undefined) return await reply.redirect(client.baseUrl + merged, 307);
       if (selfAuthorizingRoutes.includes(route)) return;
       using deadline = startDeadline(this.#deps.clock, admitTimeoutMs);

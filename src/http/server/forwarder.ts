@@ -4,7 +4,7 @@ import { clientUrlHeader } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
 import type { GatewayDeps, GatewayOptions } from "./gateway-options.ts";
 import { type Owner, remoteOwners } from "./owner-urls.ts";
-import type { Relay } from "./relay.ts";
+import type { Relay, RelayedRequest } from "./relay.ts";
 import { ownerUrl } from "./repository-url.ts";
 import { sendText } from "./send-text.ts";
 
@@ -48,15 +48,18 @@ export class Forwarder {
   }
 
   /**
-   * Relays a request that any node can serve, if this node has withdrawn from the ring and so may not reach the store. The owner authenticates
-   * the client itself, because only the body says what access an LFS request needs. False if this node has to serve the request.
+   * Relays a request that any node can serve, if this node has withdrawn from the ring and so may not reach the store. The owner gets the
+   * client's credentials, because only the body says what access an LFS request needs. False if this node has to serve the request.
    */
   async relayIfWithdrawn(operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
     const { self, members } = this.#deps.view();
     if (!members.some(({ name, status, weight }) => name === self && status === "ready" && weight === 0)) return false;
     const { authorization } = exchange.request.headers;
     const headers = authorization === undefined ? {} : { Authorization: authorization };
-    return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, this.#owners(operation, false), exchange);
+    // Only a proxy's client must stay on its URL. Any other gets the owner's, and sends its transfers there.
+    const signed = exchange.client.isBehindTrustedProxy ? this.#relayHeaders(operation, exchange) : undefined;
+    const relayed = { path: operation.repository.relativePath, tail, headers: { ...headers, ...signed } };
+    return await this.#relay.forward(relayed, this.#owners(operation, false), exchange);
   }
 
   /** Git forgets a redirect that follows a 401, and a proxy's clients must stay on its URL. */
@@ -76,16 +79,15 @@ export class Forwarder {
   }
 
   async #relayToOwners(owners: readonly Owner[], operation: RoutedOperation, tail: string, exchange: Exchange): Promise<boolean> {
-    const { request, principal } = exchange;
-    if (owners.length === 0 || !principal) return false;
-    const credential = this.#deps.access.relayHeaders(request, operation, principal);
-    if (credential === undefined) return false;
-    // Pages show commands with the repository's URL, and the client may not be able to reach the owner.
-    const headers = {
-      ...credential,
-      ...(exchange.isUnresolved && { [unresolvedHeader]: "1" }),
-      [clientUrlHeader]: exchange.client.baseUrl,
-    };
+    const headers = owners.length === 0 ? undefined : this.#relayHeaders(operation, exchange);
+    if (!headers) return false;
     return await this.#relay.forward({ path: operation.repository.relativePath, tail, headers }, owners, exchange);
+  }
+
+  /** What tells an owner who the client is. Undefined if the nodes share no secret. */
+  #relayHeaders(operation: RoutedOperation, { request, principal, client, isUnresolved }: Exchange): RelayedRequest["headers"] | undefined {
+    const credential = principal && this.#deps.access.relayHeaders(request, operation, principal);
+    // Pages show commands with the repository's URL, and the client may not be able to reach the owner.
+    return credential && { ...credential, ...(isUnresolved && { [unresolvedHeader]: "1" }), [clientUrlHeader]: client.baseUrl };
   }
 }

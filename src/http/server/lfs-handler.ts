@@ -9,6 +9,8 @@ import {
 } from "../../base/index.ts";
 import type { LfsService, NodeLinks, Pointer } from "../../lfs/index.ts";
 import { lfsNames, type RoutePolicy } from "../../policy/admission/index.ts";
+import { relayHeader } from "../../policy/auth/index.ts";
+import { repositoryPath } from "../site/index.ts";
 import type { Admission } from "./admission.ts";
 import { asSentBy } from "./client.ts";
 import type { Exchange, Exchanges } from "./exchanges.ts";
@@ -86,8 +88,9 @@ export class LfsHandler {
     if (!route)
       return sendJson(exchange, 405, { message: "method not allowed" }, { Allow: routes.map((other) => other.method).join(", ") });
     const { access, resource } = route;
-    // No RPC is equivalent. The batch response of another node sends the uploads to that node, so they are never relayed.
-    const policy: RoutePolicy = { access, limitKey: undefined, routed: resource !== uploadResource, audit: "request" };
+    // No RPC is equivalent. The batch response of another node sends the uploads to that node, unless a proxy is in between.
+    const routed = resource !== uploadResource || exchange.client.isBehindTrustedProxy;
+    const policy: RoutePolicy = { access, limitKey: undefined, routed, audit: "request" };
     const tail = `info/lfs/${url.resource}${url.query.size === 0 ? "" : `?${url.query}`}`;
     const forward = (repository: RepositoryName) =>
       this.#forwarder.relayIfWithdrawn({ access, repository, redirected: url.redirected }, tail, exchange);
@@ -107,7 +110,9 @@ export class LfsHandler {
   }
 
   async #batch({ exchange, memory, url, name, lfs }: Call): Promise<void> {
-    const root = exchange.client.baseUrl + url.root;
+    // A relayed URL has the hop marker, with which the relaying node would serve the transfers itself.
+    const isRelayed = exchange.request.headers[relayHeader] !== undefined;
+    const root = exchange.client.baseUrl + (isRelayed ? `${repositoryPath(name)}/info/lfs` : url.root);
     const links: NodeLinks = {
       download: (oid) => `${root}/objects/${oid}`,
       upload: ({ oid, size }) => `${root}/uploads/${oid}/${size}`,
@@ -116,7 +121,7 @@ export class LfsHandler {
     };
     const body = await this.#readJson({ exchange, memory });
     if ((body as { readonly operation?: unknown } | null)?.operation === "upload") {
-      await this.#deps.access.admit(asSentBy(exchange.client, exchange.request), { access: "write", repository: name }, exchange.signal);
+      await this.#deps.access.admit(asUnrelayed(exchange), { access: "write", repository: name }, exchange.signal);
     }
     sendJson(exchange, 200, await lfs.batch(name, body, links, exchange.signal));
   }
@@ -188,6 +193,12 @@ export class LfsHandler {
     if (json === undefined) throw new CodedError("invalid_argument", "the request is not JSON");
     return json;
   }
+}
+
+/** The request as its client sent it. The credential of a relaying node holds only for the access that the URL needs. */
+function asUnrelayed({ request: { method, headers }, client, principal }: Exchange): ReturnType<typeof asSentBy> {
+  const sender = { ...client, address: principal?.address ?? client.address };
+  return asSentBy(sender, { method, headers: { ...headers, [relayHeader]: undefined } });
 }
 
 /** A body is in memory as chunks, joined, as text and as parsed strings. */

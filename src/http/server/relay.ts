@@ -39,10 +39,10 @@ const acceptTimeoutMs = 3000;
 
 /** Only these request headers are relayed. */
 const requestHeaders = ["Accept", "Git-Protocol", "Gitaly-Consistency", "If-None-Match", "If-Range", "Range", "User-Agent"];
-const bodyHeaders = ["Content-Type", "Content-Length", "Content-Encoding"];
+const bodyHeaders = ["Content-Type", "Content-Length", "Content-Encoding", "Upload-Offset"];
 const responseHeaders = [
   ...["Accept-Ranges", "Allow", "Content-Disposition", "Content-Range", "Content-Type", "ETag", "Gitaly-Node", "Gitaly-Stale"],
-  ...["Link", "Location", "Retry-After", "Trailer"],
+  ...["Link", "Location", "Retry-After", "Trailer", "Tus-Resumable", "Upload-Length", "Upload-Offset"],
   ...["Content-Security-Policy", "Cross-Origin-Resource-Policy", "Referrer-Policy", "X-Content-Type-Options"],
 ];
 
