@@ -16,7 +16,12 @@ export function addAnchors(tree: Nodes): ReadonlySet<string> {
   for (const element of elementsOf(tree)) {
     const { properties, tagName } = element;
     const slug = /^h[1-6]$/.test(tagName) ? slugger.slug(textOf(element)) : undefined;
-    const name = properties["id"] ?? properties["name"] ?? slug;
+    const own = properties["id"] ?? properties["name"];
+    // A heading with an id of its own has both anchors. The loop reaches the added one next.
+    if (own !== undefined && slug !== undefined && anchorId(String(own)) !== anchorId(slug)) {
+      element.children.unshift({ type: "element", tagName: "a", properties: { id: slug }, children: [] });
+    }
+    const name = own ?? slug;
     delete properties["name"];
     if (name === undefined) continue;
     properties["id"] = anchorId(String(name));

@@ -55,6 +55,8 @@ test.each([
   ["## MixedCase\n[x](#MixedCase)", 'id="user-content-mixedcase"', 'href="#user-content-mixedcase"'],
   ['<a name="Old"></a>[x](#Old)', '<a id="user-content-old"></a>', 'href="#user-content-old"'],
   ['<p id="Own">[x](#user-content-Own)</p>\n\n[x](#user-content-Own)', 'id="user-content-own"', 'href="#user-content-own"'],
+  ['<h2 id="own">Title</h2>\n\n[x](#title)', 'id="user-content-title"', 'href="#user-content-title"'],
+  ['<h2 id="own">Title</h2>\n\n[x](#own)', 'id="user-content-own"', 'href="#user-content-own"'],
   ["# Top\n[x](#top)", 'id="user-content-top"', 'href="#user-content-top"'],
   ["# 🚀 C++ & हिन्दी\n[x](#-c--हिन्दी)", 'id="user-content--c--हिन्दी"', 'href="#user-content--c--हिन्दी"'],
   ["a[^n]\n\n[^n]: note", '<li id="user-content-footnote1"', 'href="#user-content-footnote1"'],
