@@ -14,6 +14,8 @@ import { TempRepo } from "../support/temp-repo.ts";
 const texts = [
   ["gbk.txt", "GBK", "旧的一行", "新的一行"],
   ["sjis.txt", "SHIFT_JIS", "こんにちは", "さようなら"],
+  ["kanji.txt", "SHIFT_JIS", "変更前", "変更後"],
+  ["jis.txt", "ISO-2022-JP", "古い行", "新しい行"],
   ["latin1.txt", "ISO-8859-1", "café", "cafè"],
   ["cp1252.txt", "CP1252", "5 € “a”", "6 € “a”"],
   ["utf16.txt", "UTF-16", "Grüße", "Größe"],
@@ -91,6 +93,30 @@ describe.each(["object store", "plain disk"] as const)("on the %s", (kind) => {
     expect(content).toEqual(encodeText(encoding, `${after}\n`));
     const charset = raw.headers.get("content-type")?.replace("text/plain; charset=", "");
     expect(new TextDecoder(charset).decode(content, { stream: true })).toBe(`${after}\n`);
+  });
+
+  test.each(texts.filter(([, encoding]) => encoding !== "UTF-16"))(
+    "the plain diff of %s keeps its bytes, and names their encoding",
+    async (name, encoding, _before, after) => {
+      const response = await get(`commit/${change}.diff/${name}`);
+      const content = Buffer.from(await response.arrayBuffer());
+      expect(content.includes(encodeText(encoding, `+${after}\n`))).toBe(true);
+      const charset = response.headers.get("content-type")?.replace("text/plain; charset=", "");
+      expect(new TextDecoder(charset).decode(content, { stream: true })).toContain(`+${after}\n`);
+    },
+  );
+
+  test("a plain diff that is longer than the sample for its encoding is complete", async () => {
+    const response = await get(`commit/${await work.git("rev-parse", "main~")}.diff/one-line.txt`);
+    expect(response.headers.get("content-type")).toBe("text/plain; charset=utf-8");
+    expect((await response.text()).slice(-40)).toMatch(/ ç\n\\ No newline at end of file\n$/);
+  });
+
+  test("the file list and the totals of a diff count the lines of UTF-16 files", async () => {
+    const [list = ""] = (await text(`commit/${change}`)).split("utf16.txt", 3).slice(1);
+    expect(list).toMatch(/^ \+1 [-−]1/);
+    const count = texts.length + 1;
+    expect(await text(`commit/${change}`)).toMatch(new RegExp(`${count} changed files \\+${count} [-−]${count}`));
   });
 
   test("a file that git converted from its working-tree-encoding is read as UTF-8", async () => {

@@ -61,7 +61,7 @@ export { limitMatches } from "./search/limit-matches.ts";
 export { searchContent } from "./search/search-content.ts";
 export { type CommitDecoder, commitDecoder } from "./text/commit-decoder.ts";
 export { decodeAs, transcode } from "./text/decoder.ts";
-export { decodeText } from "./text/encoding.ts";
+export { decodeText, encodingOf, isPlainUtf8, withoutLastCharacter } from "./text/encoding.ts";
 export { encodingSampleBytes, fileEncoding, isUtf16 } from "./text/file-encoding.ts";
 export { flatPath } from "./trees/flat-path.ts";
 export { followLinks } from "./trees/follow-links.ts";

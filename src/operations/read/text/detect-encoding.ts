@@ -7,6 +7,10 @@ const maxSampleBytes = 256;
 const minSampleBytes = 96;
 /** Chardet's confidence in a multi-byte encoding that merely does not contradict the bytes. */
 const noEvidence = 10;
+/** In less text, chardet cannot tell the Latin encodings apart: it takes `naïve café` for Czech. */
+const minLatinBytes = 40;
+/** Another Latin encoding must be this many times as likely as the Western one, which is far more common. */
+const latinMargin = 1.5;
 const westernEncoding = "windows-1252";
 
 /** Guesses the encoding of bytes that are not valid UTF-8. */
@@ -16,10 +20,28 @@ export function detectEncoding(bytes: Buffer): string {
   // In source code, the ASCII around a comment would outweigh it.
   const pieces = context.toString("latin1").split(/[\0-\x3f]+/);
   const words = `${pieces.filter((word) => /[\x80-\xff]/.test(word)).join(" ")} `;
-  if (isLatinScript(words)) return bestOf(analyse(context).filter(isLatin), context) ?? westernEncoding;
+  const byShape = encodingByShape(words);
+  if (byShape === undefined && isLatinScript(words)) return latinEncoding(context);
   const sample = Buffer.from(words.repeat(Math.ceil(minSampleBytes / words.length)), "latin1");
   const likely = analyse(sample).filter((match) => match.confidence > noEvidence && !isLatin(match));
-  return bestOf([...likely, ...fallbacksFor(words)], sample) ?? westernEncoding;
+  const candidates = byShape === undefined ? [...likely, ...fallbacksFor(words)] : [...likely.filter(isMultiByte), { name: byShape }];
+  return bestOf(candidates, sample) ?? westernEncoding;
+}
+
+function latinEncoding(context: Buffer): string {
+  if (context.length < minLatinBytes) return westernEncoding;
+  const matches = analyse(context).filter(isLatin);
+  const western = matches.find(({ name }) => name === "ISO-8859-1" || name === westernEncoding)?.confidence ?? 0;
+  const likely = matches.filter(({ confidence }) => confidence > noEvidence && confidence >= latinMargin * western);
+  return bestOf(likely, context) ?? westernEncoding;
+}
+
+/** In Shift JIS and Big5, the second byte of a character may be an ASCII letter, so a few common characters look like a Latin word. */
+function encodingByShape(words: string): string | undefined {
+  // In windows-1252, these are quotation marks and dashes.
+  if (!/[^\0-\x7f\x85\x91-\x97]/.test(words)) return undefined;
+  if (/(?:[\x81-\x83][\x40-\xfc]){2}|^(?:(?:[\x81-\x98][\x40-\xfc]){2,} )+$/.test(words)) return "Shift_JIS";
+  return /^(?:(?:[\xa1-\xc6][\x40-\x7e\xa1-\xfe]){2,} )+$/.test(words) && /[\x40-\x7e]/.test(words) ? "Big5" : undefined;
 }
 
 /** The lines with bytes outside ASCII, up to the size of a sample. Of a long line, the part around the first such byte. */
@@ -45,9 +67,8 @@ function isMostlyUtf8(bytes: Buffer): boolean {
   return characters.replace(/[^\ufffd]+/g, "").length * 4 <= characters.length;
 }
 
-/** In Latin scripts, most letters are ASCII, and few others follow one another. In Shift JIS, the second byte of a pair may be ASCII too. */
+/** In Latin scripts, most letters are ASCII, and few others follow one another. */
 function isLatinScript(words: string): boolean {
-  if (/(?:[\x81-\x83][\x40-\xfc]){2}/.test(words)) return false;
   const letters = words.replaceAll(" ", "");
   return !/[\x80-\xff]{3}/.test(words) || letters.replace(/[^\x80-\xff]+/g, "").length * 2 < letters.length;
 }
@@ -56,10 +77,17 @@ function isLatin({ name }: { readonly name: string }): boolean {
   return /^(?:ISO-8859-[129]|windows-125[02478])$/.test(name);
 }
 
-/** For a few characters without a common one, only the range of the bytes is left: GB2312 has none below 0xA1, Latin letters none below 0xC0. */
+function isMultiByte({ name }: { readonly name: string }): boolean {
+  return /^(?:Shift_JIS|Big5|EUC-..|GB18030)$/.test(name);
+}
+
+/**
+ * For a few characters without a common one, only the range of the bytes is left: GB2312 has none below 0xA1, and its common characters
+ * start with 0xB0 to 0xD7. Latin letters have none below 0xC0.
+ */
 function fallbacksFor(text: string): readonly { readonly name: string }[] {
   if (/[\x80-\xa0]/.test(text)) return [{ name: "Shift_JIS" }];
-  return /[\xa1-\xbf]/.test(text) ? [{ name: "GB18030" }] : [];
+  return /[\xa1-\xbf]|^(?:(?:[\xb0-\xd7][\xa1-\xfe])+ )+$/.test(text) ? [{ name: "GB18030" }] : [];
 }
 
 /** The first candidate that can decode the sample. A truncated last character is no error. */

@@ -1,4 +1,4 @@
-import { isUtf8 } from "node:buffer";
+import { isAscii, isUtf8 } from "node:buffer";
 import type { ByteString } from "../../../base/index.ts";
 import { decodeAs, decoderFor } from "./decoder.ts";
 import { detectEncoding } from "./detect-encoding.ts";
@@ -13,7 +13,19 @@ const byteOrderMarks: readonly (readonly [mark: Buffer, encoding: string])[] = [
 export function encodingOf(bytes: Buffer, declared?: string): string {
   const marked = byteOrderMarks.find(([mark]) => mark.equals(bytes.subarray(0, mark.length)))?.[1];
   const named = marked ?? (declared === undefined ? undefined : decoderFor(declared)?.encoding);
-  return named ?? (isUtf8(bytes) ? "utf-8" : detectEncoding(bytes));
+  if (named !== undefined) return named;
+  if (isIso2022Jp(bytes)) return "iso-2022-jp";
+  return isUtf8(bytes) ? "utf-8" : detectEncoding(bytes);
+}
+
+/** Whether bytes need no decoding unless an encoding is declared. */
+export function isPlainUtf8(bytes: Buffer): boolean {
+  return isUtf8(bytes) && !isIso2022Jp(bytes);
+}
+
+/** It is ASCII, with an escape sequence before Japanese text. */
+function isIso2022Jp(bytes: Buffer): boolean {
+  return isAscii(bytes) && bytes.includes("\x1b$B");
 }
 
 /** Decodes a name or another short text whose encoding nothing declares. A name has no BOM: such bytes are a part of it. */

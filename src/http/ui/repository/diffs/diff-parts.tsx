@@ -36,6 +36,7 @@ const maxPatchBytes = 1024 * 1024;
 const fileLimits: DiffLimits = { patchBytes: maxPatchBytes };
 const maxListed = 1000;
 const statsTimeoutMs = 1000;
+const recountTimeoutMs = 2000;
 const diffTimeoutMs = 10_000;
 
 /** The parts of a diff page: the file list, then each file's diff. */
@@ -48,11 +49,13 @@ export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortS
     (deadlineSignal) => countedFiles(version, trees, { most: maxListed }, deadlineSignal),
     signal,
   );
-  yield <FileList counted={counted} view={view} />;
+  const decoder = new DiffDecoder(version, oldCommit, newCommit, path === "" ? longPatchBytes : maxPatchBytes);
+  const recount = async (deadlineSignal: AbortSignal) => counted && (await decoder.recount(counted, deadlineSignal));
+  const recounted = path === "" ? await withTimeLimit(deps, recountTimeoutMs, recount, signal) : undefined;
+  yield <FileList counted={recounted ?? counted} view={view} />;
 
   using deadline = startDeadline(deps.clock, diffTimeoutMs, signal);
   const options = { limits: path === "" ? pageLimits : fileLimits, paths: path === "" ? [] : pathsOf(path, counted) };
-  const decoder = new DiffDecoder(version, oldCommit, newCommit);
   let lastPath: ByteString | undefined;
   try {
     for await (const diff of fileDiffs(version, trees, options, deadline.signal)) {
@@ -62,7 +65,7 @@ export async function* diffParts(view: DiffView, deps: PagesDeps, signal: AbortS
       }
       const { path: filePath } = diff.file;
       const ownUrl = path === "" ? urlOf(filePath) : undefined;
-      const readable = await decoder.decode(diff, path === "" ? longPatchBytes : maxPatchBytes, deadline.signal);
+      const readable = await decoder.decode(diff, deadline.signal);
       yield <FileSection {...view} diff={readable} ownUrl={ownUrl} isTarget={filePath !== lastPath} />;
       lastPath = filePath;
     }

@@ -1,6 +1,15 @@
 import type { ByteString } from "../../../../base/index.ts";
 import { treeOid } from "../../../../git/index.ts";
-import { formatPatch, streamRawDiff } from "../../../../operations/read/index.ts";
+import {
+  Attributes,
+  encodingOf,
+  encodingSampleBytes,
+  fileEncoding,
+  formatPatch,
+  isUtf16,
+  streamRawDiff,
+  withoutLastCharacter,
+} from "../../../../operations/read/index.ts";
 import type { RepositoryVersion } from "../../../../repository/index.ts";
 import type { WebResponse } from "../../../site/index.ts";
 
@@ -15,16 +24,35 @@ export interface PlainDiffOptions {
   readonly path: ByteString;
 }
 
-/** Responds with the output of `git diff` or `git format-patch`. */
-export function plainDiffResponse(
+/** Responds with the output of `git diff` or `git format-patch`, unchanged. The charset is detected in its start. */
+export async function plainDiffResponse(version: RepositoryVersion, options: PlainDiffOptions, signal: AbortSignal): Promise<WebResponse> {
+  const { newCommit, format, path } = options;
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of outputOf(version, options, signal)) {
+    chunks.push(chunk);
+    sizeBytes += chunk.length;
+    if (sizeBytes >= encodingSampleBytes) break;
+  }
+  const start = Buffer.concat(chunks);
+  const isWhole = sizeBytes < encodingSampleBytes;
+  const isOneFile = format === "diff" && path !== "";
+  const charset = isOneFile
+    ? await fileEncoding(start, path, new Attributes(version, newCommit), signal)
+    : encodingOf(isWhole ? start : withoutLastCharacter(start));
+  // A long diff is generated again, so that no git process is left waiting if the body is never read.
+  return plainTextResponse(isWhole ? start : outputOf(version, options, signal), isUtf16(charset) ? undefined : charset);
+}
+
+function outputOf(
   version: RepositoryVersion,
   { oldCommit, newCommit, format, path }: PlainDiffOptions,
   signal: AbortSignal,
-): WebResponse {
-  if (format === "patch") return plainTextResponse(formatPatch(version, { oldCommit, newCommit }, signal));
+): AsyncIterable<Uint8Array> {
+  if (format === "patch") return formatPatch(version, { oldCommit, newCommit }, signal);
   const oldTree = oldCommit ?? treeOid(new Uint8Array(), version.objectFormat);
   const paths = path === "" ? [] : [`:(literal)${path}`];
-  return plainTextResponse(streamRawDiff(version, { oldTree, newTree: newCommit, paths }, signal));
+  return streamRawDiff(version, { oldTree, newTree: newCommit, paths }, signal);
 }
 
 /** A response that browsers show as text, whatever its content. */

@@ -34,7 +34,7 @@ export async function commitPage(request: WebRequest, rest: string, deps: PagesD
     const commit = formatCommit(parsed);
     const range = { oldCommit: commit.parents[0], newCommit: commit.oid };
     if (format === "diff" || format === "patch") {
-      return plainDiffResponse(version, { ...range, format, path: decodeBytes(filePath) }, signal);
+      return await plainDiffResponse(version, { ...range, format, path: decodeBytes(filePath) }, signal);
     }
     const title = `${commit.subject} · ${repository.relativePath}`;
     return streamedResponse({ title, repository }, commitParts(view, commit, request, deps));

@@ -33,7 +33,7 @@ export async function comparePage(request: WebRequest, rest: string, deps: Pages
     const format = query.get("format");
     if (range && (format === "diff" || format === "patch")) {
       const { fromCommit, toCommit, base = fromCommit, path } = range;
-      return plainDiffResponse(view.version, { oldCommit: base, newCommit: toCommit, format, path }, signal);
+      return await plainDiffResponse(view.version, { oldCommit: base, newCommit: toCommit, format, path }, signal);
     }
     const title = `${range ? plainText(decodeText(text)) : "Compare"} · ${repository.relativePath}`;
     return streamedResponse({ title, repository }, compareParts(view, range ?? text, request, deps));
