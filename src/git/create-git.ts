@@ -170,7 +170,7 @@ export async function createGit(options: Partial<GitOptions>, deps: GitDeps): Pr
       openRemote: (remote, base, signal) => RemoteSession.open(remote, base, remoteDeps, signal),
       filterHistory: (view, filter, signal) => filterHistory({ gate, dir }, view, filter, signal),
       gc: (directories, options, signal) => gc(gate, directories, options, signal),
-      setConfig: (directories, name, value, signal) => setConfig(gate, directories, name, value, signal),
+      setConfig: (directories, change, signal) => setConfig(gate, directories, change, signal),
       runHook: (hook, signal) => runHook(gate, hook, signal),
       parseConfig: (text, signal) => parseConfig(gate, text, signal),
       listRefs: (directories, signal) => listRefs(gate, directories, signal),

@@ -18,6 +18,7 @@ import type { Remote } from "./remote/remote-address.ts";
 import type { RemoteSession } from "./remote/remote-session.ts";
 import type { RefScope, RepositorySnapshot, RepositoryView } from "./repository-view.ts";
 import type { ScratchBase, ScratchRepository } from "./scratch-repository.ts";
+import type { ConfigChange } from "./set-config.ts";
 import type { Signer } from "./signing/signer.ts";
 
 /** A push whose objects are checked. Its refs move if the store accepts them. */
@@ -366,8 +367,8 @@ export interface Git extends AsyncDisposable {
   /** Runs `git gc` in a standalone repository, and updates its commit-graph. Errors: `git_failed`. */
   gc(directories: RepositorySnapshot, options: GcOptions, signal: AbortSignal): Promise<void>;
 
-  /** Sets a value in the configuration file of a standalone repository; undefined removes it. Errors: `git_failed`. */
-  setConfig(directories: RepositorySnapshot, name: string, value: ByteString | undefined, signal: AbortSignal): Promise<void>;
+  /** Changes the configuration file of a standalone repository. Errors: `git_failed`. */
+  setConfig(directories: RepositorySnapshot, change: ConfigChange, signal: AbortSignal): Promise<void>;
 
   /** Runs a hook until it ends, or until `signal` has ended it. Errors, if it does not start: `git_failed`, `limit_exceeded`, the signal's reason. */
   runHook(hook: HookRun, signal: AbortSignal): Promise<ChildExit>;

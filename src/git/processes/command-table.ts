@@ -192,8 +192,8 @@ const rules: Readonly<Record<GitCommand, CommandRule>> = {
   },
   config: {
     flags: [
-      ...["--file=-", "--null", "--list", "--file=config", "--unset-all", "--replace-all"],
-      ...[/^http\.[^\0]+\.extraheader$/, "gitaly.protectedbranches", /^refs\/heads\/[^\0]+$/],
+      ...["--file=-", "--null", "--list", "--file=config", "--unset-all", "--replace-all", "--fixed-value"],
+      ...[/^http\.[^\0]+\.extraheader$/, "gitaly.protectedbranches", /^refs\/heads\/[^\0]+$/, "include.path", "gitaly-protected-branches"],
     ],
   },
   gc: {

@@ -2,6 +2,7 @@ import { LRUCache } from "lru-cache";
 import { type ByteString, CodedError, displayText } from "../../base/index.ts";
 import type { ConfigEntry, Git } from "../../git/index.ts";
 import type { ObjectFormat } from "../../refs/index.ts";
+import { withoutFence } from "./protection-fence.ts";
 
 /** The parts of a repository's configuration that the node itself needs. */
 export interface RepositoryConfig {
@@ -34,7 +35,7 @@ export class ConfigReader {
   async #parseEntries(path: ByteString, text: string, signal: AbortSignal): Promise<readonly ConfigEntry[]> {
     if (text === "") return [];
     try {
-      return await this.#git.parseConfig(Buffer.from(text, "latin1"), signal);
+      return await this.#git.parseConfig(Buffer.from(withoutFence(text), "latin1"), signal);
     } catch (cause) {
       if (!CodedError.is(cause, "git_failed") || cause.fields["exitCode"] === undefined) throw cause;
       throw new CodedError("failed_precondition", "git cannot read the repository's configuration", { file: displayText(path) }, { cause });

@@ -36,7 +36,7 @@ export class DiskHousekeeping {
     const view = await repository.read(signal);
     const snapshot = await view.snapshot(signal);
     const names = new Set(view.config.entries.map(({ name }) => name).filter((name) => credentials.test(name)));
-    for (const name of names) await git.setConfig(snapshot, name, undefined, signal);
+    for (const name of names) await git.setConfig(snapshot, { name, value: undefined }, signal);
     await git.gc(snapshot, options, signal);
     for (const name of await readdir(join(snapshot.gitDir, "refs"))) await this.#removeEmpty(snapshot.gitDir, `refs/${name}`);
   }

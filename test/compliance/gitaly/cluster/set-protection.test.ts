@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -9,6 +9,7 @@ import { gitaly } from "../../../support/gitaly-process.ts";
 import { GitalyCaller } from "../../../support/gitaly-scene.ts";
 import { jane as user } from "../../../support/operation-user.ts";
 import { ServerFixture } from "../../../support/server-fixture.ts";
+import { git, runGit } from "../../../support/stock-git.ts";
 import { TempRepo } from "../../../support/temp-repo.ts";
 
 const zero = "0".repeat(40);
@@ -153,4 +154,25 @@ describe.each(["cluster", "standalone"])("%s", (kind) => {
     await caller.call("gitaly.OperationService/UserDeleteBranch", { repository, user, branchName: bytes("topic") });
     expect(await tipOf("topic")).toBe("");
   });
+});
+
+test("the config of a protected standalone repository works for stock git, but not as earlier releases parse it", async () => {
+  const storage = join(fixture.root, "fenced-storage");
+  mkdirSync(storage);
+  const { server } = await fixture.start("fenced", {}, { toml: `[[storage]]\nname = "default"\npath = "${storage}"\n` });
+  await server.whenReady(neverAborted);
+  const caller = new GitalyCaller(server.info);
+  const repository = await caller.publish(work);
+  const gitDir = join(storage, repository.relativePath);
+  await git("-C", gitDir, "config", "include.path", join(storage, "own-settings"));
+  const change = (patterns: object) => caller.call("gitaly_gossip.v1.ClusterService/SetProtection", { repository, ...patterns });
+  const parsesFromStdin = async () =>
+    (await runGit(["config", "--file=-", "--list"], { input: readFileSync(join(gitDir, "config")) })).code === 0;
+  const patterns = [bytes("refs/heads/main"), bytes("refs/heads/topic")];
+  for (const pattern of patterns) await change({ protect: [pattern] });
+  expect(await parsesFromStdin()).toBe(false);
+  expect(await git("-C", gitDir, "rev-parse", "main")).toBe(`${commits.second}\n`);
+  await change({ unprotect: patterns });
+  expect(await parsesFromStdin()).toBe(true);
+  expect(await git("-C", gitDir, "config", "--get-all", "include.path")).toBe(`${join(storage, "own-settings")}\n`);
 });
