@@ -57,7 +57,9 @@ export class LfsObjects {
 
   /** Whether the repository has or inherits any LFS objects. */
   async hasAny(incarnation: PoolIncarnation, signal: AbortSignal): Promise<boolean> {
-    const { objects } = await this.#deps.store.list({ prefix: incarnationPrefix(incarnation), maxKeys: 1 }, signal);
+    // Only attachments sort before the contents.
+    const request = { prefix: incarnationPrefix(incarnation), startAfter: contentsPrefix(incarnation), maxKeys: 1 };
+    const { objects } = await this.#deps.store.list(request, signal);
     return objects.length > 0;
   }
 
