@@ -1,5 +1,6 @@
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { hash } from "bcrypt";
 import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
@@ -161,7 +162,13 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
 test(`beside ${previous.commit}, protection and revocation are refused, and afterwards that release cannot push`, async () => {
   await using cluster = new ScratchCluster();
   const release = await releaseBuild(previous.commit);
-  const env = { GITALY_HTTP_TOKEN_KEYS: Buffer.alloc(32, 7).toString("base64") };
+  const users = join(cluster.root, "users");
+  await writeFile(users, `ci:${await hash("password", 4)}\n`);
+  const env = {
+    GITALY_HTTP_AUTH: "basic",
+    GITALY_HTTP_PASSWORD_FILE: users,
+    GITALY_HTTP_TOKEN_KEYS: Buffer.alloc(32, 7).toString("base64"),
+  };
   await startNodes(cluster, release, 2);
   await replace(cluster, 1, release, env);
   await replace(cluster, 0, currentBuild, env);
@@ -178,8 +185,10 @@ test(`beside ${previous.commit}, protection and revocation are refused, and afte
   expect(await revoke()).toMatchObject({ write: false });
 
   await replace(cluster, 1, release, env);
-  await expect(currentBuild.json(["status", ...at(0)])).rejects.toMatchObject({ stdout: expect.stringContaining("accept revoked tokens") });
+  const { checks } = await currentBuild.json<{ checks: object[] }>(["status", ...at(0)]);
+  expect(checks).toContainEqual({ name: "token_revocations", ok: false, message: expect.stringMatching(/accept revoked tokens.*: n1$/) });
   expect(await cluster.nodes[0]?.stop()).toBe(0);
   const work = await workTree(join(cluster.root, "work"));
-  await expect(git("-C", work, "push", cluster.url(cluster.nodes[1] as ClusterNode, "a.git"), "main")).rejects.toThrow("upgrade this node");
+  const url = cluster.url(cluster.nodes[1] as ClusterNode, "a.git").replace("//", "//ci:password@");
+  await expect(git("-C", work, "push", url, "main")).rejects.toThrow("upgrade this node");
 });
