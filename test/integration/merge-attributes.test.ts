@@ -13,7 +13,7 @@ const program = await newerGit();
 const testWithPeer = test.skipIf(program === undefined && !process.env["CI"]);
 
 testWithPeer(
-  "git 2.43 or newer, which reads the attributes of the default branch itself, does not blend a file that our side marks -merge",
+  "with git 2.43 or newer too, the attributes of the default branch select the merge driver, and those of our side do not",
   async () => {
     await using dir = await tempDir();
     await using node = await startStandaloneNode(dir.path, { git: { binPath: program as string } });
@@ -34,6 +34,6 @@ testWithPeer(
     await work.commit(".gitattributes", "a merge=union\n");
     expect(await conflicts(ours)).toEqual([]);
     await work.git("checkout", "-q", "-b", "marked");
-    expect(await conflicts(await work.commit(".gitattributes", "a -merge\n"))).toEqual(["a"]);
+    expect(await conflicts(await work.commit(".gitattributes", "a -merge\n"))).toEqual([]);
   },
 );

@@ -33,7 +33,8 @@ forUsersOfEachNode((open) => {
     expect([status, JSON.stringify(body)]).toEqual([409, expect.stringContaining(JSON.stringify(binary.map((path) => ({ path }))))]);
     const [ours = "", theirs = ""] = (await scene.user.git(work, "rev-parse", "target", "topic")).split("\n");
     const request = { repository, user: jane, message: Buffer.from("Merge") };
-    const conflictingFiles = binary.map((path) => Buffer.from(path));
+    // Like Gitaly, RPCs read only the default branch's attributes.
+    const conflictingFiles = binary.filter((path) => path !== "target.only").map((path) => Buffer.from(path));
     const merge = [{ ...request, branch: Buffer.from("target"), commitId: theirs }];
     expect((await scene.node.failure("gitaly.OperationService/UserMergeBranch", merge)).detail?.message).toMatchObject({
       mergeConflict: { conflictingFiles, conflictingCommitIds: [ours, theirs] },

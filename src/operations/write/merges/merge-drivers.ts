@@ -15,7 +15,7 @@ const maxPatternBytes = 2000;
 
 /**
  * An attributes file with the merge driver of each of `paths`. Undefined if all of them are merged as text, whichever attributes git has
- * read. Our side's `binary` driver applies with either source, so that no merge blends such a file.
+ * read.
  */
 export async function mergeDriverRules(
   draft: Draft,
@@ -23,16 +23,15 @@ export async function mergeDriverRules(
   paths: Iterable<ByteString>,
   signal: AbortSignal,
 ): Promise<ByteString | undefined> {
-  const ourAttributes = attributesAt(draft, ours);
+  const ourAttributes = attributeSource === "ours" ? attributesAt(draft, ours) : undefined;
   const defaultAttributes = attributesAt(draft, draft.base.refs.get(draft.base.head)?.oid);
   const rules: ByteString[] = [];
   let isAllText = true;
   const slices = new Slices();
   for (const path of paths) {
     if (slices.isOver(16)) await nextSlice();
-    const our = driverOf(await ourAttributes.of(path, signal));
     const byDefault = driverOf(await defaultAttributes.of(path, signal));
-    const driver = attributeSource === "ours" || our === "binary" ? our : byDefault;
+    const driver = ourAttributes ? driverOf(await ourAttributes.of(path, signal)) : byDefault;
     if (driver !== "text") rules.push(`${literalPattern(path)} merge=${driver}\n`);
     isAllText &&= driver === "text" && byDefault === "text";
   }
