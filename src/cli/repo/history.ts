@@ -4,6 +4,7 @@ import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo history`. */
 export interface HistoryOptions extends RepoOptions {
@@ -28,13 +29,14 @@ export async function runRepoHistory(path: string, options: HistoryOptions, cont
     parsePositiveInteger("--limit", options.limit),
     options.from === undefined ? 0 : parsePositiveInteger("--from", options.from),
   ];
+  const decode = await loadTextDecoders();
   const changes = await withClient(options, context, async (client, signal) => {
     const { name: storageName } = await resolveStorage(options, client, signal);
     const found: FormattedChange[] = [];
     const request = { repository: { storageName, relativePath }, limit, from };
     for await (const page of client.cluster.listGenerations(request, { signal })) {
       for (const { generation, writtenAtMs, kind, actor, node, refs, collected } of page.changes) {
-        const moved = refs.map(({ name, oldOid, newOid }) => ({ name: name.toString("utf8"), old: oldOid || null, new: newOid || null }));
+        const moved = refs.map(({ name, oldOid, newOid }) => ({ name: decode.name(name), old: oldOid || null, new: newOid || null }));
         const time = new Date(Number(writtenAtMs)).toISOString();
         found.push({ generation: Number(generation), time, kind, actor, node, refs: collected ? null : moved });
       }

@@ -4,6 +4,7 @@ import { formatJson, formatTable } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { withClient } from "../with-client.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo log`. */
 export interface LogOptions extends RepoOptions {
@@ -22,6 +23,7 @@ interface FormattedCommit {
 export async function runRepoLog(repo: string, revision: string, options: LogOptions, context: CliContext): Promise<number> {
   const relativePath = checkRepositoryPath(repo);
   if (!/^[1-9][0-9]{0,3}$/.test(options.limit)) throw new UsageError("--limit must be a whole number from 1 to 9999");
+  const decode = await loadTextDecoders();
   const commits = await withClient(options, context, async (client, signal) => {
     const { name: storageName } = await resolveStorage(options, client, signal);
     const found: FormattedCommit[] = [];
@@ -33,10 +35,10 @@ export async function runRepoLog(repo: string, revision: string, options: LogOpt
       globalOptions: { literalPathspecs: true },
     };
     for await (const page of client.commit.findCommits(request, { signal })) {
-      for (const { id, author, subject } of page.commits) {
+      for (const commit of page.commits) {
         // The server sends a date beyond JavaScript's range for a malformed one. Git shows those as 1970 too.
-        const time = new Date(new Date(Number(author?.date?.seconds ?? 0) * 1000).getTime() || 0).toISOString();
-        found.push({ id, time, author: author?.name.toString("utf8") ?? "", subject: subject.toString("utf8") });
+        const time = new Date(new Date(Number(commit.author?.date?.seconds ?? 0) * 1000).getTime() || 0).toISOString();
+        found.push({ id: commit.id, time, ...decode.commit(commit) });
       }
     }
     return found;

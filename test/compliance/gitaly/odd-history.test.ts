@@ -66,6 +66,27 @@ forUsersOfEachNode((open, kind) => {
     }
   });
 
+  test("repo log decodes names and subjects by the encoding header, or else by detection, and repo history decodes ref names", async () => {
+    await using scene = await open();
+    const work = await scene.init("work", { file: "content\n" });
+    let [tip = "", tree = ""] = (await scene.user.git(work, "rev-parse", "main", "main^{tree}")).split("\n");
+    for (const [name, header, subject] of [
+      ["Ren\xe9", "", "Caf\xe9 cr\xe8me"],
+      ["\xe9\xd7\xc1\xce", "encoding KOI8-R\n", "\xe4\xc1"],
+    ]) {
+      const person = `${name} <a@example.com> 2000000000 +0000`;
+      const text = `tree ${tree}\nparent ${tip}\nauthor ${person}\ncommitter ${person}\n${header}\n${subject}\n`;
+      tip = await hashObject(work, "commit", Buffer.from(text, "latin1"));
+    }
+    scene.write(work, { ".git/refs/heads/main": `${tip}\n`, ".git/packed-refs": Buffer.from(`${tip} refs/heads/caf\xe9\n`, "latin1") });
+    const { relativePath } = await scene.publish(work);
+    expect(JSON.parse((await scene.repo("log", relativePath, "main", "--json", "--limit", "2")).stdout)).toMatchObject([
+      { author: "Иван", subject: "Да" },
+      { author: "René", subject: "Café crème" },
+    ]);
+    if (kind === "cluster") expect((await scene.repo("history", relativePath, "--json")).stdout).toContain("refs/heads/café");
+  });
+
   test("repo import takes the odd history that a push takes", async () => {
     await using scene = await open();
     const { work, commits } = await oddHistory(scene, pushable);
