@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
-import { decodeTextFile, systemClock } from "../../src/base/index.ts";
+import { decodeTextFile, setHeapGrowth, systemClock } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
 import { initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
@@ -36,6 +36,7 @@ const code = await runCli(process.argv.slice(2), io, {
   showConfig,
   initialConfig,
   createServer: async (config) => {
+    setHeapGrowth();
     const node = await (await server()).createServer(config);
     // Without such a file, the signal ends the node as it ends most programs.
     if (config.audit.file !== undefined) process.on("SIGHUP", () => node.reopenLogs());

@@ -20,6 +20,7 @@ export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
 export { parseDuration } from "./duration.ts";
 export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";
+export { setHeapGrowth } from "./heap-growth.ts";
 export { grpcUrl, hostPort, hostPortOf, splitHostPort } from "./host-port.ts";
 export { sendHttpRequest } from "./http-request.ts";
 export { ipToBytes, networkOf, unmapIpv4Bytes, unmapIpv4Host } from "./ip-bytes.ts";
