@@ -1,4 +1,5 @@
-import { CodedError } from "../../../base/index.ts";
+import { LRUCache } from "lru-cache";
+import { CodedError, forEachInSlices } from "../../../base/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { objectHeaders } from "../commits/object-headers.ts";
 import { parsePerson } from "../commits/parse-person.ts";
@@ -13,8 +14,35 @@ const maxPooledReads = 256;
 /** The headers with the dates are in this part of an object. */
 const maxHeaderBytes = 64 * 1024;
 
+/** Every page of a sorted list needs the dates of all its refs, and an object's date never changes. */
+const cachedDates = new LRUCache<string, number>({ max: 50_000 });
+/** A longer list would evict all others. */
+const maxCachedPerList = 10_000;
+
 /** Reads a date of each object, as Unix time in seconds; 0 if an object has no such date. Errors: `corrupt` if an object is missing. */
 export async function objectDates(
+  version: Pick<RepositoryVersion, "readObject" | "output">,
+  oids: ReadonlySet<string>,
+  kind: DateKind,
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, number>> {
+  // The pooled process has a cache of its own.
+  if (oids.size <= maxPooledReads || oids.size > maxCachedPerList) return await readDates(version, oids, kind, signal);
+  const dates = new Map<string, number>();
+  const unread = new Set<string>();
+  await forEachInSlices(oids, (oid) => {
+    const date = cachedDates.get(`${kind} ${oid}`);
+    if (date === undefined) unread.add(oid);
+    else dates.set(oid, date);
+  });
+  await forEachInSlices(await readDates(version, unread, kind, signal), ([oid, date]) => {
+    cachedDates.set(`${kind} ${oid}`, date);
+    dates.set(oid, date);
+  });
+  return dates;
+}
+
+async function readDates(
   version: Pick<RepositoryVersion, "readObject" | "output">,
   oids: ReadonlySet<string>,
   kind: DateKind,
