@@ -44,6 +44,7 @@ import type { PreviewRingRequest } from "../proto/gen/gitaly_gossip/v1/PreviewRi
 import type { PreviewRingResponse__Output } from "../proto/gen/gitaly_gossip/v1/PreviewRingResponse.ts";
 import type { PurgeObjectsRequest } from "../proto/gen/gitaly_gossip/v1/PurgeObjectsRequest.ts";
 import type { PurgeObjectsResponse__Output } from "../proto/gen/gitaly_gossip/v1/PurgeObjectsResponse.ts";
+import type { RemoveUnchangedRepositoryRequest } from "../proto/gen/gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts";
 import type { RestoreRepositoryRequest } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryRequest.ts";
 import type { RestoreRepositoryResponse__Output } from "../proto/gen/gitaly_gossip/v1/RestoreRepositoryResponse.ts";
 import type { RevokeRepositoryTokenRequest } from "../proto/gen/gitaly_gossip/v1/RevokeRepositoryTokenRequest.ts";
@@ -83,6 +84,7 @@ export interface CliClient extends AsyncDisposable {
     createRepositoryToken(request: CreateRepositoryTokenRequest, options: CallOptions): Promise<CreateRepositoryTokenResponse__Output>;
     findMissingLfsObjects(request: FindMissingLfsObjectsRequest, options: CallOptions): Promise<FindMissingLfsObjectsResponse__Output>;
     uploadLfsObject(requests: AsyncIterable<UploadLfsObjectRequest>, options: CallOptions): Promise<unknown>;
+    removeUnchangedRepository(request: RemoveUnchangedRepositoryRequest, options: CallOptions): Promise<unknown>;
     setDefaultBranch(request: SetDefaultBranchRequest, options: CallOptions): Promise<SetDefaultBranchResponse__Output>;
     setSymbolicRef(request: SetSymbolicRefRequest, options: CallOptions): Promise<SetSymbolicRefResponse__Output>;
     revokeRepositoryToken(request: RevokeRepositoryTokenRequest, options: CallOptions): Promise<RevokeRepositoryTokenResponse__Output>;

@@ -1,4 +1,5 @@
 export { BlockRefTable } from "./block-ref-table.ts";
+export { checkRefsDigest, digestOfRefs } from "./expected-refs.ts";
 export { forbiddenUpdates, type PushRestrictions } from "./forbidden-updates.ts";
 export { hiddenRefMatcher, visibleRefs, withoutHidden } from "./hidden-refs.ts";
 export { defaultHead, initialHead } from "./initial-head.ts";

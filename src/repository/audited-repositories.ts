@@ -125,9 +125,9 @@ export class AuditedRepositories implements Repositories {
     await this.#change({ name, caller }, () => this.#repositories.prune(name, signal), signal);
   }
 
-  async remove(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void> {
+  async remove(name: RepositoryName, signal: AbortSignal, caller?: Caller, refsDigest?: string): Promise<void> {
     const id = await this.#idOf(name, signal);
-    await this.#change({ name: { ...name, id }, caller }, () => this.#repositories.remove(name, signal), signal);
+    await this.#change({ name: { ...name, id }, caller }, () => this.#repositories.remove(name, signal, caller, refsDigest), signal);
   }
 
   list(query: RepositoryQuery, signal: AbortSignal, caller?: CatalogCaller): Promise<readonly RepositoryInfo[]> {

@@ -290,10 +290,10 @@ export interface Repositories {
   prune(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void>;
 
   /**
-   * Removes a repository. Its name can be used again at once. Errors: `repository_not_found`, `store_refuses_writes`,
-   * `outcome_unknown`.
+   * Removes a repository. Its name can be used again at once. With `refsDigest`, only if `checkRefsDigest` passes, atomically with
+   * the removal. Errors: `repository_not_found`, `failed_precondition`, `store_refuses_writes`, `outcome_unknown`.
    */
-  remove(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<void>;
+  remove(name: RepositoryName, signal: AbortSignal, caller?: Caller, refsDigest?: string): Promise<void>;
 
   /** Lists at most 1,000 repositories, in byte order of their paths. Errors: `database_unavailable`. */
   list(query: RepositoryQuery, signal: AbortSignal, caller?: CatalogCaller): Promise<readonly RepositoryInfo[]>;

@@ -218,6 +218,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     });
   }
 
+  async removeIf(path: string, check: (signal: AbortSignal) => Promise<void>, signal: AbortSignal): Promise<Generation> {
+    return (await this.#write(path, signal, (linked) => removeRepository(path, { check }, this.#options, this.#deps, linked))).generation;
+  }
+
   async removeExpired(path: string, signal: AbortSignal): Promise<Generation | undefined> {
     const remove = async (linked: AbortSignal) => {
       const storeTime = await readStoreTime(this.#deps, linked);

@@ -153,6 +153,12 @@ export interface RepositoryStorage extends AsyncDisposable {
   remove(path: string, signal: AbortSignal, actor?: string): Promise<Generation>;
 
   /**
+   * Removes the repository unless `check` throws. It runs again if a generation is written between its start and the removal. Errors: those
+   * of `check` and `remove`.
+   */
+  removeIf(path: string, check: (signal: AbortSignal) => Promise<void>, signal: AbortSignal): Promise<Generation>;
+
+  /**
    * Removes the repository if it has expired by the store's clock: a node whose clock is ahead must not remove anything early. Returns
    * undefined if it has not. Errors: those of `remove`.
    */

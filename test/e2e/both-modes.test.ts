@@ -169,6 +169,10 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   "gitaly.RepositoryService/RepositorySize": async ({ client }) => {
     expect(Number((await client.repository.repositorySize({ repository })).size)).toBeGreaterThan(0);
   },
+  "gitaly_gossip.v1.ClusterService/RemoveUnchangedRepository": async ({ client }) => {
+    const removal = client.cluster.removeUnchangedRepository({ repository, refsDigest: "0".repeat(64) });
+    await expect(removal).rejects.toMatchObject({ code: "failed_precondition" });
+  },
   "gitaly_gossip.v1.ClusterService/SetDefaultBranch": async ({ client }) => {
     expect(await client.cluster.setDefaultBranch({ repository, defaultBranch: Buffer.from("second") })).toEqual({ exists: true });
     expect(String((await client.ref.findDefaultBranchName({ repository })).name)).toBe("refs/heads/second");

@@ -96,6 +96,7 @@ export function fakeConnect(
         route: unexpected,
         findMissingLfsObjects: unexpected,
         uploadLfsObject: unexpected,
+        removeUnchangedRepository: unexpected,
         ...{ getRepository: unexpected, createRepositoryToken: unexpected, authenticateLargeFiles: unexpected },
         ...{ setDefaultBranch: unexpected, setSymbolicRef: unexpected, setProtection: unexpected, revokeRepositoryToken: unexpected },
         ...{ setExpiry: unexpected, setPlacement: unexpected, listGenerations: unexpected, restoreRepository: unexpected },

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, inject } from "vitest";
 import { systemClock } from "../../src/base/index.ts";
+import type { CliClient } from "../../src/cli/client.ts";
 import { openClient } from "../../src/cli/open-client.ts";
 import { runFakeCli } from "./fake-cli.ts";
 import { GitLfsUser } from "./git-lfs.ts";
@@ -15,6 +16,8 @@ interface Addresses {
   readonly grpc: string;
   readonly http: string;
 }
+
+type ClusterCalls = CliClient["cluster"];
 
 let named = 0;
 
@@ -78,9 +81,23 @@ export class UserScene implements AsyncDisposable {
 
   /** Runs `gitaly repo …`. */
   repo(...args: string[]): Promise<{ code: number; stdout: string; stderr: string }> {
+    return this.repoWith(() => ({}), ...args);
+  }
+
+  /** Runs `gitaly repo …` with some calls of the ClusterService replaced. */
+  repoWith(
+    replace: (real: ClusterCalls) => Partial<ClusterCalls>,
+    ...args: string[]
+  ): Promise<{ code: number; stdout: string; stderr: string }> {
+    const connect: typeof openClient = (...options) => {
+      const client = openClient(...options);
+      const { cluster, repository, ref, commit, operation, ssh, smartHttp } = client;
+      const others = { repository, ref, commit, operation, ssh, smartHttp };
+      return { ...others, cluster: { ...cluster, ...replace(cluster) }, [Symbol.asyncDispose]: () => client[Symbol.asyncDispose]() };
+    };
     const env = { PATH: process.env["PATH"] ?? "", HOME: this.path(), GIT_CONFIG_GLOBAL: this.path("gitconfig") };
     const line = ["repo", ...args, "--addr", `http://${this.#addresses.grpc}`];
-    return runFakeCli(line, { env, deps: { clock: systemClock, connect: openClient } });
+    return runFakeCli(line, { env, deps: { clock: systemClock, connect } });
   }
 
   /** Sends a write to the JSON API. */

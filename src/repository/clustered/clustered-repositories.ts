@@ -15,7 +15,7 @@ import type { Catalog, CatalogCaller, CatalogQuery, CatalogToken } from "../../c
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
-import type { ProtectionChange, PushRestrictions } from "../../refs/index.ts";
+import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
 import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
@@ -260,9 +260,18 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     await this.#deps.prune(relativePath, signal, "old");
   }
 
-  async remove({ relativePath }: RepositoryName, signal: AbortSignal): Promise<void> {
-    const { repoId, n } = await this.#deps.storage.remove(relativePath, signal);
+  async remove(name: RepositoryName, signal: AbortSignal, _caller?: Caller, refsDigest?: string): Promise<void> {
+    const { relativePath } = name;
+    const { storage } = this.#deps;
+    const { repoId, n } = await (refsDigest === undefined
+      ? storage.remove(relativePath, signal)
+      : storage.removeIf(relativePath, (limited) => this.#checkRefs(name, refsDigest, limited), signal));
     this.#deps.catalog.recordRemoved(relativePath, repoId, n);
+  }
+
+  async #checkRefs(name: RepositoryName, refsDigest: string, signal: AbortSignal): Promise<void> {
+    await using version = await this.open(name, signal, { toWrite: true });
+    await checkRefsDigest(version, refsDigest);
   }
 
   /**

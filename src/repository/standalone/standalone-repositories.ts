@@ -18,7 +18,7 @@ import {
 import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
+import { checkRefsDigest, isRefName, type ProtectionChange, type PushRestrictions, type RefUpdate } from "../../refs/index.ts";
 import { type CustomHooks, checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { isObjectPool, type ObjectPools } from "../object-pools.ts";
 import { QuarantineRegistry, withPush } from "../quarantine-registry.ts";
@@ -255,12 +255,21 @@ export class StandaloneRepositories implements Repositories, AsyncDisposable {
     await this.#disk.change(name, ({ repository }) => this.#housekeeping.optimize(repository, { all: true, prunes: true }, signal), signal);
   }
 
-  async remove(name: RepositoryName, signal: AbortSignal): Promise<void> {
+  async remove(name: RepositoryName, signal: AbortSignal, _caller?: Caller, refsDigest?: string): Promise<void> {
     const { storage, repository } = await this.#find(name);
     storage.checkWriteable();
-    if (isObjectPool(name)) await unlinkMembers(this.objectPools, storage, name, signal);
-    const free = () => this.#moving.run(repository.gitDir, () => removeRepository(storage, name.relativePath, this.#deps.random), signal);
-    const deleteFiles = await this.#writing(name, free);
+    const checkRefs = async () => {
+      if (refsDigest !== undefined) await checkRefsDigest(await this.#readView(storage, repository, signal), refsDigest);
+    };
+    if (isObjectPool(name)) {
+      await checkRefs();
+      await unlinkMembers(this.objectPools, storage, name, signal);
+    }
+    const free = async () => {
+      await checkRefs();
+      return await removeRepository(storage, name.relativePath, this.#deps.random);
+    };
+    const deleteFiles = await this.#writing(name, () => this.#moving.run(repository.gitDir, free, signal));
     this.#repositories.delete(repository.gitDir);
     this.#inBackground("deleting a removed repository", deleteFiles());
   }

@@ -51,13 +51,18 @@ export async function draftRepository(
   };
 }
 
-/**
- * Removes a repository: writes a generation in state `deleted` that references no artifacts. With `expiredAtMs`, only if the newest
- * generation has expired by then.
- */
+interface Removal {
+  readonly actor?: string;
+  /** Remove only if the newest generation has expired by then. */
+  readonly expiredAtMs?: number;
+  /** Runs before each attempt, and throws to prevent the removal. */
+  readonly check?: (signal: AbortSignal) => Promise<void>;
+}
+
+/** Removes a repository: writes a generation in state `deleted` that references no artifacts. */
 export async function removeRepository(
   path: string,
-  { actor = "", expiredAtMs }: { readonly actor?: string; readonly expiredAtMs?: number },
+  { actor = "", expiredAtMs, check }: Removal,
   options: ChangeOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
@@ -72,7 +77,10 @@ export async function removeRepository(
     expiresAtMs: 0,
     ancestors: [],
   };
-  const change = (base: Generation) => (expiredAtMs === undefined || isExpired(base, expiredAtMs) ? tombstone : undefined);
+  const change = async (base: Generation, limited: AbortSignal) => {
+    await check?.(limited);
+    return expiredAtMs === undefined || isExpired(base, expiredAtMs) ? tombstone : undefined;
+  };
   return await changeRepository({ path, kind: expiredAtMs === undefined ? "remove" : "expire", actor, change }, options, deps, signal);
 }
 

@@ -29,6 +29,8 @@ export function isNodeLost(error: unknown): boolean {
   return CodedError.is(error, "node_unavailable") || CodedError.is(error, "redirect_exhausted");
 }
 
+const othersHaveWritten = "the incomplete repository stays, because others have written to it";
+
 /** Removes a repository, unless somebody else has pushed to it. Returns why it stays, if it does. */
 async function removeCreated(
   { relativePath }: ImportJob,
@@ -40,11 +42,15 @@ async function removeCreated(
     const current = await target.read(relativePath, signal);
     if (!current) return undefined;
     const hasOtherWrites = [...current.refs].some(([ref, oid]) => source.refs.get(ref) !== oid);
-    if (hasOtherWrites) return "the incomplete repository stays, because others have written to it";
-    await target.remove(relativePath, signal);
+    if (hasOtherWrites) return othersHaveWritten;
+    await target.removeUnchanged(relativePath, current, signal);
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
+    if (CodedError.is(error, "failed_precondition")) return othersHaveWritten;
+    if (CodedError.is(error, "not_built_yet")) {
+      return "the incomplete repository stays, because the node runs an earlier release; import again, or run gitaly repo rm";
+    }
     return `the incomplete repository could not be removed; import again, or run gitaly repo rm: ${failureReason(error)}`;
   }
 }

@@ -1,5 +1,5 @@
 import { type ByteString, CodedError, type LfsObjectId } from "../../../base/index.ts";
-import type { ObjectFormat, RefUpdate, SymbolicRefs } from "../../../refs/index.ts";
+import { digestOfRefs, type ObjectFormat, type RefUpdate, type SymbolicRefs } from "../../../refs/index.ts";
 import type { CliClient } from "../../client.ts";
 import { type PushRejections, parsePushReport, pushCommands } from "./push-protocol.ts";
 import type { SourceRefs } from "./source-refs.ts";
@@ -71,8 +71,10 @@ export class Target {
     );
   }
 
-  async remove(relativePath: string, signal: AbortSignal): Promise<void> {
-    await this.#client.repository.removeRepository({ repository: { storageName: this.#storageName, relativePath } }, { signal });
+  /** Errors: `failed_precondition` if the refs have changed since they were read, `not_built_yet` from an earlier release. */
+  async removeUnchanged(relativePath: string, { refs }: TargetRefs, signal: AbortSignal): Promise<void> {
+    const repository = { storageName: this.#storageName, relativePath };
+    await this.#client.cluster.removeUnchangedRepository({ repository, refsDigest: digestOfRefs(refs) }, { signal });
   }
 
   /** Those of `objects` that the repository lacks. */

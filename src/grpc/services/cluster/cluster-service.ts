@@ -19,6 +19,7 @@ import { previewRing } from "./preview-ring.ts";
 import { probe } from "./probe.ts";
 import { purgeCache } from "./purge-cache.ts";
 import { purgeObjects } from "./purge-objects.ts";
+import { removeUnchangedRepository } from "./remove-unchanged-repository.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { revokeRepositoryToken } from "./revoke-repository-token.ts";
 import { route } from "./route.ts";
@@ -49,6 +50,7 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     AuthenticateLargeFiles: authenticateLargeFiles(deps),
     FindMissingLfsObjects: findMissingLfsObjects(deps),
     UploadLfsObject: uploadLfsObject(deps),
+    RemoveUnchangedRepository: removeUnchangedRepository(deps),
     SetDefaultBranch: setDefaultBranch(deps),
     SetSymbolicRef: setSymbolicRef(deps),
     SetProtection: setProtection(deps),
