@@ -27,6 +27,7 @@ export async function storeObject(
   content: AsyncIterable<Uint8Array>,
   signal: AbortSignal,
 ): Promise<void> {
+  await spool.checkFreeSpace(sizeBytes);
   const file = await spool.receive({ lfsStoreId: lfsStore.id, oid, sizeBytes }, content, signal);
   try {
     await lfsStore.put(oid, { file, sizeBytes }, signal);

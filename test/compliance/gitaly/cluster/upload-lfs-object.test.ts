@@ -18,4 +18,9 @@ onEachKindOfNode((node) => {
     await node.call(method, upload("bc"));
     expect(await (await download()).text()).toBe("abc");
   });
+
+  test("an object for which the disk has no space is refused before its content arrives", async () => {
+    const failure = await node.failure(method, [{ repository: await node.create(), oid, size: String(2 ** 52) }]);
+    expect(failure).toMatchObject({ code: status.RESOURCE_EXHAUSTED, message: expect.stringContaining("no space") });
+  });
 });
