@@ -5,7 +5,6 @@ export { hookArchive, readHookArchive } from "./archives/hook-archive.ts";
 export { snapshotArchive } from "./archives/snapshot-archive.ts";
 export { AttributeLookup, Attributes } from "./attributes/attributes.ts";
 export { hasLfsPointers } from "./blobs/has-lfs-pointers.ts";
-export { maxLfsPointerBytes, parseLfsPointer } from "./blobs/lfs-pointer.ts";
 export { listAll, listReachable } from "./blobs/list-objects.ts";
 export { type OpenObject, openObject } from "./blobs/open-object.ts";
 export { readBlob } from "./blobs/read-blob.ts";

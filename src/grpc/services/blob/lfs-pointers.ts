@@ -1,9 +1,10 @@
 import { CodedError } from "../../../base/index.ts";
-import { mapAhead, maxLfsPointerBytes, parseLfsPointer } from "../../../operations/read/index.ts";
+import { mapAhead } from "../../../operations/read/index.ts";
 import type { LFSPointer } from "../../../proto/gen/gitaly/LFSPointer.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { chunkedAsync } from "../chunked.ts";
 import { take } from "./blob-items.ts";
+import { maxLfsPointerBytes, parseLfsPointer } from "./gitaly-lfs-pointer.ts";
 
 const messageBytes = 400;
 

@@ -1,9 +1,10 @@
-import { listAll, maxLfsPointerBytes } from "../../../operations/read/index.ts";
+import { listAll } from "../../../operations/read/index.ts";
 import type { ListAllLFSPointersRequest__Output } from "../../../proto/gen/gitaly/ListAllLFSPointersRequest.ts";
 import type { ListAllLFSPointersResponse } from "../../../proto/gen/gitaly/ListAllLFSPointersResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
+import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
 /** ListAllLFSPointers: every LFS pointer in the repository, including unreachable ones. */

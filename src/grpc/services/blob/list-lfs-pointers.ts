@@ -1,10 +1,11 @@
-import { listReachable, maxLfsPointerBytes } from "../../../operations/read/index.ts";
+import { listReachable } from "../../../operations/read/index.ts";
 import type { ListLFSPointersRequest__Output } from "../../../proto/gen/gitaly/ListLFSPointersRequest.ts";
 import type { ListLFSPointersResponse } from "../../../proto/gen/gitaly/ListLFSPointersResponse.ts";
 import { openForRead } from "../../../repository/index.ts";
 import { type CallContext, targetRepository } from "../../server/index.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 import { checkListRevisions } from "./check-list-revisions.ts";
+import { maxLfsPointerBytes } from "./gitaly-lfs-pointer.ts";
 import { lfsPointers } from "./lfs-pointers.ts";
 
 /** ListLFSPointers: the LFS pointers reachable from the revisions. */

@@ -1,5 +1,4 @@
-import { CodedError } from "../../../base/index.ts";
-import { maxLfsPointerBytes, parseLfsPointer } from "../blobs/lfs-pointer.ts";
+import { CodedError, decodeLfsPointer, lfsPointerCutoffBytes } from "../../../base/index.ts";
 import { readAll } from "../read-all.ts";
 import type { TarHeader, TarReader } from "./tar-reader.ts";
 
@@ -24,15 +23,15 @@ export interface ArchivedFile {
 export async function* archivedFiles(tar: TarReader, openLfsObject: OpenLfsObject, signal: AbortSignal): AsyncGenerator<ArchivedFile> {
   for (let header = await tar.next(); header; header = await tar.next()) {
     const { type, sizeBytes } = header;
-    if (type !== "file" || sizeBytes === 0 || sizeBytes > maxLfsPointerBytes) {
+    if (type !== "file" || sizeBytes === 0 || sizeBytes >= lfsPointerCutoffBytes) {
       yield { header, sizeBytes, content: tar.content() };
       continue;
     }
     const content = await readAll(tar.content());
-    const pointer = parseLfsPointer(content);
-    const lfsObject = pointer && (await openLfsObject(pointer.fileOid, signal));
+    const pointer = decodeLfsPointer(content);
+    const lfsObject = pointer && (await openLfsObject(pointer.oid, signal));
     if (lfsObject) {
-      const lfsBytes = lfsObject.sizeBytes ?? Number(pointer.fileBytes);
+      const lfsBytes = lfsObject.sizeBytes ?? pointer.size;
       yield { header, sizeBytes: lfsBytes, content: checkLength(lfsObject.content, lfsBytes) };
     } else yield { header, sizeBytes, content: once(content) };
   }

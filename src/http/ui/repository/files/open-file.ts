@@ -1,15 +1,6 @@
-import { type ByteString, CodedError } from "../../../../base/index.ts";
+import { type ByteString, CodedError, decodeLfsPointer, lfsPointerCutoffBytes } from "../../../../base/index.ts";
 import { isSymbolicLink, typeOfMode } from "../../../../git/index.ts";
-import {
-  Attributes,
-  encodingSampleBytes,
-  fileEncoding,
-  maxLfsPointerBytes,
-  parseLfsPointer,
-  readAll,
-  readBlob,
-  streamBlobRange,
-} from "../../../../operations/read/index.ts";
+import { Attributes, encodingSampleBytes, fileEncoding, readAll, readBlob, streamBlobRange } from "../../../../operations/read/index.ts";
 import type { PagesDeps } from "../../pages-deps.ts";
 import type { RepositoryView } from "../repository-view.ts";
 import { type Content, openLfsObject } from "./lfs-object.ts";
@@ -39,9 +30,9 @@ export async function openFile(
   const { version, signal } = view;
   const blob = typeOfMode(mode) === "blob" ? await version.describeObject(oid, {}, signal) : undefined;
   if (!blob) throw new CodedError("not_found", "there is no file at this path");
-  const isSmall = blob.sizeBytes <= maxLfsPointerBytes;
-  const pointer = isSmall ? parseLfsPointer(await readAll(readBlob(version, blob, blob.sizeBytes, signal))) : undefined;
-  const lfsObject = pointer && (await openLfsObject(view, pointer.fileOid, deps, signal));
+  const isSmall = blob.sizeBytes < lfsPointerCutoffBytes;
+  const pointer = isSmall ? decodeLfsPointer(await readAll(readBlob(version, blob, blob.sizeBytes, signal))) : undefined;
+  const lfsObject = pointer && (await openLfsObject(view, pointer.oid, deps, signal));
   const content: Content = lfsObject ?? { ...blob, read: (range) => streamBlobRange(version, blob, range, signal) };
   return { ...content, path, isLink: isSymbolicLink(mode), lfs: pointer && (lfsObject ? "stored" : "missing") };
 }

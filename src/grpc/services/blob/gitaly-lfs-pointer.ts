@@ -1,14 +1,14 @@
 /** A parsed Git LFS pointer. */
-export interface LfsPointer {
+interface LfsPointer {
   /** The SHA-256 of the LFS object. */
   readonly fileOid: string;
   readonly fileBytes: string;
 }
 
-/** Larger blobs are not pointers. */
+/** Gitaly takes no larger blob for a pointer. */
 export const maxLfsPointerBytes = 200;
 
-/** Parses an LFS pointer. Undefined if `content` is not one. */
+/** Parses an LFS pointer by the rule of Gitaly's blob RPCs, which differs from git-lfs's. Undefined if `content` is not one. */
 export function parseLfsPointer(content: Uint8Array): LfsPointer | undefined {
   if (content.length > maxLfsPointerBytes) return undefined;
   const text = Buffer.from(content).toString("latin1");
