@@ -173,6 +173,7 @@ export class LfsService implements AsyncDisposable {
 
   /** Copies those of the objects that `source` has and `target` lacks. Errors: `corrupt` if one is damaged. */
   async copy(source: KnownRepository, target: KnownRepository, pointers: AsyncIterable<Pointer>, signal: AbortSignal): Promise<void> {
+    if (source.storageName === target.storageName && source.relativePath === target.relativePath) return;
     const from = await this.#open(source, false, signal);
     if (await from.isEmpty(signal)) return;
     const to = await this.#open(target, true, signal);
