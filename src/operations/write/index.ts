@@ -9,7 +9,7 @@ export { type FileProblem, FileRefused } from "./files/file-refused.ts";
 export { type NewContent, NewContents } from "./files/new-contents.ts";
 export { knownTips } from "./known-tips.ts";
 export type { LfsWriter } from "./lfs/lfs-writer.ts";
-export { newPointers } from "./lfs/new-pointers.ts";
+export { allPointers, newPointers } from "./lfs/new-pointers.ts";
 export { authorOf } from "./merges/author-of.ts";
 export { type CommitsToMerge, mergeCommits } from "./merges/merge-commits.ts";
 export { MergeConflict } from "./merges/merge-conflict.ts";

@@ -1,5 +1,6 @@
-import { CodedError } from "../../../base/index.ts";
+import { CodedError, type RepositoryName } from "../../../base/index.ts";
 import { readHookArchive } from "../../../operations/read/index.ts";
+import { allPointers } from "../../../operations/write/index.ts";
 import type { ReplicateRepositoryRequest__Output } from "../../../proto/gen/gitaly/ReplicateRepositoryRequest.ts";
 import type { ReplicateRepositoryResponse } from "../../../proto/gen/gitaly/ReplicateRepositoryResponse.ts";
 import { contentOf, replicate } from "../../../repository/index.ts";
@@ -9,8 +10,10 @@ import { programCallerOf } from "../caller-of.ts";
 import { remoteName } from "../other-storage.ts";
 import type { ServicesDeps } from "../services-deps.ts";
 
+type Deps = Pick<ServicesDeps, "repositories" | "openStorage" | "clock" | "storageNames" | "lfs">;
+
 /** ReplicateRepository: makes a repository a copy of one in another storage, whose server the metadata `gitaly-servers` names. */
-export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "openStorage" | "clock" | "storageNames">) {
+export function replicateRepository(deps: Deps) {
   return async (request: ReplicateRepositoryRequest__Output, call: CallContext): Promise<ReplicateRepositoryResponse> => {
     const { signal } = call;
     const name = targetRepository(request.repository, deps.storageNames);
@@ -26,7 +29,16 @@ export function replicateRepository(deps: Pick<ServicesDeps, "repositories" | "o
     const bundle = await other.bundle(undefined, signal);
     const target = { repositories: deps.repositories.value, name, caller: programCallerOf(call, request.repository) };
     await replicate(target, { ...info, ...contentOf(bundle), hooks }, signal);
+    await copyLfsObjects(deps, { storageName: source.storageName, relativePath: source.relativePath }, name, signal);
     await new CallerConsistency(deps, call).changed(name);
     return {};
   };
+}
+
+/** Copies the LFS objects of the replica's history if the source is on this node. Gitaly's API does not serve those of another server. */
+async function copyLfsObjects(deps: Deps, source: RepositoryName, target: RepositoryName, signal: AbortSignal): Promise<void> {
+  const repositories = deps.repositories.value;
+  if (!deps.storageNames.includes(source.storageName) || !(await repositories.exists(source, signal))) return;
+  await using version = await repositories.open(target, signal);
+  await deps.lfs.value.copy(source, target, allPointers(version, signal), signal);
 }

@@ -1,5 +1,6 @@
 import { decodeLfsPointer, type LfsObjectId, lfsPointerCutoffBytes } from "../../../base/index.ts";
 import { readLines } from "../../../git/index.ts";
+import { distinctTips, oidLength } from "../../../refs/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
 import { mapAhead } from "../../read/index.ts";
 import { revListInput } from "../missing-history.ts";
@@ -13,9 +14,20 @@ export async function* newPointers(
   tip: string,
   signal: AbortSignal,
 ): AsyncGenerator<LfsObjectId> {
+  yield* pointersIn(source, revListInput([tip], target), signal);
+}
+
+/** The LFS pointers in the history of all refs. Errors: `git_failed`. */
+export async function* allPointers(version: RepositoryVersion, signal: AbortSignal): AsyncGenerator<LfsObjectId> {
+  const tips = await distinctTips(version.refs);
+  if (tips.size > 0) yield* pointersIn(version, [...tips, ""].join("\n"), signal);
+}
+
+async function* pointersIn(version: RepositoryVersion, input: string, signal: AbortSignal): AsyncGenerator<LfsObjectId> {
   const flags = ["--objects", "--ignore-missing", "--stdin", ...smallBlobs];
-  for await (const lines of readLines(source.output({ command: "rev-list", flags, input: revListInput([tip], target) }, signal))) {
-    for await (const blob of mapAhead(lines, (line) => source.readObject(line.slice(0, tip.length), {}, signal))) {
+  const length = oidLength(version.objectFormat);
+  for await (const lines of readLines(version.output({ command: "rev-list", flags, input }, signal))) {
+    for await (const blob of mapAhead(lines, (line) => version.readObject(line.slice(0, length), {}, signal))) {
       const pointer = blob && decodeLfsPointer(blob.content);
       if (pointer) yield pointer;
     }
