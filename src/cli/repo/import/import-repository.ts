@@ -2,7 +2,7 @@ import { type ByteString, CodedError, displayText } from "../../../base/index.ts
 import type { RefUpdate } from "../../../refs/index.ts";
 import type { ImportRecord } from "./import-record.ts";
 import { findPointers } from "./lfs-pointers.ts";
-import { transferLfsObjects } from "./lfs-transfer.ts";
+import { transferLfsObjects, upgradeProblems } from "./lfs-transfer.ts";
 import type { Outcome, Problem, Tally } from "./outcome.ts";
 import { compareRefs, refsDigest, type SymbolicRefChange } from "./plan.ts";
 import { Push } from "./push.ts";
@@ -101,13 +101,15 @@ class Update {
     // This walk also finds missing objects, before anything is created.
     const complete = target && record.hasLfsObjects(this.#job, refsDigest(target)) ? shared : [];
     const found = await findPointers(objects, [...new Set(refs.refs.values())], complete, signal);
-    const pointers = target ? await this.#deps.target.missingLfsObjects(relativePath, found, signal) : found;
+    const pointers = await this.#deps.target.missingLfsObjects(relativePath, found, signal);
     if (!target && !dryRun) {
       await this.#deps.target.create(relativePath, refs, signal);
       tally.createdFrom = refs;
     }
     // As in a push, LFS objects arrive before the refs that need them.
-    const lfsProblems = await transferLfsObjects({ relativePath, source, pointers, dryRun }, this.#deps, signal);
+    const lfsProblems = pointers
+      ? await transferLfsObjects({ relativePath, source, pointers, dryRun }, this.#deps, signal)
+      : upgradeProblems(found);
     const push = new Push({ relativePath, source: refs, target, shared }, { ...this.#deps, objects });
     if (!dryRun) {
       await this.#apply(plan, push, signal);

@@ -25,6 +25,7 @@ export interface LfsTransferDeps {
 const maxConcurrentUploads = 8;
 const chunkBytes = 128 * 1024;
 const replaceRemedy = "replace the file in lfs/objects, and import again";
+const upgradeReason = "the node runs an earlier release, which cannot import LFS objects; upgrade all nodes, and import again";
 
 /** Uploads LFS objects from a source. Returns a problem for each that is missing, damaged or refused. */
 export async function transferLfsObjects(transfer: LfsTransfer, deps: LfsTransferDeps, signal: AbortSignal): Promise<readonly Problem[]> {
@@ -40,8 +41,17 @@ export async function transferLfsObjects(transfer: LfsTransfer, deps: LfsTransfe
   for (const result of results) if (result.status === "rejected") throw result.reason;
   return pointers.flatMap((pointer): Problem[] => {
     const reason = reasons.get(pointer);
-    return reason === undefined ? [] : [{ ref: undefined, lfsObject: { oid: pointer.oid, path: displayText(pointer.path) }, reason }];
+    return reason === undefined ? [] : [problemOf(pointer, reason)];
   });
+}
+
+/** A problem for each pointer, for a node whose release cannot import LFS objects. */
+export function upgradeProblems(pointers: readonly SourcePointer[]): readonly Problem[] {
+  return pointers.map((pointer) => problemOf(pointer, upgradeReason));
+}
+
+function problemOf({ oid, path }: SourcePointer, reason: string): Problem {
+  return { ref: undefined, lfsObject: { oid, path: displayText(path) }, reason };
 }
 
 /** Returns why the object was not copied; undefined if it was. */
@@ -58,6 +68,8 @@ async function transferOne(
   try {
     if (!dryRun) await target.uploadLfsObject(relativePath, pointer, readCounting(file.path, onSent), signal);
   } catch (error) {
+    // During an upgrade, each request may reach another node.
+    if (CodedError.is(error, "not_built_yet")) return upgradeReason;
     if (!CodedError.is(error, "invalid_argument")) throw error;
     return (await sha256Of(file.path)) === pointer.oid ? error.message : `damaged in the source; ${replaceRemedy}`;
   }

@@ -77,13 +77,23 @@ export class Target {
     await this.#client.cluster.removeUnchangedRepository({ repository, refsDigest: digestOfRefs(refs) }, { signal });
   }
 
-  /** Those of `objects` that the repository lacks. */
-  async missingLfsObjects<T extends LfsObjectId>(relativePath: string, objects: readonly T[], signal: AbortSignal): Promise<readonly T[]> {
+  /** Those of `objects` that the repository lacks; all if it does not exist. Undefined if the node's release cannot import LFS objects. */
+  async missingLfsObjects<T extends LfsObjectId>(
+    relativePath: string,
+    objects: readonly T[],
+    signal: AbortSignal,
+  ): Promise<readonly T[] | undefined> {
     const repository = { storageName: this.#storageName, relativePath };
     const missing = new Set<string>();
-    for (let at = 0; at < objects.length; at += oidsPerRequest) {
-      const oids = objects.slice(at, at + oidsPerRequest).map(({ oid }) => oid);
-      for (const oid of (await this.#client.cluster.findMissingLfsObjects({ repository, oids }, { signal })).oids) missing.add(oid);
+    try {
+      for (let at = 0; at < objects.length; at += oidsPerRequest) {
+        const oids = objects.slice(at, at + oidsPerRequest).map(({ oid }) => oid);
+        for (const oid of (await this.#client.cluster.findMissingLfsObjects({ repository, oids }, { signal })).oids) missing.add(oid);
+      }
+    } catch (error) {
+      if (CodedError.is(error, "not_built_yet")) return undefined;
+      if (CodedError.is(error, "not_found")) return objects;
+      throw error;
     }
     return objects.filter(({ oid }) => missing.has(oid));
   }
