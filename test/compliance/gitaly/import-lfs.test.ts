@@ -66,7 +66,8 @@ forUsersOfEachNode((open) => {
     const source = await scene.publish(work);
     const target = await node.create({ defaultBranch: Buffer.from("main") });
     await user.git(work, "push", "-q", "--no-verify", node.urlOf(target), "main");
-    const run = () => scene.repo("import", node.urlOf(source), "--as", target.relativePath);
+    const run = (...options: string[]) => scene.repo("import", node.urlOf(source), "--as", target.relativePath, ...options);
+    expect(await run("--dry-run")).toMatchObject({ code: 0, stdout: expect.stringMatching(/1 updated.*\n1 LFS object copied\n/) });
     expect(await run()).toMatchObject({ code: 0, stdout: expect.stringMatching(/1 updated.*\n1 LFS object copied\n$/) });
     expect(readFileSync(join(await scene.clone(target), "a.bin"), "latin1")).toBe("served");
 

@@ -53,7 +53,7 @@ export async function importRepository(job: ImportJob, options: ImportOptions, d
     if (!options.dryRun) await deps.record.save(job, refsDigest(refs));
     return { ...outcome, result: "unchanged" };
   }
-  if (options.dryRun && source.isRemote) return { ...outcome, result: hasSameRefs ? "unchanged" : target ? "updated" : "created" };
+  if (options.dryRun && source.isRemote && !hasSameRefs) return { ...outcome, result: target ? "updated" : "created" };
   await using opened = await source.open(refs, signal);
   return await new Update(job, options, deps).run(opened, target, signal);
 }
