@@ -6,6 +6,7 @@ import { withClient } from "../with-client.ts";
 import { formatPattern } from "./protection-options.ts";
 import { formatRepository } from "./repository-info.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
+import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Prints the details of one repository. */
 export async function runRepoInfo(path: string, options: RepoOptions, context: CliContext): Promise<number> {
@@ -19,9 +20,10 @@ export async function runRepoInfo(path: string, options: RepoOptions, context: C
     return await client.cluster.getRepository({ repository: { storageName, relativePath } }, { signal });
   });
   if (!info) throw new CodedError("protocol_error", "the node's response has no repository", { relativePath: path });
-  const symbolicPairs = symbolicRefs.map(({ name, target }): [string, string] => [name.toString("utf8"), target.toString("utf8")]);
+  const decode = await loadTextDecoders();
+  const symbolicPairs = symbolicRefs.map(({ name, target }): [string, string] => [decode.name(name), decode.name(target)]);
   const patterns = protectedBranches.map(formatPattern);
-  const formatted = { ...formatRepository(info), symbolic_refs: Object.fromEntries(symbolicPairs), protected_branches: patterns };
+  const formatted = { ...formatRepository(info, decode), symbolic_refs: Object.fromEntries(symbolicPairs), protected_branches: patterns };
   if (options.json) context.io.stdout(formatJson(formatted));
   else {
     // A standalone repository has none of these.

@@ -3,6 +3,7 @@ import { formatBytes, formatJson, formatTable } from "../output.ts";
 import { withClient } from "../with-client.ts";
 import { type FormattedRepository, formatRepository } from "./repository-info.ts";
 import type { RepoOptions } from "./storage.ts";
+import { loadTextDecoders } from "./text-decoders.ts";
 
 /** Options of `repo list`. */
 export interface ListOptions extends RepoOptions {
@@ -11,11 +12,12 @@ export interface ListOptions extends RepoOptions {
 
 /** Prints the repositories of a storage in byte order of their paths. */
 export async function runRepoList(options: ListOptions, context: CliContext): Promise<number> {
+  const decode = await loadTextDecoders();
   const rows = await withClient(options, context, async (client, signal) => {
     const found: FormattedRepository[] = [];
     const request = { prefix: options.prefix ?? "", storageName: options.storage ?? "" };
     for await (const { repositories } of client.cluster.listRepositories(request, { signal })) {
-      found.push(...repositories.map(formatRepository));
+      found.push(...repositories.map((info) => formatRepository(info, decode)));
     }
     return found;
   });

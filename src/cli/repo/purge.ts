@@ -5,6 +5,7 @@ import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
 import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
+import { pluralize } from "./pluralize.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
 /** Options of `repo purge`. */
@@ -40,7 +41,7 @@ export async function runRepoPurge(path: string, objects: string[], options: Pur
       ...notFound.map((oid) => `${oid} was not in the store: it was purged before, or the id is wrong`),
       ...holders.map((holder) => `${holder} still has a copy; purge it too`),
       ...problems,
-      `${path}: deleted ${deletedFiles} files; ${status}`,
+      `${path}: deleted ${pluralize(deletedFiles, "file")}; ${status}`,
     ];
     io.stdout(lines.map((line) => `${plain(line)}\n`).join(""));
   }

@@ -1,4 +1,5 @@
 import type { RepositoryInfo__Output } from "../../proto/gen/gitaly_gossip/v1/RepositoryInfo.ts";
+import type { TextDecoders } from "./text-decoders.ts";
 
 /** A repository as `--json` shows it. */
 export interface FormattedRepository {
@@ -20,14 +21,12 @@ export interface FormattedRepository {
 }
 
 /** Converts a node's response to the output format. */
-export function formatRepository(info: RepositoryInfo__Output): FormattedRepository {
+export function formatRepository(info: RepositoryInfo__Output, decode: TextDecoders): FormattedRepository {
   return {
     relative_path: info.relativePath,
     id: info.id,
     object_format: info.objectFormat,
-    default_branch: Buffer.from(info.defaultBranch)
-      .toString("utf8")
-      .replace(/^refs\/heads\//, ""),
+    default_branch: decode.name(info.defaultBranch).replace(/^refs\/heads\//, ""),
     generation: Number(info.generation),
     replicas: info.replicas,
     zone: info.zone || null,

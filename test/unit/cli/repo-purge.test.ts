@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { runFakeCli } from "../../support/fake-cli.ts";
+import { fakeConnect } from "../../support/fake-cluster.ts";
 
 const line = `repo purge a.git ${"a".repeat(40)}`;
 
@@ -17,4 +18,10 @@ test("the request of a long command may take as long as the command", async () =
   };
   for (const command of [`${line} --yes`, "repo gc a.git", "repo info a.git"]) await runFakeCli(command, { deps: { connect } });
   expect(deadlines).toEqual([6 * 3_600_000, 6 * 3_600_000, undefined]);
+});
+
+test("one deleted file is counted in the singular", async () => {
+  const purgeObjects = async () => ({ deletedFiles: 1, notFound: [], holders: [], problems: [] });
+  const deps = { connect: fakeConnect({ cluster: { purgeObjects } }) };
+  expect((await runFakeCli(`${line} --yes`, { deps })).stdout).toContain("deleted 1 file;");
 });

@@ -1,4 +1,4 @@
-import { type ByteString, CodedError, displayText } from "../../../base/index.ts";
+import { type ByteString, CodedError } from "../../../base/index.ts";
 import type { RefUpdate } from "../../../refs/index.ts";
 import type { ImportRecord } from "./import-record.ts";
 import { findPointers } from "./lfs-pointers.ts";
@@ -48,7 +48,7 @@ export async function importRepository(job: ImportJob, options: ImportOptions, d
   }
   const diff = compareRefs(refs, target);
   const hasSameRefs = target !== undefined && diff.count === 0 && (refs.head ?? target.head) === target.head;
-  const outcome = { changedRefs: diff.count, keptRefs: 0, copiedLfsObjects: 0, problems: leftOut(refs) };
+  const outcome = { changedRefs: diff.count, keptRefs: 0, copiedLfsObjects: 0, problems: refs.leftOut };
   if (hasSameRefs && deps.record.hasLfsObjects(job, refsDigest(target))) {
     if (!options.dryRun) await deps.record.save(job, refsDigest(refs));
     return { ...outcome, result: "unchanged" };
@@ -121,7 +121,7 @@ class Update {
     const { updates, afterHead, notSymbolic, symbolic, newHead, keptRefs } = plan;
     const planned = updates.length + afterHead.length + notSymbolic.length + symbolic.length;
     const changedRefs = dryRun ? planned + (newHead === undefined ? 0 : 1) : tally.changedRefs;
-    const problems = [...leftOut(refs), ...plan.problems, ...push.problems, ...lfsProblems];
+    const problems = [...refs.leftOut, ...plan.problems, ...push.problems, ...lfsProblems];
     const counts = { changedRefs, keptRefs, copiedLfsObjects: tally.copiedLfsObjects, problems };
     const isNew = !target || tally.createdFrom !== undefined;
     // A source without a valid ref is not an empty one.
@@ -200,12 +200,8 @@ async function fastForwards(moved: readonly RefUpdate[], shared: ReadonlySet<str
     else {
       const reason =
         "the cluster's value is not part of the source's history, and others have written to the repository; --force replaces it";
-      problems.push({ ref: displayText(update.ref), reason });
+      problems.push({ ref: update.ref, reason });
     }
   }
   return { safe, problems };
-}
-
-function leftOut({ leftOut }: SourceRefs): readonly Problem[] {
-  return leftOut.map(({ ref, reason }) => ({ ref: displayText(ref), reason }));
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, displayText, errnoOf } from "../../../base/index.ts";
+import { CodedError, errnoOf } from "../../../base/index.ts";
 import type { SourcePointer } from "./lfs-pointers.ts";
 import type { Problem, Tally } from "./outcome.ts";
 import type { LocalLfsObjects, OpenSource } from "./source.ts";
@@ -51,7 +51,7 @@ export function upgradeProblems(pointers: readonly SourcePointer[]): readonly Pr
 }
 
 function problemOf({ oid, path }: SourcePointer, reason: string): Problem {
-  return { ref: undefined, lfsObject: { oid, path: displayText(path) }, reason };
+  return { ref: undefined, lfsObject: { oid, path }, reason };
 }
 
 /** Returns why the object was not copied; undefined if it was. */

@@ -1,11 +1,12 @@
+import type { ByteString } from "../../../base/index.ts";
 import type { SourceRefs } from "./source-refs.ts";
 
 /** Something that was not copied, and why. */
 export interface Problem {
   /** Undefined if it concerns an LFS object or the whole repository. */
-  readonly ref: string | undefined;
+  readonly ref: ByteString | undefined;
   /** The LFS object that it concerns, with a path of its pointer. */
-  readonly lfsObject?: { readonly oid: string; readonly path: string };
+  readonly lfsObject?: { readonly oid: string; readonly path: ByteString };
   readonly reason: string;
 }
 

@@ -1,4 +1,4 @@
-import { type ByteString, type Code, CodedError, displayText, linkSignals, sharedAbortController } from "../../../base/index.ts";
+import { type ByteString, type Code, CodedError, linkSignals, sharedAbortController } from "../../../base/index.ts";
 import { isZeroOid, type RefUpdate } from "../../../refs/index.ts";
 import type { Problem, Tally } from "./outcome.ts";
 import { type SymbolicRefChange, updateBatches } from "./plan.ts";
@@ -71,7 +71,7 @@ export class Push {
         await this.#deps.target.setSymbolicRef(relativePath, ref, target, signal);
       } catch (error) {
         if (!CodedError.is(error) || !refusals.has(error.code)) throw error;
-        this.problems.push({ ref: displayText(ref), reason: error.message });
+        this.problems.push({ ref, reason: error.message });
         continue;
       }
       this.#deps.tally.changedRefs++;
@@ -86,7 +86,7 @@ export class Push {
     for (const { ref, newOid } of batch) {
       const reason = refused.get(ref);
       if (reason !== undefined) {
-        this.problems.push({ ref: displayText(ref), reason });
+        this.problems.push({ ref, reason });
         continue;
       }
       this.#deps.tally.changedRefs++;

@@ -1,6 +1,8 @@
+import type { ByteString } from "../../../base/index.ts";
 import { formatBytes, formatJson, formatSeconds, plain } from "../../output.ts";
 import type { Stage } from "../../progress.ts";
 import { pluralize } from "../pluralize.ts";
+import type { TextDecoders } from "../text-decoders.ts";
 import type { ImportJob } from "./import-repository.ts";
 import type { JobList } from "./list-jobs.ts";
 import { failedOutcome, type Outcome, type Problem } from "./outcome.ts";
@@ -16,11 +18,13 @@ const maxNamesPerLine = 3;
 /** What an import has done so far. */
 export class ImportReport {
   readonly #dryRun: boolean;
+  readonly #decode: (name: ByteString) => string;
   readonly #total: number;
   readonly #entries: Entry[];
   #sentBytes = 0;
 
-  constructor({ jobs, impossible }: JobList, dryRun: boolean) {
+  constructor({ jobs, impossible }: JobList, dryRun: boolean, decoders: TextDecoders) {
+    this.#decode = (name) => decoders.name(Buffer.from(name, "latin1"));
     this.#dryRun = dryRun;
     this.#total = jobs.length + impossible.length;
     this.#entries = impossible.map(({ relativePath, source, reason }) => ({ relativePath, source, ...failedOutcome(reason) }));
@@ -59,8 +63,8 @@ export class ImportReport {
       kept_refs: entry.keptRefs,
       copied_lfs_objects: entry.copiedLfsObjects,
       problems: entry.problems.map(({ ref, lfsObject, reason }) => ({
-        ref: ref ?? null,
-        ...(lfsObject && { lfs_object: lfsObject }),
+        ref: ref === undefined ? null : this.#decode(ref),
+        ...(lfsObject && { lfs_object: { oid: lfsObject.oid, path: this.#decode(lfsObject.path) } }),
         reason,
       })),
     }));
@@ -94,7 +98,7 @@ export class ImportReport {
   problemLines(): readonly string[] {
     return this.#sorted().flatMap(({ relativePath, source, problems }) =>
       Array.from(
-        subjectsByReason(problems),
+        subjectsByReason(problems, this.#decode),
         ([reason, subjects]) => `gitaly: ${plain(relativePath || source)}: ${plain(listOf(subjects) + reason)}`,
       ),
     );
@@ -117,12 +121,12 @@ export class ImportReport {
   }
 }
 
-function subjectsByReason(problems: readonly Problem[]): ReadonlyMap<string, readonly string[]> {
+function subjectsByReason(problems: readonly Problem[], decode: (name: ByteString) => string): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>();
   for (const { ref, lfsObject, reason } of problems) {
     const subjects = groups.get(reason) ?? [];
     groups.set(reason, subjects);
-    const subject = lfsObject ? `LFS object ${lfsObject.oid.slice(0, 10)} (${lfsObject.path})` : ref;
+    const subject = lfsObject ? `LFS object ${lfsObject.oid.slice(0, 10)} (${decode(lfsObject.path)})` : ref && decode(ref);
     if (subject !== undefined) subjects.push(subject);
   }
   return groups;

@@ -9,6 +9,7 @@ import { listenForStop } from "../../serve/stop-signals.ts";
 import { userPath } from "../../user-files.ts";
 import { openNode } from "../../with-client.ts";
 import { type RepoOptions, resolveStorage } from "../storage.ts";
+import { loadTextDecoders } from "../text-decoders.ts";
 import { importAll } from "./import-all.ts";
 import { ImportRecord } from "./import-record.ts";
 import { listJobs, type NamingOptions } from "./list-jobs.ts";
@@ -43,7 +44,7 @@ export async function runRepoImport(names: readonly string[], options: RepoImpor
     const storage = await resolveStorage(options, client, signal);
     const sources = names.map((name) => userPath(name, io));
     const list = await listJobs(sources, options, { cwd: io.cwd, scratch, git }, signal);
-    const current = new ImportReport(list, dryRun);
+    const current = new ImportReport(list, dryRun, await loadTextDecoders());
     report = current;
     const onProgress = () => progress.show(() => current.stage());
     const onSent = (bytes: number) => {
