@@ -31,7 +31,9 @@ forUsersOfEachNode((open) => {
 
     const first = await run();
     expect(first).toMatchObject({ code: 1, stdout: expect.stringMatching(/^1 created, .*\n2 LFS objects copied, 3 not copied\n$/) });
-    expect(first.stderr.split("\n").sort()).toEqual([
+    const isProgress = (line: string) => /^gitaly: \d of 1 repositories/.test(line);
+    const lines = first.stderr.split("\n").filter((line) => !isProgress(line));
+    expect(lines.sort()).toEqual([
       "",
       ...[
         `${oidOf("lost").slice(0, 10)} (lost one.bin): missing in the source; run git lfs fetch --all there`,
