@@ -266,6 +266,7 @@ export class ServicesFixture {
       draft: notFaked,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
       setProtection: notFaked,
+      removeIf: notFaked,
       historyPastDamage: notFaked,
       repair: {
         ...{ checkKnownRecord: notFaked, storedNewest: notFaked, check: notFaked, artifactDamage: notFaked, upload: notFaked },
