@@ -33,8 +33,8 @@ export function changedProtection(before: ProtectedBranches, { protect, unprotec
   }
   const unlisted = unprotect.find((pattern) => !before.includes(pattern));
   if (unlisted !== undefined) {
-    const message = "the repository has no such pattern; gitaly repo info lists them";
-    throw new CodedError("not_found", `${message}: ${displayText(unlisted.slice(0, maxPatternBytes))}`);
+    const pattern = displayText(unlisted.slice(0, maxPatternBytes));
+    throw new CodedError("not_found", `${pattern} is not a protected pattern; gitaly repo info lists those of the repository`);
   }
   const after = [...new Set([...before.filter((pattern) => !unprotect.includes(pattern)), ...protect])].sort();
   if (after.length > maxProtectedBranches) {

@@ -146,7 +146,7 @@ function describe({ relative_path, problems, repairs, repaired_files, generation
     problems.length === 0
       ? okStatus
       : `has ${problems.length < maxListedProblems ? "" : "at least "}${pluralize(problems.length, "problem")}`;
-  const counts = generations === 0 ? "" : `: ${pluralize(generations, "generation")}, ${pluralize(artifacts, "file")} in the store`;
+  const counts = generations === 0 ? "" : `: ${pluralize(generations, "generation")}, ${pluralize(artifacts, "Git file")} in the store`;
   const summary = `${relative_path} ${status}${counts}${fetched}`;
   return [...repairs, ...problems, summary].map((line) => `${plain(line)}\n`).join("");
 }

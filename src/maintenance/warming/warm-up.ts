@@ -75,7 +75,7 @@ export class WarmUp {
       });
       const { fetchedBytes, failed } = await this.#fetch(chosen, signal);
       const seconds = Math.round((clock.monotonic() - startedMs) / 1000);
-      this.#message = `${chosen.length - failed} repositories were there after ${seconds} s`;
+      this.#message = `${chosen.length - failed} of ${chosen.length} repositories fetched in ${seconds} s`;
       logger.info("warm", { repositories: chosen.length, failed, fetchedBytes, seconds });
     } catch (error) {
       if (!signal.aborted) logger.warn("the repositories that this node will own were not prefetched", { error });

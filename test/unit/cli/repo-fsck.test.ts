@@ -34,7 +34,7 @@ test("repo fsck fails while damage remains, and succeeds once --repair has remov
   expect(await run("repo fsck damaged")).toMatchObject({ code: 1, stdout: expect.stringContaining("damaged has 1 problem") });
   expect(await run("repo fsck damaged --repair")).toMatchObject({
     code: 0,
-    stdout: "the store lacks x\ndamaged is repaired: 2 generations, 3 files in the store\n",
+    stdout: "the store lacks x\ndamaged is repaired: 2 generations, 3 Git files in the store\n",
   });
 });
 

@@ -43,7 +43,7 @@ test("the progress is shown in steps of ten percent, and what failed does not st
   gate.resolve();
   await running;
   expect(percents).toEqual([0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100]);
-  expect(warmUp.check.message).toBe("24 repositories were there after 0 s");
+  expect(warmUp.check.message).toBe("24 of 25 repositories fetched in 0 s");
   expect(await metrics.expose()).toContain("gitaly_cluster_warm_up_left 0");
 });
 
