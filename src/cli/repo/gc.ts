@@ -31,7 +31,7 @@ export async function runRepoGc(path: string, options: GcOptions, context: CliCo
       `${plain(path)}: deleted ${pluralize(deletedFiles, "file")}, ${formatBytes(Number(deletedBytes))}${heldBackNote}${retentionNote}\n`,
     );
     if (unaccountedFiles > 0) {
-      context.io.stdout(`${unaccountedFiles} files belong to no known repository and were kept; run \`gitaly repo fsck --all --repair\`\n`);
+      context.io.stdout(`kept ${pluralize(unaccountedFiles, "file")} of no known repository; run \`gitaly repo fsck --all --repair\`\n`);
     }
   }
   return 0;

@@ -43,7 +43,7 @@ export class ImportRecord {
     return this.#digests.get(keyOf(pair)) === digest;
   }
 
-  /** Saves the digest of the refs if the repository equals its source; undefined if it does not. */
+  /** Saves the digest of the refs if they are all from the source; undefined if others have written some. */
   async save(pair: ImportPair, digest: string | undefined): Promise<void> {
     await this.#save(keyOf(pair), digest);
   }

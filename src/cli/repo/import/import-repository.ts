@@ -1,5 +1,5 @@
 import { type ByteString, CodedError } from "../../../base/index.ts";
-import type { RefUpdate } from "../../../refs/index.ts";
+import { forbiddenUpdates, type RefUpdate } from "../../../refs/index.ts";
 import type { ImportRecord } from "./import-record.ts";
 import { findPointers } from "./lfs-pointers.ts";
 import { transferLfsObjects, upgradeProblems } from "./lfs-transfer.ts";
@@ -115,7 +115,7 @@ class Update {
       await this.#apply(plan, push, signal);
       const digest = refsDigest(push);
       const mirrored = digest === refsDigest(refs) ? digest : undefined;
-      await record.save(this.#job, mirrored);
+      await record.save(this.#job, this.#isOurs(target) ? digest : mirrored);
       await record.saveLfsObjects(this.#job, lfsProblems.length === 0 ? mirrored : undefined);
     }
     const { updates, afterHead, notSymbolic, symbolic, newHead, keptRefs } = plan;
@@ -128,6 +128,11 @@ class Update {
     const isRefused = push.problems.length > 0 || (isNew && refs.leftOut.length > 0);
     if (changedRefs === 0 && isRefused) return { ...counts, result: "failed" };
     return { ...counts, result: isNew ? "created" : changedRefs + tally.copiedLfsObjects > 0 ? "updated" : "unchanged" };
+  }
+
+  /** Whether nobody but imports from this source has written to the repository. */
+  #isOurs(target: TargetRefs | undefined): boolean {
+    return !target || target.refs.size === 0 || this.#deps.record.isOurs(this.#job, refsDigest(target));
   }
 
   async #apply({ updates, afterHead, newHead, notSymbolic, symbolic }: UpdatePlan, push: Push, signal: AbortSignal): Promise<void> {
@@ -149,10 +154,13 @@ class Update {
   ): Promise<UpdatePlan> {
     const { created, moved, deleted, symbolic, notSymbolic } = compareRefs(refs, target);
     if (!target) return { ...emptyPlan, updates: created, symbolic };
-    const isOurs = target.refs.size === 0 || this.#deps.record.isOurs(this.#job, refsDigest(target));
-    if (isOurs || this.#options.force) {
+    if (this.#isOurs(target) || this.#options.force) {
       // Deletions first, because a branch `a` conflicts with `a/b`.
-      const all = [...deleted, ...created, ...moved];
+      const wanted = [...deleted, ...created, ...moved];
+      const forbidden = await forbiddenUpdates(wanted, { ...target, restrictions: undefined }, (update) =>
+        isFastForward(update, shared, objects, signal),
+      );
+      const all = wanted.filter(({ ref }) => !forbidden.has(ref));
       const losesHead = deleted.some(({ ref }) => ref === target.head);
       const isDeferred = ({ ref }: RefUpdate) =>
         losesHead && (`${ref}/`.startsWith(`${target.head}/`) || `${target.head}/`.startsWith(`${ref}/`));
@@ -163,6 +171,7 @@ class Update {
         newHead: refs.head === target.head ? undefined : refs.head,
         notSymbolic,
         symbolic,
+        problems: Array.from(forbidden, ([ref, { reason }]) => ({ ref, reason: `${reason}; gitaly repo set --unprotect lifts that` })),
       };
     }
     if (shared.size === 0) {
@@ -191,12 +200,21 @@ async function sharedTips(
   return new Set(targetTips.filter((oid) => sourceTips.has(oid) || inSource.has(oid)));
 }
 
+async function isFastForward(
+  { oldOid, newOid }: RefUpdate,
+  shared: ReadonlySet<string>,
+  objects: SourceObjects,
+  signal: AbortSignal,
+): Promise<boolean> {
+  return shared.has(oldOid) && (await objects.isFastForward(oldOid, newOid, signal));
+}
+
 /** Splits `moved` into fast-forwards and, for the others, problems. */
 async function fastForwards(moved: readonly RefUpdate[], shared: ReadonlySet<string>, objects: SourceObjects, signal: AbortSignal) {
   const safe: RefUpdate[] = [];
   const problems: Problem[] = [];
   for (const update of moved) {
-    if (shared.has(update.oldOid) && (await objects.isFastForward(update.oldOid, update.newOid, signal))) safe.push(update);
+    if (await isFastForward(update, shared, objects, signal)) safe.push(update);
     else {
       const reason =
         "the cluster's value is not part of the source's history, and others have written to the repository; --force replaces it";

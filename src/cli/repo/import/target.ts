@@ -1,5 +1,5 @@
 import { type ByteString, CodedError, type LfsObjectId } from "../../../base/index.ts";
-import { digestOfRefs, type ObjectFormat, type RefUpdate, type SymbolicRefs } from "../../../refs/index.ts";
+import { digestOfRefs, type ObjectFormat, type ProtectedBranches, type RefUpdate, type SymbolicRefs } from "../../../refs/index.ts";
 import type { CliClient } from "../../client.ts";
 import { type PushRejections, parsePushReport, pushCommands } from "./push-protocol.ts";
 import type { SourceRefs } from "./source-refs.ts";
@@ -12,6 +12,7 @@ export interface TargetRefs {
   /** Without the symbolic ones. */
   readonly refs: ReadonlyMap<ByteString, string>;
   readonly symbolicRefs: SymbolicRefs;
+  readonly protectedBranches: ProtectedBranches;
 }
 
 export interface PushRequest {
@@ -51,7 +52,8 @@ export class Target {
     }
     for (const name of symbolicRefs.keys()) refs.delete(name);
     const head = `${branches}${defaultBranch.toString("latin1")}`;
-    return { objectFormat: objectFormat === "sha256" ? "sha256" : "sha1", head, refs, symbolicRefs };
+    const protectedBranches = info.protectedBranches.map((pattern) => pattern.toString("latin1"));
+    return { objectFormat: objectFormat === "sha256" ? "sha256" : "sha1", head, refs, symbolicRefs, protectedBranches };
   }
 
   /** Creates an empty repository. Errors: `repository_exists`. */
