@@ -8,9 +8,9 @@ import { gitaly } from "../support/gitaly-process.ts";
 import { ScratchCluster } from "../support/scratch-cluster.ts";
 import { runGit } from "../support/stock-git.ts";
 
-const page = readFileSync(join(packageRoot, "docs", "guides", "security.md"), "utf8");
+const [page = ""] = readFileSync(join(packageRoot, "docs", "guides", "security.md"), "utf8").split("\n## TLS\n");
 
-/** The code blocks of the page in one language. */
+/** The code blocks of the page's first section in one language. */
 function blocks(language: string): string[] {
   const found = page.matchAll(new RegExp(`^ *\`\`\`${language}\\n(.*?)^ *\`\`\`$`, "gms"));
   return Array.from(found, ([, block = ""]) => block.replace(/^ {3}/gm, ""));

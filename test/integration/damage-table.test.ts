@@ -3,11 +3,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, packageRoot, systemClock, systemRandom, unknownCaller } from "../../src/base/index.ts";
 import { openClient } from "../../src/cli/open-client.ts";
+import { RevokedTokens } from "../../src/cluster/revoked-tokens.ts";
 import type { OutboxEntry } from "../../src/hooks/index.ts";
 import { silentLogger } from "../../src/observability/index.ts";
 import { Attachments } from "../../src/repository/clustered/attachments.ts";
 import { StoredOutbox } from "../../src/repository/clustered/stored-outbox.ts";
-import { artifactsOf, attachmentKey, type Generation, type ObjectStore } from "../../src/storage/index.ts";
+import { artifactsOf, attachmentKey, type Generation, type ObjectStore, protectionFormat } from "../../src/storage/index.ts";
 import * as storeKeys from "../../src/storage/records/keys.ts";
 import { readOrCreateUrlSecret } from "../../src/storage/records/recorded-id.ts";
 import { type Damage, damage, damages, type KeyKind, keyKinds, kindOf } from "../support/damage/key-kinds.ts";
@@ -58,7 +59,7 @@ const table: Record<string, Row> = {
   "an unfinished LFS upload": always("LFS upload", harmless),
 };
 /** Neither git nor git-lfs reads these. Each has a test of its own. */
-const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "notice"];
+const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "notice", "revoked token"];
 
 let scene: DamageScene;
 let intact: Reads;
@@ -104,7 +105,7 @@ test("the table covers every kind of key", () => {
   expect(builders.sort().join(" ")).toBe(
     "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
       "generationsPrefix incarnationPrefix inheritanceKey lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
-      "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix slotKey urlSecretKey",
+      "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
   );
 });
 
@@ -174,6 +175,17 @@ describe.each(damages)("other keys: %s", (how) => {
     const read = await readOrCreateUrlSecret(store, systemRandom, neverAborted).catch((error: CodedError) => error.code);
     expect(read).toMatch(/^(corrupt|[0-9a-f]{32})$/);
     expect(read).not.toBe(secret);
+  });
+
+  test("a revocation holds on a node that has read it, and on a new node unless it was deleted", async () => {
+    const store = new MemoryObjectStore();
+    const deps = { store, clock: systemClock, logger: silentLogger, view: expect.unreachable, recordFormat: () => protectionFormat };
+    const start = () => new RevokedTokens({ acceptsTokens: true, maxRecordFormat: undefined }, deps);
+    const [warm, cold, digest] = [start(), start(), "a".repeat(64)];
+    await warm.add(digest, Date.UTC(2100, 0), neverAborted);
+    await damage(store, (await keysOf(store))[0] as string, how);
+    await Promise.all([warm.refresh(neverAborted), cold.refresh(neverAborted)]);
+    expect([warm.has(digest), cold.has(digest)]).toEqual([true, how !== "delete"]);
   });
 
   test("an attachment is not read with other content", async () => {

@@ -18,8 +18,8 @@ class GitalyRedirects
   Owner, RedirectError = %w[RedirectError.Owner RedirectError].map { |name| POOL.lookup("gitaly_gossip.v1.#{name}").msgclass }
 
   # Methods that change nothing. A method that is missing here counts as a write.
-  READS = %r{/(Calculate|Check|Commit(?!L)|Count|Diff|Disk|Filter|Find|Get|Has|InfoRefs|Last|List|Object|PostUpload|Range|Raw|
-              Readiness|RefE|Repository|Search|Server|SSHUpload|Tree)\w*\z}x.freeze
+  READS = %r{/(Calculate|Check|Commit(?!L)|Count|Diff|Disk|Filter|Find(?!MissingLfs)|Get|Has|InfoRefs|Last|List|Object|
+              PostUpload|Range|Raw|Readiness|RefE|Repository|Search|Server|SSHUpload|Tree)\w*\z}x.freeze
 
   # What finds hosts that drop packets, and nodes that are back.
   CHANNEL_ARGS = { 'grpc.keepalive_time_ms' => 10_000, 'grpc.keepalive_timeout_ms' => 10_000,

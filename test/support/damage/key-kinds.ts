@@ -30,6 +30,7 @@ export const keyKinds = {
   "cluster-id": /^cluster-id$/,
   "url-secret": /^url-secret$/,
   notice: /^notices\//,
+  "revoked token": /^revoked-tokens\//,
 };
 
 export type KeyKind = keyof typeof keyKinds;

@@ -82,7 +82,10 @@ describe.each(["cluster", "standalone"])("%s", (kind) => {
     expect([await tipOf("main"), await tipOf("release/1"), await tipOf("topic")]).toEqual([commits.second, commits.second, commits.other]);
     await push(`${commits.third}:main`, `${commits.other}:refs/heads/release/2`);
     expect([await tipOf("main"), await tipOf("release/2")]).toEqual([commits.third, commits.other]);
-    expect(await repo("set", "--unprotect", "mian")).toMatchObject({ code: 1, stderr: expect.stringContaining("mian is not a protected pattern") });
+    expect(await repo("set", "--unprotect", "mian")).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("mian is not a protected pattern"),
+    });
     expect((await repo("set", "--unprotect", "main")).stdout).toBe(`${relativePath} protects größe release/*\n`);
     await push(`+${commits.other}:main`);
     expect(await tipOf("main")).toBe(commits.other);
