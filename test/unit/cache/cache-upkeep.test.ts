@@ -172,12 +172,12 @@ describe("limits", () => {
   });
 
   test("a download that fails with ENOSPC is tried once more after an eviction", async () => {
-    storage.commit("a.git", { packs: [packFiles("a", 4000)] });
+    const a = storage.commit("a.git", { packs: [packFiles("a", 4000)] });
     storage.commit("b.git", { packs: [packFiles("b", 4000)] });
     await using cache = await open({ minFreeBytes: 4000 });
     await read(cache, "a.git");
     storage.beforeFetch = async () => {
-      if (cache.sizeBytes < 4000) return;
+      if (!existsSync(fixture.artifactFile(packOf(a)))) return;
       throw new CodedError("limit_exceeded", "the local disk is full", { errno: "ENOSPC" });
     };
     await expect(read(cache, "b.git")).resolves.toHaveLength(3);
