@@ -6,3 +6,4 @@ export { digestFile } from "./digest-file.ts";
 export { refsKey } from "./git-dir.ts";
 export { commitGraphIn, linkPacks, packBaseIn } from "./hydrate.ts";
 export type { RepositoryCache, RepositoryPin } from "./repository-cache.ts";
+export { statIfExists } from "./stat-if-exists.ts";

@@ -2,10 +2,12 @@ import { createHash } from "node:crypto";
 import { type ByteString, CodedError } from "../base/index.ts";
 import { oidsByName, type RefSnapshot } from "./ref-table.ts";
 
-/** The SHA-256 of one line `OID NAME` per ref, in byte order of the names. */
-export function digestOfRefs(refs: ReadonlyMap<ByteString, string>): string {
+/** The SHA-256 of one line `OID NAME` per ref, map by map, in byte order of the names. */
+export function digestOfRefs(...maps: readonly ReadonlyMap<ByteString, string>[]): string {
   const hash = createHash("sha256");
-  for (const name of [...refs.keys()].sort()) hash.update(`${refs.get(name)} ${name}\n`, "latin1");
+  for (const refs of maps) {
+    for (const name of [...refs.keys()].sort()) hash.update(`${refs.get(name)} ${name}\n`, "latin1");
+  }
   return hash.digest("hex");
 }
 

@@ -1,6 +1,7 @@
-import { readFile, rename, stat, writeFile } from "node:fs/promises";
+import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CodedError, errnoOf } from "../../base/index.ts";
+import { CodedError } from "../../base/index.ts";
+import { statIfExists } from "../../cache/index.ts";
 import { digestOfBytes, type Generation } from "../../storage/index.ts";
 import type { Attachments } from "../clustered/attachments.ts";
 
@@ -37,7 +38,7 @@ export class SharedHookState {
     if (!stored) return;
     const [file, index] = [join(this.#gitDir, "index"), Buffer.from(stored.base64, "base64")];
     const digest = digestOfBytes(index);
-    if (digest === this.#indexDigest && (await sizeOf(file)) !== undefined) return;
+    if (digest === this.#indexDigest && (await statIfExists(file))) return;
     await writeFile(`${file}.tmp`, index);
     await rename(`${file}.tmp`, file);
     this.#indexDigest = digest;
@@ -46,7 +47,7 @@ export class SharedHookState {
   /** Stores the index if a hook has changed it. Errors: `limit_exceeded`, those of the store. */
   async saveIndex(repository: Generation, signal: AbortSignal): Promise<void> {
     const file = join(this.#gitDir, "index");
-    const sizeBytes = await sizeOf(file);
+    const sizeBytes = (await statIfExists(file))?.size;
     if (sizeBytes === undefined) return;
     if (sizeBytes > maxIndexBytes) throw new CodedError("limit_exceeded", "the index is too large", { sizeBytes, maxIndexBytes });
     const index = await readFile(file);
@@ -64,14 +65,5 @@ export class SharedHookState {
       if (CodedError.is(error, "corrupt")) return undefined;
       throw error;
     }
-  }
-}
-
-async function sizeOf(file: string): Promise<number | undefined> {
-  try {
-    return (await stat(file)).size;
-  } catch (error) {
-    if (errnoOf(error) === "ENOENT") return undefined;
-    throw error;
   }
 }

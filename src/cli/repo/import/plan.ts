@@ -1,6 +1,5 @@
-import { createHash } from "node:crypto";
 import type { ByteString } from "../../../base/index.ts";
-import { noSymbolicRefs, type RefUpdate, zeroOid } from "../../../refs/index.ts";
+import { digestOfRefs, noSymbolicRefs, type RefUpdate, zeroOid } from "../../../refs/index.ts";
 import type { SourceRefs } from "./source-refs.ts";
 import type { TargetRefs } from "./target.ts";
 
@@ -51,10 +50,7 @@ export function compareRefs(source: SourceRefs, target: TargetRefs | undefined):
 
 /** A digest that is equal for equal refs. */
 export function refsDigest({ refs, symbolicRefs }: Pick<TargetRefs, "refs" | "symbolicRefs">): string {
-  const hash = createHash("sha256");
-  for (const name of [...refs.keys()].sort()) hash.update(`${refs.get(name)} ${name}\n`, "latin1");
-  for (const name of [...symbolicRefs.keys()].sort()) hash.update(`${symbolicRefs.get(name)} ${name}\n`, "latin1");
-  return hash.digest("hex").slice(0, 32);
+  return digestOfRefs(refs, symbolicRefs).slice(0, 32);
 }
 
 const maxBatchUpdates = 50_000;

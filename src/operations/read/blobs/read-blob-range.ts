@@ -18,7 +18,10 @@ export async function readBlobRange(
 
 /** The same as a stream, whatever the size. */
 export async function* streamBlobRange(
-  ...[version, blob, { from, to }, signal]: Parameters<typeof readBlobRange>
+  version: Pick<RepositoryVersion, "readObject" | "output">,
+  blob: { readonly oid: string; readonly sizeBytes: number },
+  { from, to }: { readonly from: number; readonly to: number },
+  signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   let at = 0;
   for await (const chunk of readBlob(version, blob, to, signal)) {

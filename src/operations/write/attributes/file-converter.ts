@@ -20,7 +20,7 @@ import { AttributeRefused } from "./attribute-refused.ts";
 import { type Conversion, conversionOf, isVerbatim } from "./conversion.ts";
 import { isEncodable } from "./encodable.ts";
 import { type Blob, contentOf, PendingBlobs } from "./pending-blobs.ts";
-import { normalizeText, textStats } from "./text-content.ts";
+import { convertText, textStats } from "./text-content.ts";
 import { treeAttributes } from "./tree-attributes.ts";
 
 /** Where converted content goes. */
@@ -106,7 +106,7 @@ export class FileConverter {
     if (encoding !== undefined && !(await isEncodable(blob.read(), encoding))) throw new AttributeRefused("encoding", path);
     const { hasCrlf, isBinary } = await textStats(blob.read());
     const crlf = hasCrlf && (text === "auto" ? !isBinary && !(await this.#hadCrlf(path)) : text);
-    return crlf || ident ? await this.#store(normalizeText(blob.read(), { crlf, ident })) : undefined;
+    return crlf || ident ? await this.#store(convertText(blob.read(), { crlf, ident })) : undefined;
   }
 
   /** With `text=auto`, git does not normalize a file that was committed with CRLF. */

@@ -1,6 +1,6 @@
 import { CodedError, nextSlice } from "../../../base/index.ts";
 import type { RepositoryVersion } from "../../../repository/index.ts";
-import { readBlob } from "../../read/index.ts";
+import { readAll, readBlob } from "../../read/index.ts";
 import type { FileChange } from "../files/file-change.ts";
 import type { NewContent } from "../files/new-contents.ts";
 
@@ -42,9 +42,7 @@ export class PendingBlobs {
 /** Reads a blob into memory. Errors: `limit_exceeded` for a large one. */
 export async function contentOf(blob: Blob): Promise<Buffer> {
   if (blob.sizeBytes > maxReadBytes) throw new CodedError("limit_exceeded", "the object is too large to be read", { maxReadBytes });
-  const chunks: Uint8Array[] = [];
-  for await (const chunk of blob.read()) chunks.push(chunk);
-  return Buffer.concat(chunks);
+  return await readAll(blob.read());
 }
 
 async function* inChunks(content: Uint8Array): AsyncGenerator<Uint8Array> {

@@ -31,7 +31,7 @@ export async function textStats(content: AsyncIterable<Uint8Array>): Promise<Tex
 }
 
 /** Replaces CRLF with LF, and collapses `$Id: …$`, as selected. Errors: `limit_exceeded` for a very long line. */
-export async function* normalizeText(
+export async function* convertText(
   content: AsyncIterable<Uint8Array>,
   { crlf, ident }: { readonly crlf: boolean; readonly ident: boolean },
 ): AsyncGenerator<Uint8Array> {
