@@ -1,6 +1,6 @@
 import { mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ObjectStore } from "../storage/index.ts";
+import { listPages, type ObjectStore } from "../storage/index.ts";
 import { checkKey, type Sink, type SinkEntry, type SinkFile } from "./sink.ts";
 
 export interface BucketSinkOptions {
@@ -40,10 +40,8 @@ export class BucketSink implements Sink {
   async list(dir: string, signal: AbortSignal): Promise<readonly SinkEntry[]> {
     const prefix = `${this.#objectOf(dir)}/`;
     const entries: SinkEntry[] = [];
-    for (let startAfter: string | undefined = ""; startAfter !== undefined; ) {
-      const { objects, next } = await this.#store.list({ prefix, startAfter, delimiter: "/" }, signal);
+    for await (const { objects } of listPages(this.#store, { prefix, delimiter: "/" }, signal)) {
       for (const { key, lastModifiedMs } of objects) entries.push({ name: key.slice(prefix.length), modifiedMs: lastModifiedMs });
-      startAfter = next;
     }
     // Some tools write an object for the directory itself.
     return entries.filter(({ name }) => name !== "");

@@ -61,6 +61,7 @@ import type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
+import { listPages } from "./scan/list-all.ts";
 import { listPaths } from "./scan/list-paths.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 
@@ -277,13 +278,9 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   }
 
   async *pools(signal: AbortSignal): AsyncGenerator<readonly string[]> {
-    let startAfter: string | undefined;
-    do {
-      const from = startAfter === undefined ? {} : { startAfter };
-      const { prefixes, next } = await this.#deps.store.list({ prefix: poolsPrefix, delimiter: "/", ...from }, signal);
+    for await (const { prefixes } of listPages(this.#deps.store, { prefix: poolsPrefix, delimiter: "/" }, signal)) {
       yield prefixes.map((prefix) => prefix.slice(poolsPrefix.length, -1));
-      startAfter = next;
-    } while (startAfter !== undefined);
+    }
   }
 
   async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<CollectResult> {

@@ -52,5 +52,5 @@ export type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
-export { listAll } from "./scan/list-all.ts";
+export { listAll, listPages } from "./scan/list-all.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

@@ -79,20 +79,23 @@ export interface ListedObject {
 export interface ListRequest {
   /** Lists only keys that start with this. It may end inside a segment. */
   readonly prefix: string;
-  /** Lists only keys that sort after this, by bytes. */
-  readonly startAfter?: string;
+  /** The `next` of the previous page of the same request. */
+  readonly continuation?: string | undefined;
   /** Maximum entries (objects plus prefixes) in the response: 1 to 1000, default 1000. */
   readonly maxKeys?: number;
   /** With "/", all keys that share a directory below `prefix` become one entry of `prefixes`. */
   readonly delimiter?: "/";
 }
 
+/**
+ * Stores agree on one order only: keys of equal length in one folder are listed in byte order. Nothing is promised across folders, or
+ * between a key and its extensions.
+ */
 export interface ListPage {
-  /** In byte order. */
   readonly objects: readonly ListedObject[];
-  /** In byte order; each ends in the delimiter. One is listed if any key below it sorts after `startAfter`. */
+  /** Each ends in the delimiter. */
   readonly prefixes: readonly string[];
-  /** The `startAfter` of the next page; undefined on the last one. */
+  /** An opaque continuation token; undefined on the last page. The page that it leads to may be empty. */
   readonly next: string | undefined;
 }
 
@@ -150,7 +153,7 @@ export interface ObjectStore extends AsyncDisposable {
    */
   createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult>;
 
-  /** One page of keys, in byte order. */
+  /** One page of keys. Only the last page has fewer than `maxKeys` entries. */
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage>;
 
   /** Deletes the object. Succeeds if there is none. */
@@ -190,18 +193,9 @@ export function checkRangeStart(key: string, { from, to }: ByteRange, sizeBytes:
 
 /** Throws `invalid_argument` for a list request that breaks the rules of `ObjectStore`; returns its `maxKeys`. */
 export function checkListRequest(request: ListRequest): number {
-  const { prefix, startAfter = "", maxKeys = 1000 } = request;
-  const bad = (text: string) => text.length > maxKeyLength || !prefixPattern.test(text);
-  if (bad(prefix) || bad(startAfter) || !Number.isInteger(maxKeys) || maxKeys < 1 || maxKeys > 1000) {
+  const { prefix, maxKeys = 1000 } = request;
+  if (prefix.length > maxKeyLength || !prefixPattern.test(prefix) || !Number.isInteger(maxKeys) || maxKeys < 1 || maxKeys > 1000) {
     throw new CodedError("invalid_argument", "not a list request of the object store", { prefix: prefix.slice(0, 100), maxKeys });
   }
   return maxKeys;
-}
-
-/** The `startAfter` of the next page. If the last entry of a page is a prefix, it skips all keys below that. */
-export function continueAfter(lastKey: string | undefined, lastPrefix: string | undefined): string | undefined {
-  // "0" follows "/" in byte order, so it sorts after all keys below the prefix.
-  const afterPrefix = lastPrefix === undefined ? undefined : `${lastPrefix.slice(0, -1)}0`;
-  if (afterPrefix === undefined || lastKey === undefined) return afterPrefix ?? lastKey;
-  return lastKey > afterPrefix ? lastKey : afterPrefix;
 }

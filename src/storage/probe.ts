@@ -1,6 +1,7 @@
 import { type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
 import type { CreateResult, ObjectStore } from "./object-store.ts";
 import type { StoreHealth } from "./repository-storage.ts";
+import { listPages } from "./scan/list-all.ts";
 
 const raceWidth = 16;
 const maxProbeBytes = 1024;
@@ -104,16 +105,18 @@ class Probe {
 
   async listOrder(): Promise<StoreHealth | undefined> {
     const prefix = `${this.#prefix}list/`;
-    // In byte order. A locale or an order by directories would sort them differently.
-    // No two may differ only in case: on a case-insensitive file system, the file `A` would block the directory `a`.
-    const names = ["0", "Z", "a-b", "a/b", "a0", "a_", "b"];
+    // In byte order. A locale would sort them differently. No two may differ only in case, which some file systems ignore.
+    const names = ["0b", "Zb", "a-", "a0", "a_", "b0"];
     await Promise.all([...names].reverse().map((name) => this.#put(this.#key(`list/${name}`), name)));
-    const keys = async (maxKeys: number, after?: string) => {
-      const request = { prefix, maxKeys, ...(after === undefined ? {} : { startAfter: prefix + after }) };
-      return (await this.#deps.store.list(request, this.#signal)).objects.map(({ key }) => key.slice(prefix.length));
+    const keys = async (maxKeys: number, pages: number) => {
+      const found: string[] = [];
+      for await (const { objects } of listPages(this.#deps.store, { prefix, maxKeys }, this.#signal)) {
+        found.push(...objects.map(({ key }) => key.slice(prefix.length)));
+        if (found.length >= maxKeys * pages) break;
+      }
+      return found;
     };
-    const asExpected =
-      same(await keys(1000), names) && same(await keys(1), names.slice(0, 1)) && same(await keys(2, "a-b"), names.slice(3, 5));
+    const asExpected = same(await keys(1000, 1), names) && same(await keys(1, 2), names.slice(0, 2));
     return asExpected ? undefined : broken("the store does not list new keys at once and in byte order");
   }
 

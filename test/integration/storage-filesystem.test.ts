@@ -45,10 +45,10 @@ test("processes that race and are killed leave contiguous, complete slots, each 
   }
   await using store = await openObjectStore(`file://${dir.path}`, { clock: systemClock, random: systemRandom, metrics: noMetrics });
   const keys: string[] = [];
-  for (let startAfter: string | undefined = ""; startAfter !== undefined; ) {
-    const page = await store.list({ prefix: "repos/", startAfter }, neverAborted);
+  for (let continuation: string | undefined = ""; continuation !== undefined; ) {
+    const page = await store.list({ prefix: "repos/", continuation }, neverAborted);
     keys.push(...page.objects.map(({ key }) => key));
-    startAfter = page.next;
+    continuation = page.next;
   }
   expect(keys).toEqual(Array.from({ length: keys.length }, (_, i) => slotKey("p.a", keys.length - i)));
   for (let n = 1; n <= keys.length; n++) {

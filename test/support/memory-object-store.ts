@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { CodedError } from "../../src/base/index.ts";
+import { continueAfter } from "../../src/storage/drivers/continue-after.ts";
 import type {
   ByteRange,
   CreateResult,
@@ -10,7 +11,7 @@ import type {
   ObjectStream,
   PutBody,
 } from "../../src/storage/index.ts";
-import { checkListRequest, checkRange, checkRangeStart, checkStoreKey, continueAfter } from "../../src/storage/object-store.ts";
+import { checkListRequest, checkRange, checkRangeStart, checkStoreKey } from "../../src/storage/object-store.ts";
 
 /**
  * The faults of a single request.
@@ -128,10 +129,10 @@ export class MemoryObjectStore implements ObjectStore {
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
     const maxKeys = checkListRequest(request);
     await this.#begin("list", request.prefix, signal);
-    const { prefix, startAfter = "", delimiter } = request;
+    const { prefix, continuation = "", delimiter } = request;
     const objects: ListedObject[] = [];
     const prefixes: string[] = [];
-    const matching = [...this.objects.keys()].filter((key) => key.startsWith(prefix) && key > startAfter);
+    const matching = [...this.objects.keys()].filter((key) => key.startsWith(prefix) && key > continuation);
     for (const key of matching.sort()) {
       const fold = delimiter === undefined ? -1 : key.indexOf(delimiter, prefix.length);
       const folded = fold === -1 ? undefined : key.slice(0, fold + 1);

@@ -239,12 +239,11 @@ async function put(
 
 async function list(store: ObjectStore, query: URLSearchParams, fault: S3Fault | undefined, response: ServerResponse): Promise<void> {
   if (fault === "emptyPage") return void response.end("<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>");
-  const startAfter = query.get("start-after");
   const page = await store.list(
     {
       prefix: query.get("prefix") ?? "",
       maxKeys: Number(query.get("max-keys") ?? 1000),
-      ...(startAfter === null ? {} : { startAfter }),
+      continuation: query.get("continuation-token") ?? query.get("start-after") ?? undefined,
       ...(query.get("delimiter") === "/" ? { delimiter: "/" } : {}),
     },
     never,
@@ -254,7 +253,8 @@ async function list(store: ObjectStore, query: URLSearchParams, fault: S3Fault |
       `<Contents><Key>${key}</Key><LastModified>${new Date(lastModifiedMs).toISOString()}</LastModified><Size>${sizeBytes}</Size></Contents>`,
   );
   const prefixes = page.prefixes.map((prefix) => `<CommonPrefixes><Prefix>${prefix}</Prefix></CommonPrefixes>`);
-  const truncated = `<IsTruncated>${page.next !== undefined}</IsTruncated>`;
+  const token = page.next === undefined ? "" : `<NextContinuationToken>${page.next}</NextContinuationToken>`;
+  const truncated = `<IsTruncated>${page.next !== undefined}</IsTruncated>${token}`;
   const xml = `<?xml version="1.0"?><ListBucketResult>${truncated}${contents.join("")}${prefixes.join("")}</ListBucketResult>`;
   response.writeHead(200, { "content-type": "application/xml" }).end(xml);
 }

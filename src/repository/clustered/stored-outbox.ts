@@ -3,7 +3,7 @@ import { type Clock, CodedError } from "../../base/index.ts";
 import { maxNoticeBytes, type Outbox, type OutboxEntry, parseOutboxEntry, type ReadOutboxEntry } from "../../hooks/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { zeroOid } from "../../refs/index.ts";
-import { digestOfBytes, type ObjectStore, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
+import { digestOfBytes, listPages, type ObjectStore, outboxPrefix, type RepositoryStorage } from "../../storage/index.ts";
 
 export interface StoredOutboxDeps {
   readonly store: Pick<ObjectStore, "put" | "get" | "list" | "delete">;
@@ -50,9 +50,7 @@ export class StoredOutbox implements Outbox {
     const { store, clock, cluster } = this.#deps;
     const known = new Map([...cluster.nodes()].map(([name, isAlive]) => [folderOf(name), isAlive]));
     const own = folderOf(cluster.self);
-    let startAfter: string | undefined = outboxPrefix;
-    while (startAfter !== undefined) {
-      const page = await store.list({ prefix: outboxPrefix, startAfter }, signal);
+    for await (const page of listPages(store, { prefix: outboxPrefix }, signal)) {
       for (const { key, lastModifiedMs } of page.objects) {
         const [folder = "", id = ""] = key.slice(outboxPrefix.length).split("/");
         const isOwn = folder === own;
@@ -65,7 +63,6 @@ export class StoredOutbox implements Outbox {
           return entry && (isOwn || cluster.isMine(entry.repository.relativePath)) ? entry : undefined;
         };
       }
-      startAfter = page.next;
     }
   }
 

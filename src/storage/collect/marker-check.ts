@@ -14,8 +14,8 @@ import type { RetainedDeps } from "./retained-names.ts";
 export class MarkerCheck {
   readonly #deps: ArtifactDeps & RetainedDeps;
   readonly #scans = new Coalescer<void>();
-  /** The last repository that an interrupted scan has checked. */
-  #after: ScannedRepository | undefined;
+  /** Where an interrupted scan resumes. */
+  #continuation: string | undefined;
   #isDone = false;
 
   constructor(deps: ArtifactDeps & RetainedDeps) {
@@ -31,9 +31,9 @@ export class MarkerCheck {
     this.#isDone ||= await this.#hasKey(markersCheckedKey, signal);
     if (this.#isDone) return;
     const scan = new RepositoryScan(this.#deps);
-    for await (const page of scan.pages(signal, this.#after)) {
-      await inBatches(page, (repository) => this.#check(repository, scan, signal));
-      this.#after = page.at(-1) ?? this.#after;
+    for await (const { repositories, next } of scan.pagesFrom(this.#continuation, signal)) {
+      await inBatches(repositories, (repository) => this.#check(repository, scan, signal));
+      this.#continuation = next ?? this.#continuation;
     }
     await this.#deps.store.put(markersCheckedKey, new Uint8Array(), signal);
     this.#isDone = true;

@@ -2,7 +2,8 @@ import type { Dirent } from "node:fs";
 import { opendir } from "node:fs/promises";
 import { join } from "node:path";
 import { errnoOf } from "../../base/index.ts";
-import { continueAfter, isStoreKey } from "../object-store.ts";
+import { isStoreKey } from "../object-store.ts";
+import { continueAfter } from "./continue-after.ts";
 import { type DirEntry, readDirEntry } from "./filesystem-layout.ts";
 
 /** Which keys a walk yields. */

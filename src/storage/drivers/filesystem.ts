@@ -11,7 +11,6 @@ import {
   checkRange,
   checkRangeStart,
   checkStoreKey,
-  continueAfter,
   type ListedObject,
   type ListPage,
   type ListRequest,
@@ -20,6 +19,7 @@ import {
   type PutBody,
 } from "../object-store.ts";
 import { clusterIdKey } from "../records/keys.ts";
+import { continueAfter } from "./continue-after.ts";
 import { fsyncDir, makeDirs, makeRoot, syncParents } from "./filesystem-dirs.ts";
 import { ignoreMissing, translateFsError } from "./filesystem-errors.ts";
 import { fileOfKey, tempDirName } from "./filesystem-layout.ts";
@@ -177,11 +177,11 @@ export class FilesystemStore implements ObjectStore {
 
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
     const maxKeys = checkListRequest(request);
-    const { prefix, startAfter = "", delimiter } = request;
+    const { prefix, continuation = "", delimiter } = request;
     const objects: ListedObject[] = [];
     const prefixes: string[] = [];
     try {
-      for await (const { key, file } of walkStore(this.#root, { prefix, after: startAfter, fold: delimiter !== undefined })) {
+      for await (const { key, file } of walkStore(this.#root, { prefix, after: continuation, fold: delimiter !== undefined })) {
         signal.throwIfAborted();
         if (objects.length + prefixes.length === maxKeys) {
           return { objects, prefixes, next: continueAfter(objects.at(-1)?.key, prefixes.at(-1)) };

@@ -10,7 +10,6 @@ import {
   checkRange,
   checkRangeStart,
   checkStoreKey,
-  continueAfter,
   type ListedObject,
   type ListPage,
   type ListRequest,
@@ -180,14 +179,14 @@ export class S3Store implements StoreDriver {
   }
 
   async list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    const maxKeys = checkListRequest(this.#isForeign ? { ...request, prefix: "", startAfter: "" } : request);
+    const maxKeys = checkListRequest(this.#isForeign ? { ...request, prefix: "" } : request);
     try {
       const response = await this.#client.send(
         new this.#sdk.ListObjectsV2Command({
           Bucket: this.#bucket,
           Prefix: this.#prefix + request.prefix,
           MaxKeys: maxKeys,
-          ...(request.startAfter ? { StartAfter: this.#prefix + request.startAfter } : {}),
+          ...(request.continuation ? { ContinuationToken: request.continuation } : {}),
           ...(request.delimiter ? { Delimiter: request.delimiter } : {}),
         }),
         { abortSignal: signal },
@@ -198,9 +197,9 @@ export class S3Store implements StoreDriver {
         lastModifiedMs: found.LastModified?.getTime() ?? 0,
       }));
       const prefixes = (response.CommonPrefixes ?? []).map((found) => this.#relative(found.Prefix));
-      const next = response.IsTruncated ? continueAfter(objects.at(-1)?.key, prefixes.at(-1)) : undefined;
-      if (response.IsTruncated && next === undefined) {
-        throw new CodedError("store_unavailable", "the object store cut a list off before its first entry", {
+      const next = response.IsTruncated ? response.NextContinuationToken : undefined;
+      if (response.IsTruncated && !next) {
+        throw new CodedError("store_unavailable", "the object store truncated a list without a continuation token", {
           op: "list",
           transient: true,
         });

@@ -1,4 +1,4 @@
-import type { ObjectStore, PutBody } from "../object-store.ts";
+import type { ListPage, ListRequest, ObjectStore, PutBody } from "../object-store.ts";
 
 /** A part of a local file. Parts are numbered from 1. */
 export interface FilePart {
@@ -34,6 +34,9 @@ export interface MultipartUploads {
 export interface StoreDriver extends ObjectStore {
   /** Calls `onProgress`, if it can, whenever the store consumes more of a file. */
   put(key: string, body: PutBody, signal: AbortSignal, onProgress?: () => void): Promise<void>;
+
+  /** Sends one request. Its page may be short or empty although more follow. */
+  list(request: ListRequest, signal: AbortSignal): Promise<ListPage>;
 
   /** Undefined if the store accepts files of any size in one request. */
   readonly parts?: MultipartUploads;

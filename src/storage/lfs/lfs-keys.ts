@@ -22,6 +22,11 @@ export function incarnationPrefix({ poolId, repoId }: PoolIncarnation): string {
   return `${lfsPrefix(poolId)}${repoId}/`;
 }
 
+/** The prefix of the documents that are stored beside one incarnation's LFS objects. */
+export function attachmentsPrefix(incarnation: PoolIncarnation): string {
+  return `${incarnationPrefix(incarnation)}attachments/`;
+}
+
 /** The prefix of the contents and marks of one incarnation's LFS objects. */
 export function contentsPrefix(incarnation: PoolIncarnation): string {
   return `${incarnationPrefix(incarnation)}files/`;

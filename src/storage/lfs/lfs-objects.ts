@@ -4,6 +4,7 @@ import { listAll } from "../scan/list-all.ts";
 import { type Ancestor, readInheritance, writeInheritance } from "./inheritance.ts";
 import {
   acceptedKey,
+  attachmentsPrefix,
   contentsPrefix,
   forksOfAcceptedKey,
   forksPrefix,
@@ -57,10 +58,9 @@ export class LfsObjects {
 
   /** Whether the repository has or inherits any LFS objects. */
   async hasAny(incarnation: PoolIncarnation, signal: AbortSignal): Promise<boolean> {
-    // Only attachments sort before the contents.
-    const request = { prefix: incarnationPrefix(incarnation), startAfter: contentsPrefix(incarnation), maxKeys: 1 };
-    const { objects } = await this.#deps.store.list(request, signal);
-    return objects.length > 0;
+    const prefix = incarnationPrefix(incarnation);
+    const { objects, prefixes } = await this.#deps.store.list({ prefix, delimiter: "/" }, signal);
+    return objects.length > 0 || prefixes.some((folder) => folder !== attachmentsPrefix(incarnation));
   }
 
   /** Whether `incarnation` can read every LFS object that an earlier one had. It may have been forked before some of them were accepted. */

@@ -3,6 +3,7 @@ import type { Metrics, Tracer } from "../../observability/index.ts";
 import type { MultipartUpload, MultipartUploads, StoreDriver } from "../drivers/store-driver.ts";
 import type { ByteRange, CreateResult, DirectAccess, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../object-store.ts";
 import { clusterIdKey } from "../records/keys.ts";
+import { fillPage } from "./fill-page.ts";
 import { putMultipart, singlePutBytes } from "./put-multipart.ts";
 import { type RequestKind, type RequestOptions, Requests } from "./requests.ts";
 
@@ -132,7 +133,9 @@ export class ManagedStore implements ObjectStore {
   }
 
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    return this.#requests.retry(this.#smallRequest("list"), signal, (limited) => this.#driver.list(request, limited));
+    return fillPage(request, (part) =>
+      this.#requests.retry(this.#smallRequest("list"), signal, (limited) => this.#driver.list(part, limited)),
+    );
   }
 
   delete(key: string, signal: AbortSignal): Promise<void> {

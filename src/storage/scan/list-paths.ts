@@ -4,6 +4,7 @@ import { isUnreadable } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { repositoriesPrefix } from "../records/keys.ts";
+import { listPages } from "./list-all.ts";
 
 const concurrency = 16;
 
@@ -12,19 +13,13 @@ export async function* listPaths(
   deps: { store: ObjectStore; reader: GenerationReader; logger: Logger },
   signal: AbortSignal,
 ): AsyncGenerator<string> {
-  let startAfter: string | undefined;
-  do {
-    const page = await deps.store.list(
-      { prefix: repositoriesPrefix, delimiter: "/", ...(startAfter === undefined ? {} : { startAfter }) },
-      signal,
-    );
+  for await (const page of listPages(deps.store, { prefix: repositoriesPrefix, delimiter: "/" }, signal)) {
     for (let at = 0; at < page.prefixes.length; at += concurrency) {
       const names = page.prefixes.slice(at, at + concurrency).map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
       const found = await Promise.all(names.map((name) => readNewest(deps, name, signal)));
       for (const generation of found) if (generation?.state === "live") yield generation.path;
     }
-    startAfter = page.next;
-  } while (startAfter !== undefined);
+  }
 }
 
 async function readNewest(

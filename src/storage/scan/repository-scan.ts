@@ -4,6 +4,7 @@ import { RefTables } from "../artifacts/ref-tables.ts";
 import type { Generation } from "../records/generation.ts";
 import { GenerationReader } from "../records/generation-reader.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, repositoriesPrefix } from "../records/keys.ts";
+import { listPages } from "./list-all.ts";
 
 /** Generations whose ref tables are larger are counted one at a time, because the tables are read into memory. */
 const maxConcurrentTableBytes = 4 * 1024 * 1024;
@@ -34,18 +35,19 @@ export class RepositoryScan {
     this.#refTables = new RefTables({ refTableCacheBytes: 1 }, deps);
   }
 
-  /**
-   * Every name in the store, also of removed repositories, in pages of up to 1000. With `from`, begins at that name. Throws if the list cannot
-   * be read to its end.
-   */
-  async *pages(signal: AbortSignal, from?: ScannedRepository): AsyncGenerator<readonly ScannedRepository[]> {
-    for (let startAfter = from && repositoriesPrefix + from.encodedPath; ; ) {
-      const start = startAfter === undefined ? {} : { startAfter };
-      const { prefixes, next } = await this.#store.list({ prefix: repositoriesPrefix, delimiter: "/", ...start }, signal);
+  /** Every name in the store, also of removed repositories, in pages of up to 1000. Throws if the list cannot be read to its end. */
+  async *pages(signal: AbortSignal): AsyncGenerator<readonly ScannedRepository[]> {
+    for await (const { repositories } of this.pagesFrom(undefined, signal)) yield repositories;
+  }
+
+  /** Like `pages`, with the continuation token at which a later call can resume. */
+  async *pagesFrom(
+    continuation: string | undefined,
+    signal: AbortSignal,
+  ): AsyncGenerator<{ readonly repositories: readonly ScannedRepository[]; readonly next: string | undefined }> {
+    for await (const { prefixes, next } of listPages(this.#store, { prefix: repositoriesPrefix, delimiter: "/", continuation }, signal)) {
       const names = prefixes.map((prefix) => prefix.slice(repositoriesPrefix.length, -1));
-      yield names.map((encodedPath) => ({ encodedPath, path: decodeRepositoryPath(encodedPath) }));
-      if (next === undefined) return;
-      startAfter = next;
+      yield { repositories: names.map((encodedPath) => ({ encodedPath, path: decodeRepositoryPath(encodedPath) })), next };
     }
   }
 

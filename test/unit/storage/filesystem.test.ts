@@ -43,10 +43,10 @@ test("slots and the names beside them are listed in byte order", async () => {
   for (const key of [...keys].reverse()) await store.put(key, Buffer.from(key), neverAborted);
   for (const maxKeys of [1, 3, 1000]) {
     const listed: string[] = [];
-    for (let startAfter: string | undefined = ""; startAfter !== undefined; ) {
-      const page = await store.list({ prefix: "g/", maxKeys, startAfter }, neverAborted);
+    for (let continuation: string | undefined = ""; continuation !== undefined; ) {
+      const page = await store.list({ prefix: "g/", maxKeys, continuation }, neverAborted);
       listed.push(...page.objects.map(({ key }) => key));
-      startAfter = page.next;
+      continuation = page.next;
     }
     expect(listed).toEqual([...keys].sort());
   }
