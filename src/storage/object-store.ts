@@ -8,8 +8,9 @@ export type PutBody = Uint8Array | { readonly file: string; readonly sizeBytes: 
  *
  * - `created`: this call created the object; it is durable.
  * - `occupied`: the key already had an object. An earlier attempt of this caller may have written it.
- * - `unknown`: the object may exist now, appear later, or never exist. `detail` is the store's response, human-readable. `refused` is true
- * if the store refused the request (for example 403 or 501). `pauseMs` is the minimum delay before a retry, if the store is overloaded.
+ * - `unknown`: the object may exist now, appear later, or never exist. `detail` has the cause, the remedy if one is known, and the store's
+ * response. `refused` is true if the store refused the request (for example 403 or 501). `pauseMs` is the minimum delay before a retry, if
+ * the store is overloaded.
  */
 export type CreateResult =
   | { readonly outcome: "created" }
@@ -37,6 +38,8 @@ export interface SignedRequest {
   readonly url: string;
   /** Headers that the client must send with it. */
   readonly headers: Readonly<Record<string, string>>;
+  /** Set if it expires earlier than requested, because the credentials that signed it do. */
+  readonly expiresInMs?: number;
 }
 
 /** What a signed upload may contain. */
@@ -77,7 +80,10 @@ export interface ListedObject {
 }
 
 export interface ListRequest {
-  /** Lists only keys that start with this. It may end inside a segment. */
+  /**
+   * Lists only keys that start with this. It may end inside a segment, but must not be a folder's name without the slash: SeaweedFS then
+   * lists that folder alone. If it is a whole key and `maxKeys` is 1, MinIO lists that key alone.
+   */
   readonly prefix: string;
   /** The `next` of the previous page of the same request. */
   readonly continuation?: string | undefined;
@@ -93,7 +99,7 @@ export interface ListRequest {
  */
 export interface ListPage {
   readonly objects: readonly ListedObject[];
-  /** Each ends in the delimiter. */
+  /** Each ends in the delimiter. A store with real folders, such as SeaweedFS, may list one whose last object was deleted. */
   readonly prefixes: readonly string[];
   /** An opaque continuation token; undefined on the last page. The page that it leads to may be empty. */
   readonly next: string | undefined;
@@ -113,7 +119,8 @@ export interface ListPage {
  *
  * **Errors.** `store_unavailable` (with `fields.transient` if a retry may succeed, `fields.refused` if the store denies this process the
  * request, `fields.overloaded` if it throttles its callers, with `fields.pauseMs` if it says for how long, and `fields.answer` for its
- * response), `limit_exceeded` (the store is full, or the object is larger than the caller allows), `invalid_argument`.
+ * response), `limit_exceeded` (the store is full, or the object is larger than the caller allows), `invalid_argument`. If the cause is a
+ * mistake in the setup, the message names it and the remedy.
  */
 export interface ObjectStore extends AsyncDisposable {
   /** The store's location, without credentials; for messages and logs. */

@@ -1,6 +1,5 @@
-import { randomUUID } from "node:crypto";
-import { CreateBucketCommand, S3Client } from "@aws-sdk/client-s3";
 import { accessKey, type Ceph, secretKey, startCeph } from "./ceph.ts";
+import { createBucket } from "./s3-server.ts";
 import { sharedCephEndpoint } from "./shared-fixtures.ts";
 
 export { cephMissing as radosgwMissing } from "./ceph.ts";
@@ -17,29 +16,10 @@ export interface RadosGateway extends AsyncDisposable {
 export async function startRadosgw(): Promise<RadosGateway> {
   const shared = await sharedCephEndpoint();
   const ceph: Ceph = shared === undefined ? await startCeph() : { endpoint: shared, [Symbol.asyncDispose]: async () => {} };
-  const bucket = `gitaly-test-${randomUUID().slice(0, 8)}`;
   try {
-    await createBucket(ceph.endpoint, bucket);
+    return { ...ceph, accessKey, secretKey, url: await createBucket(ceph.endpoint) };
   } catch (error) {
     await ceph[Symbol.asyncDispose]();
     throw error;
-  }
-  const query = `endpoint=${encodeURIComponent(ceph.endpoint)}&region=us-east-1`;
-  return { ...ceph, accessKey, secretKey, url: `s3://${accessKey}:${secretKey}@${bucket}/prefix?${query}` };
-}
-
-async function createBucket(endpoint: string, bucket: string): Promise<void> {
-  process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
-  const client = new S3Client({
-    endpoint,
-    region: "us-east-1",
-    forcePathStyle: true,
-    credentials: { accessKeyId: accessKey, secretAccessKey: secretKey },
-    requestChecksumCalculation: "WHEN_REQUIRED",
-  });
-  try {
-    await client.send(new CreateBucketCommand({ Bucket: bucket }));
-  } finally {
-    client.destroy();
   }
 }

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";
 import type { S3Client } from "@aws-sdk/client-s3";
 
@@ -71,10 +72,14 @@ export class S3Requests {
   #mutate(request: Request, signal: AbortSignal): Promise<void> {
     return this.#deps.renewing(async () => {
       const response = await this.#send(request, signal);
-      if (response.status >= 300) throw await errorOf(response);
+      if (response.status >= 300) {
+        // MinIO closes the connection after it has refused a body, without `Connection: close`. The next request on it would be reset.
+        const { socket } = response.body as Partial<IncomingMessage>;
+        throw await errorOf(response).finally(() => request.body && socket?.destroy());
+      }
       const text = await readText(response.body);
       // S3 may send the status before it knows whether the request succeeds.
-      if (text.endsWith("</Error>")) throw errorFrom({ ...response, status: 503 }, text);
+      if (text.trimEnd().endsWith("</Error>")) throw errorFrom({ ...response, status: 503 }, text);
     });
   }
 
