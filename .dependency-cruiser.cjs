@@ -135,7 +135,7 @@ module.exports = {
       name: "no-dev-packages",
       severity: "error",
       from: { path: "^(src|cmd)/" },
-      to: { dependencyTypes: ["npm-dev"], dependencyTypesNot: ["type-only"] },
+      to: { dependencyTypes: ["npm-dev"], dependencyTypesNot: ["type-only", "npm-peer"] },
     },
     { name: "resolvable", severity: "error", from: {}, to: { couldNotResolve: true, pathNot: "^(\\.\\./)*dist/" } },
   ],

@@ -23,7 +23,7 @@ export function addConfigOptions(command: Command): Command {
     .option("--gossip-addr <host:port>", "gossip listen address (default: 127.0.0.1:7946)")
     .option("--advertise-host <host>", "host that the node advertises to peers and clients")
     .option("--advertise-http <url>", "URL that git clients are redirected to")
-    .option("--object-storage <url>", "/DIR, file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
+    .option("--object-storage <url>", "/DIR, or a file://, s3://, gs:// or azblob:// URL (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect)
     .option("--token-file <file>", "file with the gRPC authentication token")
     .option("--ca-file <file>", "CA bundle that verifies other nodes' certificates (default: the system's)")
@@ -44,7 +44,7 @@ export function addStoreOptions(command: Command): Command {
   return command
     .option("--config <file>", "configuration file (TOML), for its [object_storage] and [database]")
     .option("--data-dir <dir>", "data directory of a node with an embedded store or database (default: ~/.local/share/gitaly)")
-    .option("--object-storage <url>", "/DIR, file:///DIR or s3://BUCKET/PREFIX (default: embedded)")
+    .option("--object-storage <url>", "/DIR, or a file://, s3://, gs:// or azblob:// URL (default: embedded)")
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: embedded)", collect);
 }
 

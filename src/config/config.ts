@@ -127,7 +127,7 @@ export interface Config {
     };
   };
   readonly objectStorage: {
-    /** `file:///DIR` or `s3://BUCKET/PREFIX?…`. Undefined means the embedded store in the data directory. */
+    /** A `file://`, `s3://`, `gs://` or `azblob://` URL. Undefined means the embedded store in the data directory. */
     readonly url: string | undefined;
     readonly onOutage: "fail" | "stale";
     /** The public URL of the bucket, or of a node if the store is a directory. Undefined means that clients get packs from the node. */

@@ -189,7 +189,7 @@ export const keys = {
   "object_storage.url": key(
     "url",
     objectStorageUrl,
-    "Where repositories live: a directory's path, `file:///DIRECTORY` or `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`.",
+    "Where repositories live: a directory's path, `file:///DIRECTORY`, `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`, `gs://BUCKET/PREFIX` or `azblob://CONTAINER/PREFIX?storage_account=…`.",
     undefined,
     { flag: "object-storage", unset: "embedded, in `<data dir>/objects`; a joining node takes the cluster's" },
   ),

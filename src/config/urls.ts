@@ -1,5 +1,5 @@
 const userInfo = /^([A-Za-z][A-Za-z0-9+.-]*:\/\/)([^/?#]*)@/;
-const secretParameter = /([?&][^=&#]*(?:password|passwd|secret|token|credential|access_?key)[^=&#]*=)([^&#]+)/gi;
+const secretParameter = /([?&](?:sig|[^=&#]*(?:password|passwd|secret|token|credential|(?:access|account)_?key)[^=&#]*)=)([^&#]+)/gi;
 
 /** Whether the URL names a user, with or without a password. */
 export function hasUserInfo(url: string): boolean {

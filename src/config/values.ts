@@ -199,14 +199,17 @@ export const gitlabUrl: z.ZodType<string> = text()
     if (problem !== undefined) context.addIssue(problem);
   });
 
-/** `file:///DIR` or `s3://BUCKET/PREFIX`. */
+/** The URL of a directory or a bucket. The store's driver validates the rest. */
 export const objectStorageUrl = text().refine(
   (value) => isBucketUrl(value) || isDirectoryUrl(value),
-  "must be /DIRECTORY, ./DIRECTORY, file:///DIRECTORY or s3://BUCKET/PREFIX?endpoint=…&region=…",
+  'must be /DIRECTORY, ./DIRECTORY, file:///DIRECTORY, s3://BUCKET/PREFIX?endpoint=…&region=…, gs://BUCKET/PREFIX or azblob://CONTAINER/PREFIX?storage_account=…; in a secret, write "/" as %2F',
 );
 
 function isBucketUrl(value: string): boolean {
-  return URL.canParse(value) && new URL(value).protocol === "s3:" && new URL(value).hostname !== "";
+  if (!URL.canParse(value)) return false;
+  const { protocol, hostname, pathname } = new URL(value);
+  // A secret with an unescaped slash ends up in the path, where it would not be masked.
+  return ["s3:", "gs:", "azblob:"].includes(protocol) && hostname !== "" && !pathname.includes("@");
 }
 
 function isDirectoryUrl(value: string): boolean {

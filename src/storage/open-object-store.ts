@@ -1,7 +1,11 @@
 import { fileURLToPath } from "node:url";
 import { type Clock, CodedError, type Random } from "../base/index.ts";
 import { type Logger, type Metrics, silentLogger, type Tracer } from "../observability/index.ts";
+import { openAzureStore } from "./drivers/azure.ts";
+import { parseAzureUrl } from "./drivers/azure-url.ts";
 import { openFilesystemStore } from "./drivers/filesystem.ts";
+import { openGcsStore } from "./drivers/gcs.ts";
+import { parseGcsUrl } from "./drivers/gcs-url.ts";
 import { openS3Store } from "./drivers/s3.ts";
 import { parseS3Url } from "./drivers/s3-url.ts";
 import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "./managed/managed-store.ts";
@@ -24,7 +28,8 @@ export interface OpenObjectStoreOptions extends Partial<ManagedStoreOptions> {
 }
 
 /**
- * Opens the store of a url: `file:///DIR` or `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`. Sends no request to a bucket.
+ * Opens the store of a url: `file:///DIR`, `s3://BUCKET/PREFIX`, `gs://BUCKET/PREFIX` or `azblob://CONTAINER/PREFIX`. Sends no request to a
+ * bucket.
  * Errors: `bad_config`; for a directory also `store_unavailable`.
  */
 export async function openObjectStore(
@@ -48,19 +53,24 @@ async function openDriver(
 ): Promise<ObjectStore> {
   const parsed = URL.canParse(url) ? new URL(url) : undefined;
   if (parsed?.protocol === "s3:") return await openS3Store({ ...parseS3Url(parsed), publicEndpoint }, { logger: silentLogger, ...deps });
+  if (parsed?.protocol === "gs:") return await openGcsStore({ ...parseGcsUrl(parsed), publicEndpoint }, deps);
+  if (parsed?.protocol === "azblob:") return await openAzureStore({ ...parseAzureUrl(parsed, process.env), publicEndpoint }, deps);
   if (parsed?.protocol === "file:" && (parsed.host === "" || parsed.host === "localhost")) {
     return await openFilesystemStore({ directory: fileURLToPath(`file://${parsed.pathname}`), create }, deps);
   }
-  throw new CodedError("bad_config", "object_storage.url is neither file:///DIR nor s3://BUCKET/PREFIX", {
+  throw new CodedError("bad_config", "object_storage.url is not a file://, s3://, gs:// or azblob:// URL", {
     key: "object_storage.url",
     url: redactStoreUrl(url),
   });
 }
 
-/** The url without user info, for logs, messages and other nodes. */
+/** The url without user info or a SAS signature, for logs, messages and other nodes. */
 export function redactStoreUrl(url: string): string {
   if (!URL.canParse(url)) return "(not a url)";
   const parsed = new URL(url);
+  // A secret with an unescaped slash ends up in the path.
+  if (parsed.protocol !== "file:" && parsed.pathname.includes("@")) return "(not a url)";
+  if (parsed.searchParams.has("sig")) parsed.searchParams.delete("sig");
   parsed.username = "";
   parsed.password = "";
   return parsed.href;

@@ -12,7 +12,10 @@ export function addConfigCommand(parent: Command, submit: Submit): void {
     .command("init")
     .description("Write a configuration file for every host of a new cluster, with open listeners and new secrets")
     .argument("[file]", `the file to create (default: ${configFileVariable}, else gitaly.toml)`)
-    .option("--object-storage <url>", "s3://BUCKET/PREFIX, or file:///DIR on a shared file system (default: GITALY_OBJECT_STORAGE_URL)")
+    .option(
+      "--object-storage <url>",
+      "an s3://, gs:// or azblob:// URL, or file:///DIR on a shared file system (default: GITALY_OBJECT_STORAGE_URL)",
+    )
     .option("--database <url>", "PostgreSQL, the primary first, then replicas (default: GITALY_DATABASE_URL)", collect)
     .action((file: string | undefined, options: Readonly<Record<string, unknown>>) =>
       submit((context) => runConfigInit(file, options, context)),

@@ -43,7 +43,7 @@ export const packsByUriFeature = "packfile-uris";
 const hourMs = 3_600_000;
 /** Temporary credentials are renewed some minutes before they expire. */
 const urlReuseMs = 60_000;
-/** Signed URLs of S3 are valid for a week at most. */
+/** Signed URLs of buckets are valid for a week at most. */
 const maxExpiresInMs = 7 * 24 * hourMs;
 /** The slowest download rate at which the URL of the next pack is still valid. */
 const minBytesPerMs = 256;

@@ -105,6 +105,7 @@ const badValues: readonly [toml: string, message: RegExp][] = [
   ['cluster.join_addrs = ["http://h/path"]', /without a path/],
   ['cluster.join_addrs = ["http://u:p@h"]', /user or a password/],
   ['object_storage.url = "s3:///p"', /s3:\/\/BUCKET/],
+  ['object_storage.url = "azblob://account:/key@container"', /write "\/" as %2F/],
   ['object_storage.url = "file://host/d"', /file:\/\/\/DIRECTORY/],
   ['object_storage.url = "d/e"', /file:\/\/\/DIRECTORY/],
   ['cache.max_bytes = "10 apples"', /10GiB/],
@@ -146,6 +147,8 @@ test.each([
   ["database", ["postgres://u:geheim@h/d"]],
   ["database", ["postgres://h/d", "postgres://h/d?user=u&password=geheim"]],
   ["object-storage", "s3://key:geheim@bucket"],
+  ["object-storage", "azblob://account:geheim@container"],
+  ["object-storage", "azblob://container?sv=2025-01-05&sig=geheim"],
   ["join-addr", ["http://u:geheim@h"]],
   ["advertise-http", "http://u:geheim@h"],
 ])("a password in --%s is refused with the way out, and not repeated", (flag, value) => {

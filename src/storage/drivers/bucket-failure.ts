@@ -1,0 +1,97 @@
+import { CodedError, errnoOf } from "../../base/index.ts";
+import type { CreateResult } from "../object-store.ts";
+
+/** A failed request to a bucket. It omits the store's message, since some echo signatures. */
+export interface BucketFailure {
+  /** Undefined if there was no response. */
+  readonly status: number | undefined;
+  /** The store's error code, or that of the connection. */
+  readonly code: string;
+  /** The cause and the remedy, if the cause is a mistake in the setup. */
+  readonly advice?: string | undefined;
+  /** True if the credentials are missing or invalid. That may be transient: credentials are rotated, and clocks are corrected. */
+  readonly isUnauthenticated?: boolean;
+  readonly retryAfter?: string | undefined;
+  /** The response's Date header. */
+  readonly date?: string | undefined;
+}
+
+/** The code of a failure to obtain credentials. */
+export const noCredentialsCode = "NoCredentials";
+
+/** The delay before a create-only write is retried, if an overloaded store specifies none. */
+const minPauseMs = 500;
+/** The retry delay for callers if the store does not specify one. */
+const defaultPauseMs = 1000;
+const maxSkewMs = 5 * 60_000;
+
+const unknownCaCodes = [
+  "DEPTH_ZERO_SELF_SIGNED_CERT",
+  "SELF_SIGNED_CERT_IN_CHAIN",
+  "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
+  "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
+];
+
+/** `code` if it is safe to show; else "Error". */
+export function safeCode(code: unknown): string {
+  return typeof code === "string" && /^[A-Za-z0-9_.]{1,64}$/.test(code) ? code : "Error";
+}
+
+/** The failure of a request that got no response, or a broken one. */
+export function connectionFailure(error: unknown): BucketFailure {
+  const code = safeCode(errnoOf(error));
+  const advice = unknownCaCodes.includes(code)
+    ? "the object store's certificate is signed by an unknown CA; name the CA's PEM file in NODE_EXTRA_CA_CERTS"
+    : undefined;
+  return { status: undefined, code, advice };
+}
+
+/** Advice if a response's Date header shows that this machine's clock is wrong. */
+export function clockSkewAdvice(date: string | undefined, nowMs: number): string | undefined {
+  const skewMs = Math.abs(Date.parse(date ?? "") - nowMs);
+  if (!(skewMs > maxSkewMs)) return undefined;
+  return `this machine's clock differs from the object store's by ${Math.round(skewMs / 60_000)} minutes; synchronize it with NTP`;
+}
+
+/** The `store_unavailable` error of a failure. */
+export function bucketError(failure: BucketFailure, op: string, key: string): CodedError {
+  const pauseMs = overloadPauseMs(failure);
+  const overload = pauseMs === undefined ? {} : { overloaded: true, pauseMs };
+  const fields = { op, key, answer: describe(failure), transient: !isRefusal(failure), ...overload };
+  const message = failure.advice ?? "the object store is unavailable";
+  return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
+}
+
+/** The result of a create-only write that failed without finding an object. */
+export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): CreateResult {
+  if (signal.aborted) return { outcome: "unknown", detail: "timed out", refused: false };
+  const pauseMs = overloadPauseMs(failure);
+  return {
+    outcome: "unknown",
+    detail: failure.advice === undefined ? describe(failure) : `${failure.advice} (${describe(failure)})`,
+    refused: isRefusal(failure),
+    ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
+  };
+}
+
+/** The error for a successful response that lacks something or contradicts the request. */
+export function invalidResponse(op: string, key: string): CodedError {
+  return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
+}
+
+function describe({ status, code }: BucketFailure): string {
+  return status === undefined ? code : `${status} ${code}`;
+}
+
+/** True if the store understood the request and refuses it. */
+function isRefusal({ status, isUnauthenticated }: BucketFailure): boolean {
+  if (status === undefined || isUnauthenticated) return false;
+  return status === 501 || (status >= 400 && status < 500 && ![404, 408, 409, 410, 412, 425, 429, 499].includes(status));
+}
+
+/** The retry delay that an overloaded store requests; 0 if it specifies none, undefined if it is not overloaded. */
+function overloadPauseMs({ status, retryAfter = "", date = "" }: BucketFailure): number | undefined {
+  if (status !== 429 && status !== 503) return undefined;
+  const pauseMs = /^\d{1,9}$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.parse(date);
+  return Number.isFinite(pauseMs) ? Math.max(0, pauseMs) : 0;
+}

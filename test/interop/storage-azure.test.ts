@@ -1,0 +1,117 @@
+import { execFile } from "node:child_process";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { ContainerSASPermissions } from "@azure/storage-blob";
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { neverAborted, packageRoot, systemClock, systemRandom } from "../../src/base/index.ts";
+import { noMetrics } from "../../src/observability/index.ts";
+import { openObjectStore, probeStore } from "../../src/storage/index.ts";
+import { objectStoreCompliance } from "../compliance/object-store.ts";
+import { runStoreScenario } from "../compliance/store-scenario.ts";
+import { type Azurite, azuriteMissing, startAzurite } from "../support/azurite.ts";
+import { createCertificate } from "../support/certificates.ts";
+import { failureOf } from "../support/failure-of.ts";
+import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
+import { checkLargeUpload } from "../support/large-upload.ts";
+import { peerSuite } from "../support/peer-suite.ts";
+import { listenHttp } from "../support/stub-http.ts";
+import { tempDir } from "../support/temp-dir.ts";
+
+const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
+const { missing, required } = peerSuite("Azurite", azuriteMissing);
+
+describe.skipIf(missing !== undefined && !required)("Azurite", () => {
+  let azurite: Azurite;
+  beforeAll(async () => {
+    azurite = await startAzurite();
+  });
+  afterAll(async () => await azurite?.[Symbol.asyncDispose]());
+
+  afterEach(() => vi.unstubAllEnvs());
+
+  objectStoreCompliance("a container", async () => {
+    const store = await openObjectStore(await azurite.createBucket(), deps);
+    return { store, [Symbol.asyncDispose]: async () => await store[Symbol.asyncDispose]() };
+  });
+
+  test("nodes serve pushes, LFS objects, forks, garbage collection and cold clones", async () => {
+    await runStoreScenario(await azurite.createBucket());
+  });
+
+  test("a large upload repeats only the block that failed", async () => {
+    const blockOf = ({ url = "" }) => /blockid=([^&]+)/.exec(url)?.[1];
+    const blocks = await checkLargeUpload(await azurite.createBucket(), azurite.domain, blockOf);
+    expect([blocks.length, new Set(blocks).size]).toEqual([6, 5]);
+  });
+
+  test("a blob of a missing container is not absent", async () => {
+    await using store = await openObjectStore((await azurite.createBucket()).replace("@gitaly-test", "@missing"), deps, { maxAttempts: 1 });
+    expect((await failureOf(store.get("a", 1, neverAborted))).message).toMatch(/the container does not exist/);
+    expect((await failureOf(store.delete("a", neverAborted))).message).toMatch(/the container does not exist/);
+  });
+
+  test("an upload URL can neither overwrite nor read its blob, whatever headers the client sends", async () => {
+    await using store = await openObjectStore(await azurite.createBucket(), deps);
+    await store.put("a", Buffer.from("first"), neverAborted);
+    const { url = "", headers = {} } = (await store.direct?.signUpload("a", { sizeBytes: 5 }, 60_000)) ?? {};
+    expect((await fetch(url, { method: "PUT", headers, body: "other" })).status).toBe(403);
+    expect((await fetch(url)).status).toBe(403);
+    expect(`${await store.get("a", 5, neverAborted)}`).toBe("first");
+  });
+
+  test("a connection string and a SAS token authenticate, and only the key signs URLs", async () => {
+    const { host: container } = new URL(await azurite.createBucket());
+    const { account, key, domain, client } = azurite;
+    const settings = `DefaultEndpointsProtocol=http;AccountName=${account};AccountKey=${key};BlobEndpoint=http://${domain}/${account}`;
+    vi.stubEnv("AZURE_STORAGE_CONNECTION_STRING", settings);
+    await using byString = await openObjectStore(`azblob://${container}`, deps, { publicEndpoint: "https://cdn.example.test/" });
+    await byString.put("a", Buffer.from("x"), neverAborted);
+    expect((await byString.direct?.signDownload("a", 1000))?.url).toContain(`https://cdn.example.test/${container}/a?`);
+
+    const bySas = async (permissions: string) => {
+      const sas = { permissions: ContainerSASPermissions.parse(permissions), expiresOn: new Date(Date.now() + 600_000) };
+      vi.stubEnv("AZURE_STORAGE_SAS_TOKEN", new URL(await client.getContainerClient(container).generateSasUrl(sas)).search);
+      return await openObjectStore(`azblob://${container}?storage_account=${account}&domain=${domain}&protocol=http`, deps);
+    };
+    await using writer = await bySas("rcwdl");
+    expect(writer.direct).toBeUndefined();
+    expect(writer.description).not.toContain("sig=");
+    expect(await probeStore({ ...deps, store: writer }, { probeTimeoutMs: 60_000 }, neverAborted)).toMatchObject({ state: "proven" });
+    await using reader = await bySas("rl");
+    expect(await reader.createIfAbsent("b", Buffer.from("x"), neverAborted)).toMatchObject({
+      refused: true,
+      detail: expect.stringContaining("lacks a permission"),
+    });
+  });
+
+  test("a managed identity signs URLs with a user delegation key, once the private CA is trusted", async () => {
+    await using dir = await tempDir();
+    const pem = createCertificate();
+    const tls = { certificate: join(dir.path, "cert.pem"), key: join(dir.path, "key.pem") };
+    await Promise.all([writeFile(tls.certificate, pem.certificate), writeFile(tls.key, pem.key)]);
+    await using secure = await startAzurite(tls);
+    await using identity = await listenHttp((_, response) => response.setHeader("content-type", "application/json").end(tokenResponse()));
+    const env = {
+      AZURE_TOKEN_CREDENTIALS: "ManagedIdentityCredential",
+      IDENTITY_ENDPOINT: identity.url,
+      IDENTITY_HEADER: "secret",
+      GITALY_OBJECT_STORAGE_URL: `${(await secure.createBucket()).replace(/\/\/.*@/, "//")}&storage_account=${secure.account}`,
+    };
+    const checked = await gitaly(["check", "--data-dir", dir.path], { env: { ...withoutDatabase, ...env } });
+    expect(checked.stdout + checked.stderr).toMatch(/unknown CA.*NODE_EXTRA_CA_CERTS/);
+
+    const program = ["--import", "tsx", join(packageRoot, "test/support/signed-transfer.main.ts")];
+    const { stdout } = await promisify(execFile)(process.execPath, program, { env: { ...env, NODE_EXTRA_CA_CERTS: tls.certificate } });
+    expect(JSON.parse(stdout)).toEqual({ url: expect.stringContaining("skoid="), content: "hello" });
+  });
+});
+
+/** What the managed identity endpoint of App Service responds. Azurite checks the token's claims only. */
+function tokenResponse(): string {
+  const now = Math.floor(Date.now() / 1000);
+  const claims = { aud: "https://storage.azure.com", iss: "https://sts.windows.net/tenant/", oid: "node", tid: "tenant" };
+  const parts = [{ alg: "none" }, { ...claims, iat: now - 60, nbf: now - 60, exp: now + 3600 }];
+  const token = `${parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".")}.`;
+  return JSON.stringify({ access_token: token, expires_on: `${now + 3600}`, resource: claims.aud, token_type: "Bearer" });
+}
