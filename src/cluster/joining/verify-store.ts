@@ -59,8 +59,8 @@ async function checkCredentials({ store }: VerifyStoreDeps, signal: AbortSignal)
     await readClusterId(store, signal);
   } catch (error) {
     if (signal.aborted || !CodedError.is(error)) throw error;
-    const { answer, transient } = error.fields;
-    if (transient !== false && !wrongCredentials.has(answer)) return;
+    const { answer, transient, unauthenticated } = error.fields;
+    if (transient !== false && unauthenticated !== true && !wrongCredentials.has(answer)) return;
     throw new CodedError(
       "failed_precondition",
       "the cluster's object store refuses this node's credentials; give it its own, or object_storage.url",

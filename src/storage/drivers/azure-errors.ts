@@ -42,7 +42,9 @@ export function azureFailure(error: unknown, clock: Clock): BucketFailure {
     return { status, code, advice: clockSkewAdvice(date, clock.now()) ?? authenticationAdvice, isUnauthenticated: true };
   }
   const advice = Object.hasOwn(adviceByCode, code) ? adviceByCode[code] : undefined;
-  return { status, code, advice, date, retryAfter: response?.headers.get("retry-after") };
+  // These fail reads too, so they must not pass for a store that is read-only.
+  const isUnauthenticated = code === "AuthorizationFailure" || code === "KeyBasedAuthenticationNotPermitted";
+  return { status, code, advice, isUnauthenticated, date, retryAfter: response?.headers.get("retry-after") };
 }
 
 /** True only if Azure itself says that the blob does not exist. Any other 404 may come from a proxy or mean a missing container. */

@@ -57,8 +57,9 @@ export function clockSkewAdvice(date: string | undefined, nowMs: number): string
 export function bucketError(failure: BucketFailure, op: string, key: string): CodedError {
   const pauseMs = overloadPauseMs(failure);
   const overload = pauseMs === undefined ? {} : { overloaded: true, pauseMs };
-  const fields = { op, key, answer: describe(failure), transient: !isRefusal(failure), ...overload };
-  const message = failure.advice ?? "the object store is unavailable";
+  const credentials = failure.isUnauthenticated ? { unauthenticated: true } : {};
+  const fields = { op, key, answer: describe(failure), transient: !isRefusal(failure), ...overload, ...credentials };
+  const message = adviceFor(failure) ?? "the object store is unavailable";
   return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }
 
@@ -66,9 +67,10 @@ export function bucketError(failure: BucketFailure, op: string, key: string): Co
 export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): CreateResult {
   if (signal.aborted) return { outcome: "unknown", detail: "timed out", refused: false };
   const pauseMs = overloadPauseMs(failure);
+  const advice = adviceFor(failure);
   return {
     outcome: "unknown",
-    detail: failure.advice === undefined ? describe(failure) : `${failure.advice} (${describe(failure)})`,
+    detail: advice === undefined ? describe(failure) : `${advice} (${describe(failure)})`,
     refused: isRefusal(failure),
     ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
   };
@@ -79,6 +81,11 @@ export function invalidResponse(op: string, key: string): CodedError {
   return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
 }
 
+function adviceFor({ status, advice }: BucketFailure): string | undefined {
+  if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
+  return status === 429 ? "the object store throttles requests; lower the load or raise its rate limit" : advice;
+}
+
 function describe({ status, code }: BucketFailure): string {
   return status === undefined ? code : `${status} ${code}`;
 }
@@ -86,7 +93,7 @@ function describe({ status, code }: BucketFailure): string {
 /** True if the store understood the request and refuses it. */
 function isRefusal({ status, isUnauthenticated }: BucketFailure): boolean {
   if (status === undefined || isUnauthenticated) return false;
-  return status === 501 || (status >= 400 && status < 500 && ![404, 408, 409, 410, 412, 425, 429, 499].includes(status));
+  return status === 501 || (status >= 400 && status < 500 && ![404, 407, 408, 409, 410, 412, 425, 429, 499].includes(status));
 }
 
 /** The retry delay that an overloaded store requests; 0 if it specifies none, undefined if it is not overloaded. */

@@ -4,12 +4,14 @@ import type { IncomingMessage, RequestListener } from "node:http";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { neverAborted, packageRoot, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { verifyStore } from "../../../src/cluster/joining/verify-store.ts";
+import { silentLogger } from "../../../src/observability/index.ts";
 import { openAzureStore } from "../../../src/storage/drivers/azure.ts";
 import { parseAzureUrl } from "../../../src/storage/drivers/azure-url.ts";
 import { openGcsStore } from "../../../src/storage/drivers/gcs.ts";
 import { parseGcsUrl } from "../../../src/storage/drivers/gcs-url.ts";
 import { importPeer } from "../../../src/storage/drivers/import-peer.ts";
-import { redactStoreUrl } from "../../../src/storage/index.ts";
+import { type ProbedRepositoryStorage, redactStoreUrl } from "../../../src/storage/index.ts";
 import { failureOf } from "../../support/failure-of.ts";
 import { readAll } from "../../support/read-all.ts";
 import { listenHttp } from "../../support/stub-http.ts";
@@ -76,6 +78,7 @@ describe.each(drivers)("$name", ({ open, codes, unauthenticated }) => {
     ["a broken connection", (request) => request.socket.destroy(), { detail: "ECONNRESET", refused: false }],
     ["503", failing(503, "ServerBusy", { "retry-after": "3" }), { refused: false, pauseMs: 3000 }],
     ["429", failing(429, "TooManyRequests"), { refused: false, pauseMs: 500 }],
+    ["407", failing(407, "Error"), { refused: false, detail: expect.stringContaining("the proxy requires authentication") }],
     ["403", failing(403, codes.forbidden), { refused: true, detail: expect.stringMatching(/lacks a permission; give .* role/) }],
     ["a missing bucket", failing(404, codes.noBucket), { refused: false, detail: expect.stringContaining("does not exist; create it") }],
   ])("after %s, a create-only write is unknown and is not retried", async (_, respond, expected) => {
@@ -102,7 +105,17 @@ describe.each(drivers)("$name", ({ open, codes, unauthenticated }) => {
     await using skewed = await storeOn(failing(status, code, { date: new Date(Date.now() + 3_600_000).toUTCString() }));
     expect((await failureOf(skewed.store.get("a", 1, neverAborted))).message).toMatch(/clock differs .* by 60 minutes/);
     await using wrong = await storeOn(failing(status, code));
-    expect((await failureOf(wrong.store.get("a", 1, neverAborted))).message).toMatch(/does not accept this node's credentials/);
+    const { message, fields } = await failureOf(wrong.store.get("a", 1, neverAborted));
+    expect(message).toMatch(/does not accept this node's credentials/);
+    expect(fields).toMatchObject({ unauthenticated: true, transient: true });
+  });
+
+  test("a joining node stops if its credentials are refused", async () => {
+    await using scene = await storeOn(failing(unauthenticated[0], unauthenticated[1]));
+    const storage = { probe: async () => ({ state: "unproven", message: "" }) } as unknown as ProbedRepositoryStorage;
+    const onWaiting = () => expect.unreachable("it waits");
+    const joiner = { ...deps, store: scene.store, storage, logger: silentLogger, onWaiting, namedByMember: true };
+    expect((await failureOf(verifyStore(joiner, neverAborted))).message).toMatch(/refuses this node's credentials/);
   });
 
   test("an abort ends a request and closes its connection", async () => {
