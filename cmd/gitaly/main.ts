@@ -47,5 +47,6 @@ const code = await runCli(process.argv.slice(2), io, {
   },
   watchDatabase: async (config) => (await server()).watchDatabase(config),
   rebuildCatalog: async (config, options, signal) => (await server()).rebuildCatalog(config, options, signal),
+  copyStore: async (options, signal) => (await server()).copyStore(options, signal),
 });
 process.stdout.write("", () => process.exit(code));

@@ -142,6 +142,26 @@ interface CliRebuildOptions {
   readonly onDamaged: (repository: string) => void;
 }
 
+/** The progress and the changes of a store copy. */
+export interface CliCopyCounts {
+  /** Repository names and pools in the source. */
+  readonly folders: number;
+  readonly foldersDone: number;
+  readonly copied: number;
+  readonly copiedBytes: number;
+  readonly deleted: number;
+  /** Objects of the source that are damaged or lost. */
+  readonly damaged: number;
+}
+
+/** Options of a store copy. */
+interface CliCopyOptions {
+  readonly from: string;
+  readonly to: string;
+  readonly onProgress: (counts: CliCopyCounts) => void;
+  readonly onDamaged: (key: string, problem: string) => void;
+}
+
 /** The functions that the commands call. `cmd` provides them. `C` is the type of the configuration. */
 export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly clock: Clock;
@@ -156,6 +176,7 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly runChecks: (config: C) => AsyncIterable<CliCheck>;
   readonly watchDatabase: (config: C) => Promise<CliDatabaseWatch>;
   readonly rebuildCatalog: (config: C, options: CliRebuildOptions, signal: AbortSignal) => Promise<CliRebuildCounts>;
+  readonly copyStore: (options: CliCopyOptions, signal: AbortSignal) => Promise<CliCopyCounts>;
   /** Runs a shell command; default: as a child process. */
   readonly runHook?: RunHook;
   /** Opens a client; default: over the network. */

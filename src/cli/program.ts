@@ -14,6 +14,7 @@ import { addRouteCommand } from "./route/options.ts";
 import { addServeCommand } from "./serve/options.ts";
 import { addSshShellCommand } from "./ssh-shell/options.ts";
 import { addStatusCommand } from "./status/options.ts";
+import { addStoreCommand } from "./store/options.ts";
 import { addTokenCommand } from "./token/options.ts";
 
 /** All commands with their options. Parsing throws commander's errors; the action of the named command goes to `submit`. */
@@ -33,6 +34,7 @@ export function createProgram(submit: Submit, output: OutputConfiguration): Comm
   addRepoCommand(program, submit);
   addTokenCommand(program, submit);
   addSshShellCommand(program, submit);
+  addStoreCommand(program, submit);
   addCatalogCommand(program, submit);
   addDbCommand(program, submit);
   addCheckCommand(program, submit);

@@ -20,6 +20,7 @@ export {
   queryOnce,
   resolveTarget,
 } from "./joining/query-peers.ts";
+export { checkSameStore, lacksStoreProbe } from "./joining/same-store.ts";
 export { verifyStore } from "./joining/verify-store.ts";
 export { LoadMeter } from "./load/load-meter.ts";
 export { LoadWatch } from "./load/load-watch.ts";
@@ -48,7 +49,7 @@ export { endpointsMessage } from "./reachability/probe-messages.ts";
 export { ProbeResponder } from "./reachability/probe-responder.ts";
 export { testPaths } from "./reachability/test-paths.ts";
 export { RevokedTokens } from "./revoked-tokens.ts";
-export { belongsToCluster, isMarked, markDataDir } from "./state/cluster-id-file.ts";
+export { belongsToCluster, followMove, isMarked, markDataDir } from "./state/cluster-id-file.ts";
 export {
   forgetPort,
   type PersistedPorts,

@@ -184,7 +184,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     onViewChange: (listener) => views.onChange(listener),
     placementOf: (path) => node?.presence?.placementOf(path) ?? defaultPlacement,
     warm: (paths, signal, limits) => late.warmer.value.warm(paths, signal, limits),
-    bootstrap: () => node?.presence?.bootstrap(),
+    bootstrap: (storeProbe, signal) => node?.presence?.bootstrap(storeProbe, signal),
     drain: () => beginDrain(node, base.group()),
     database: () => late.database.ifSet,
     node: nodeFacts(

@@ -1,5 +1,8 @@
 // What programs call. Each function completes and validates the configuration, so the code behind it sees only a whole `Config`.
+import { systemClock, systemRandom } from "../base/index.ts";
 import { completeConfig, type ServerConfig } from "../config/index.ts";
+import { noMetrics } from "../observability/index.ts";
+import * as storage from "../storage/index.ts";
 import * as node from "./create-server.ts";
 import * as catalog from "./database/rebuild-catalog.ts";
 import * as database from "./database/watch-database.ts";
@@ -32,4 +35,9 @@ export async function rebuildCatalog(
   signal: AbortSignal,
 ): ReturnType<typeof catalog.rebuildCatalog> {
   return await catalog.rebuildCatalog(completeConfig(config, process.cwd()), options, signal);
+}
+
+/** Runs one pass of `gitaly store copy`. Errors: `bad_config`, `failed_precondition`, `cluster_mismatch`, `conflict`, `store_unavailable`. */
+export async function copyStore(options: storage.CopyStoreOptions, signal: AbortSignal): ReturnType<typeof storage.copyStore> {
+  return await storage.copyStore(options, { clock: systemClock, random: systemRandom, metrics: noMetrics }, signal);
 }

@@ -26,7 +26,7 @@ export interface NodePresence {
   /** The placement of a repository, as far as this node knows. */
   placementOf(relativePath: string): Placement;
   /** What a joining node needs to know. */
-  bootstrap(): BootstrapResponse | undefined;
+  bootstrap(storeProbe: string, signal: AbortSignal): Promise<BootstrapResponse> | undefined;
   /** Resolves when the node has prefetched what it needs to enter the ring. */
   whenWarm(signal: AbortSignal): Promise<void>;
   /** Resolves when the others have fetched what they take over from this node, or when `signal` aborts. Never rejects. */

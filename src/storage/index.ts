@@ -3,6 +3,8 @@ export { openPublicObjects, type PublicObjects } from "./artifacts/public-object
 export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
+export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
+export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
 export {
   createRepositoryStorage,
   type ProbedRepositoryStorage,

@@ -1,4 +1,5 @@
 import { CodedError } from "../base/index.ts";
+import { withoutFanOut } from "./drivers/filesystem-layout.ts";
 
 /** Bytes in memory, or a local file whose size the caller knows. The file must not change until the call ends. */
 export type PutBody = Uint8Array | { readonly file: string; readonly sizeBytes: number };
@@ -179,9 +180,9 @@ export function isStoreKey(key: string): boolean {
   return key.length <= maxKeyLength && keyPattern.test(key);
 }
 
-/** Throws `invalid_argument` for a key that breaks the rules of `ObjectStore`. */
+/** Throws `invalid_argument` for a key that breaks the rules of `ObjectStore`. A slot that was copied from a directory as a file passes. */
 export function checkStoreKey(key: string): void {
-  if (!isStoreKey(key)) {
+  if (!isStoreKey(key) && !isStoreKey(withoutFanOut(key))) {
     throw new CodedError("invalid_argument", "not a key of the object store", { key: key.slice(0, 100) });
   }
 }

@@ -59,7 +59,7 @@ const table: Record<string, Row> = {
   "an unfinished LFS upload": always("LFS upload", harmless),
 };
 /** Neither git nor git-lfs reads these. Each has a test of its own. */
-const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "notice", "revoked token"];
+const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "copy state", "notice", "revoked token"];
 
 let scene: DamageScene;
 let intact: Reads;
@@ -103,7 +103,7 @@ test("the table covers every kind of key", () => {
     .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
+    "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix copyStatePrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
       "generationsPrefix incarnationPrefix inheritanceKey lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
       "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
   );

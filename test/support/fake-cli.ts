@@ -146,6 +146,7 @@ export async function runFakeCli(
     createServer: refuse("createServer"),
     runChecks: refuse("runChecks"),
     watchDatabase: refuse("watchDatabase"),
+    copyStore: refuse("a store copy"),
     rebuildCatalog: refuse("rebuildCatalog"),
     runHook: refuse("a child process"),
     connect: refuse("a connection"),

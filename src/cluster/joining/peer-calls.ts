@@ -40,10 +40,10 @@ export function peerCalls(options: PeerCallsOptions, deps: PeerCallsDeps): Query
     ...deps,
     resolve: sharedLookups(),
     resolveServices: (name) => dns.resolveSrv(name),
-    bootstrap: async (peer, signal) => {
+    bootstrap: async (peer, signal, storeProbe = "") => {
       await checkConnection(peer, "grpc", signal);
       await using client = peerClient(peer, options);
-      const response = await client.cluster.bootstrap({ node: options.self }, { signal }).catch((error: unknown) => {
+      const response = await client.cluster.bootstrap({ node: options.self, storeProbe }, { signal }).catch((error: unknown) => {
         throw explained(error, peer);
       });
       return toPeerResponse(response, peer);
@@ -97,6 +97,7 @@ function toPeerResponse(response: BootstrapResponse__Output, via: GrpcPeer): Pee
       hashSeed: hashSeedUndecided ? undefined : BigInt(facts.hashSeed),
     },
     endpoints: endpointsOf(response.endpoints) ?? older,
+    lacksStoreProbe: response.lacksStoreProbe,
     via,
   };
 }

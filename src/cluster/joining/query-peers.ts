@@ -16,6 +16,8 @@ export interface PeerResponse extends ClusterFacts {
   readonly decidedRing: DecidedRing;
   /** What it advertises. For version 0.1.0, which does not report that, the gRPC address at which it responded. */
   readonly endpoints: Endpoints;
+  /** Whether its store lacks the object that the request named. */
+  readonly lacksStoreProbe?: boolean;
   /** Where it responded. */
   readonly via: GrpcPeer;
 }
@@ -46,7 +48,7 @@ export interface QueryPeersDeps {
   /** The DNS service records (SRV) of a name. */
   readonly resolveServices: (name: string) => Promise<readonly ServiceRecord[]>;
   /** `ClusterService.Bootstrap` of one member. Errors: also `unauthenticated`, `permission_denied`. */
-  readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal) => Promise<PeerResponse>;
+  readonly bootstrap: (peer: GrpcPeer, signal: AbortSignal, storeProbe?: string) => Promise<PeerResponse>;
   /** The members that the member at a gossip address knows. This node joins none of them. */
   readonly gossipMembers: (host: string, port: number, signal: AbortSignal) => Promise<readonly GrpcPeer[]>;
 }

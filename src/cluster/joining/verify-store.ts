@@ -1,6 +1,13 @@
 import { Backoff, type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { type ObjectStore, type ProbedRepositoryStorage, readClusterId, readOrCreateClusterId } from "../../storage/index.ts";
+import {
+  claimStore,
+  type ObjectStore,
+  type ProbedRepositoryStorage,
+  readClusterId,
+  readStoreIdentity,
+  type StoreIdentity,
+} from "../../storage/index.ts";
 
 interface VerifyStoreDeps {
   readonly store: ObjectStore;
@@ -14,11 +21,11 @@ interface VerifyStoreDeps {
 }
 
 /**
- * Waits until the object store responds and returns the cluster's id, which the first node of a cluster writes there.
- * Errors: `failed_precondition` if the store lacks a guarantee that repositories need, or rejects a joiner's credentials;
- * `store_refuses_writes` if it holds no cluster and is read-only.
+ * Waits until the object store responds and returns the cluster's identity, which the first node of a cluster writes there.
+ * Errors: `failed_precondition` if the store lacks a guarantee that repositories need, is an unfinished copy, has the wrong key layout, or
+ * rejects a joiner's credentials; `store_refuses_writes` if no node has served it and it is read-only.
  */
-export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): Promise<string> {
+export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): Promise<StoreIdentity> {
   const backoff = new Backoff({ firstMs: 200, maxMs: 5000 }, deps);
   for (;;) {
     const health = await deps.storage.probe(signal);
@@ -28,8 +35,8 @@ export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): P
     if (health.state !== "unproven") {
       if (health.state === "read_only")
         deps.logger.error("the object store cannot be written to safely; reads only", { answer: health.message });
-      const id = await clusterIdOf(deps, health.state === "read_only", signal);
-      if (id !== undefined) return id;
+      const identity = await identityOf(deps, health.state === "read_only", signal);
+      if (identity) return identity;
     }
     const reason = health.message || "the object store does not respond";
     deps.onWaiting(`the object store: ${reason}`);
@@ -38,14 +45,16 @@ export async function verifyStore(deps: VerifyStoreDeps, signal: AbortSignal): P
   }
 }
 
-async function clusterIdOf({ store, random }: VerifyStoreDeps, readOnly: boolean, signal: AbortSignal): Promise<string | undefined> {
+async function identityOf(deps: VerifyStoreDeps, readOnly: boolean, signal: AbortSignal): Promise<StoreIdentity | undefined> {
   try {
-    if (!readOnly) return await readOrCreateClusterId(store, random, signal);
-    const id = await readClusterId(store, signal);
-    if (id === undefined) throw new CodedError("store_refuses_writes", "the object store holds no cluster and cannot be written to");
-    return id;
+    if (!readOnly) return await claimStore(deps, signal);
+    const identity = await readStoreIdentity(deps, signal);
+    if (!identity) throw new CodedError("store_refuses_writes", "the object store holds no cluster and cannot be written to");
+    if ((await readClusterId(deps.store, signal)) === identity.clusterId) return identity;
+    throw new CodedError("store_refuses_writes", "the object store is a copy, and the first node on it must be able to write to it");
   } catch (error) {
-    if (CodedError.is(error, "store_unavailable") && !signal.aborted) return undefined;
+    const isOutage = CodedError.is(error, "store_unavailable") || CodedError.is(error, "outcome_unknown");
+    if (isOutage && !signal.aborted) return undefined;
     throw error;
   }
 }

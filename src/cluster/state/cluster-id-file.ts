@@ -1,6 +1,7 @@
 import { accessSync, constants } from "node:fs";
 import { join } from "node:path";
-import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
+import { CodedError, readFileIfExists, writeFileAtomic } from "../../base/index.ts";
+import type { StoreIdentity } from "../../storage/index.ts";
 
 /**
  * Writes the cluster's id into a data directory. A joiner that gets a path from a member finds out by this file whether the path names the
@@ -8,6 +9,21 @@ import { readFileIfExists, writeFileAtomic } from "../../base/index.ts";
  */
 export function markDataDir(dataDir: string, clusterId: string): void {
   writeFileAtomic(join(dataDir, "cluster-id"), `${clusterId}\n`);
+}
+
+/**
+ * Remembers that the node now serves a copy of the store that it served before, and refuses to go back to that store, as a node would whose
+ * configuration lost the new URL. Call it before `markDataDir`. Errors: `cluster_mismatch`.
+ */
+export function followMove(dataDir: string, { clusterId, originId, sourceId }: StoreIdentity): void {
+  const file = join(dataDir, "moved-from");
+  const left = readFileIfExists(file) ?? "";
+  if (left.includes(clusterId)) {
+    const message = "this node has moved to a copy of this object store; set object_storage.url to the copy, or remove the file to go back";
+    throw new CodedError("cluster_mismatch", message, { file });
+  }
+  const previous = [originId, sourceId].find((id) => id !== undefined && id !== clusterId && belongsToCluster(dataDir, id));
+  if (previous !== undefined && !left.includes(previous)) writeFileAtomic(file, `${left}${previous}\n`);
 }
 
 /** Whether a node with this data directory has served a cluster before. */

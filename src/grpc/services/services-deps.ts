@@ -159,5 +159,5 @@ export interface ServicesDeps {
   /** Starts draining the node, unless it is draining already. Returns a function that reports the progress. */
   drain(): () => DrainProgress;
   /** The settings for a joining node; undefined while this node has no store itself. */
-  bootstrap(): BootstrapResponse | undefined;
+  bootstrap(storeProbe: string, signal: AbortSignal): Promise<BootstrapResponse> | BootstrapResponse | undefined;
 }

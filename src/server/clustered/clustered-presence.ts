@@ -2,11 +2,19 @@ import type { Clock, Placement } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
 import type { Catalog } from "../../catalog/index.ts";
 import type { ClusterLocation, DatabaseLocation, MemberViews, NodeState, RevokedTokens, Takeover } from "../../cluster/index.ts";
-import { confirmDrain, endpointsMessage, grpcPeerOf, type PeerCredentials, parsePeerAddress, peerClient } from "../../cluster/index.ts";
+import {
+  confirmDrain,
+  endpointsMessage,
+  grpcPeerOf,
+  lacksStoreProbe,
+  type PeerCredentials,
+  parsePeerAddress,
+  peerClient,
+} from "../../cluster/index.ts";
 import type { Compactor } from "../../maintenance/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { RepositoryCheck } from "../../repository/index.ts";
-import { redactStoreUrl } from "../../storage/index.ts";
+import { type ObjectStore, redactStoreUrl } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-presence.ts";
 import type { EnteredGossip } from "./enter-gossip.ts";
@@ -23,6 +31,7 @@ export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" 
   readonly clock: Clock;
   readonly credentials: PeerCredentials;
   readonly views: MemberViews;
+  readonly store: ObjectStore;
   readonly cache: RepositoryCache;
   readonly catalog: Catalog;
   readonly background: readonly Promise<unknown>[];
@@ -75,7 +84,7 @@ export class ClusteredPresence implements NodePresence {
     return this.#deps.catalog.placementOf(relativePath);
   }
 
-  bootstrap(): BootstrapResponse {
+  async bootstrap(storeProbe: string, signal: AbortSignal): Promise<BootstrapResponse> {
     const { node, clusterId, storageName, location, database } = this.#options;
     const { replicas, seed } = this.#deps.views.current.ring;
     const decided = this.#deps.membership.ring;
@@ -93,6 +102,7 @@ export class ClusteredPresence implements NodePresence {
       replicasUndecided: decided.replicas === undefined,
       hashSeedUndecided: decided.hashSeed === undefined,
       endpoints: endpointsMessage(this.#deps.own.current),
+      lacksStoreProbe: await lacksStoreProbe(storeProbe, this.#deps, signal),
     };
   }
 

@@ -1,6 +1,7 @@
 import { CodedError, packageVersion, startDeadline } from "../../base/index.ts";
 import type { ClusterLocation, StoreWatch } from "../../cluster/index.ts";
 import {
+  checkSameStore,
   clusterIdCodec,
   type DecidedRing,
   defaultRing,
@@ -34,6 +35,7 @@ import {
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { createClusterGuard } from "../../gossip/index.ts";
+import type { ObjectStore } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import { wantedAddress } from "../listeners/listeners.ts";
 import { NodeEndpoints } from "../listeners/node-endpoints.ts";
@@ -48,9 +50,12 @@ export interface EnterGossip extends FirstContact {
   readonly parts: NodeParts;
   readonly location: ClusterLocation;
   readonly clusterId: string;
+  /** What the data directory says about peers and the ring still holds after a move to a copy of the store. */
+  readonly originId: string;
   readonly calls: QueryPeersDeps;
   readonly credentials: PeerCredentials;
   readonly store: StoreWatch;
+  readonly objectStore: ObjectStore;
 }
 
 /** A node's part in its cluster's gossip. The caller runs `loop`, `monitor` and `check`. */
@@ -71,7 +76,10 @@ export interface EnteredGossip {
 export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Promise<EnteredGossip> {
   const { parts, response, clusterId, calls, credentials, store } = enter;
   const { clock, random, logger, metrics, views, status, closing } = parts;
+  const checkStore = (member: PeerResponse, limited: AbortSignal) =>
+    checkSameStore(member, { ...calls, store: enter.objectStore }, limited);
   signal.throwIfAborted();
+  if (response) await checkStore(response, signal);
   const { membership, own, gossip } = await startMembership(enter);
   const network = peerNetwork(credentials, { resolve: calls.resolve, ping: (to, options) => gossip.member.ping(to, options) });
   const inbound = new InboundTest({ clock, logger, network, own });
@@ -90,7 +98,10 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
     isKnown: (target, address) =>
       isOwnAddress(target, address, bound, own) || (isDecided(membership.ring) && isMemberAddress(target, address, views.current)),
     isMember: (response) => isMember(response, views.current),
-    join: (response, limited) => joinSeed(response, { clock, own, membership, monitor, view: () => views.current }, limited),
+    join: async (member, limited) => {
+      await checkStore(member, limited);
+      return await joinSeed(member, { clock, own, membership, monitor, view: () => views.current }, limited);
+    },
     inherit: ({ decidedRing }) => membership.inherit(decidedRing),
     alone: () => membership.alone,
     refused: metrics.counter(
@@ -113,7 +124,9 @@ export async function enterGossip(enter: EnterGossip, signal: AbortSignal): Prom
   else {
     // The node starts to serve, and the loop joins later.
     loop.startWith(enter.errors);
-    membership.inherit((await queryKnownMembers(enter, signal))?.decidedRing ?? {});
+    const known = await queryKnownMembers(enter, signal);
+    if (known) await checkStore(known, signal);
+    membership.inherit(known?.decidedRing ?? {});
   }
   return { membership, own, boundPort: gossip.boundPort, loop, monitor, check };
 }
@@ -149,7 +162,7 @@ async function startMembership(enter: EnterGossip): Promise<{ membership: Member
 }
 
 /** The ring settings in this order: configured, a member's, inherited at an earlier start. Only a node that joins nobody takes the defaults. */
-function initialRing({ config, parts, location, response, clusterId }: EnterGossip): {
+function initialRing({ config, parts, location, response, originId }: EnterGossip): {
   ring: DecidedRing;
   onInherited: (ring: DecidedRing) => void;
 } {
@@ -159,9 +172,9 @@ function initialRing({ config, parts, location, response, clusterId }: EnterGoss
       replicas: cluster.replicas === undefined ? replicas : undefined,
       hashSeed: cluster.hashSeed === undefined ? hashSeed : undefined,
     };
-    persist("the ring settings", parts, () => persistRing(parts.dataDir, clusterId, inherited));
+    persist("the ring settings", parts, () => persistRing(parts.dataDir, originId, inherited));
   };
-  const earlier = readPersistedRing(parts.dataDir, clusterId) ?? (response ? undefined : location);
+  const earlier = readPersistedRing(parts.dataDir, originId) ?? (response ? undefined : location);
   const known = firstDecided(cluster, response?.decidedRing, earlier);
   if (parts.targets.length === 0) return { ring: firstDecided(known, defaultRing), onInherited };
   onInherited(known);
@@ -178,8 +191,8 @@ function persist(what: string, { logger }: NodeParts, write: () => void): void {
 }
 
 /** Gossip itself retries the members that do not respond now. */
-async function joinPersistedPeers(membership: Membership, { parts, clusterId }: EnterGossip, signal: AbortSignal): Promise<void> {
-  const peers = (readPersistedPeers(parts.dataDir, clusterId)?.gossip ?? []).filter((address) => address !== membership.address);
+async function joinPersistedPeers(membership: Membership, { parts, originId }: EnterGossip, signal: AbortSignal): Promise<void> {
+  const peers = (readPersistedPeers(parts.dataDir, originId)?.gossip ?? []).filter((address) => address !== membership.address);
   if (peers.length === 0) return;
   using deadline = startDeadline(parts.clock, persistedPeersTimeoutMs, signal);
   try {

@@ -1,12 +1,13 @@
 import { afterPollPhase, CodedError } from "../../base/index.ts";
 import type { ClusterLocation } from "../../cluster/index.ts";
-import { isMarked, markDataDir, openClusterStore, verifyStore } from "../../cluster/index.ts";
+import { followMove, isMarked, markDataDir, openClusterStore, verifyStore } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import {
   createRepositoryStorage,
   type ObjectStore,
   type ProbedRepositoryStorage,
   type RepositoryStorageDeps,
+  type StoreIdentity,
 } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -21,10 +22,9 @@ export interface OpenStorageDeps {
 }
 
 /** A verified object store and the cluster in it. The node closes both. */
-export interface OpenedStorage {
+export interface OpenedStorage extends StoreIdentity {
   readonly store: ObjectStore;
   readonly storage: ProbedRepositoryStorage;
-  readonly clusterId: string;
 }
 
 /**
@@ -57,11 +57,12 @@ export async function openStorage(
     }),
     disposeAsync,
   );
-  const clusterId = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);
-  checkClusterId(clusterId, location.clusterId);
+  const identity = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);
+  checkClusterId(identity.clusterId, location.clusterId);
   signal.throwIfAborted();
-  markDataDir(dataDir, clusterId);
-  return { store, storage, clusterId };
+  followMove(dataDir, identity);
+  markDataDir(dataDir, identity.clusterId);
+  return { store, storage, ...identity };
 }
 
 function checkClusterId(found: string, named: string | undefined): void {

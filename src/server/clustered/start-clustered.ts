@@ -80,7 +80,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   let standbys: StandbyNotifier | undefined;
   const onWritten: OpenStorageDeps["onWritten"] = (generation, previous) => standbys && reportWrite(standbys, generation, previous);
   const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords, onWritten };
-  const { store, storage, clusterId } = await openStorage(config, location, storageDeps, signal);
+  const { store, storage, clusterId, originId } = await openStorage(config, location, storageDeps, signal);
 
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
   const cacheOptions = { dir: cacheDir, maxBytes, minFreeBytes };
@@ -93,9 +93,21 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const cacheWatch = new CacheWatch({ ...node, probe: () => cache.checkHealth() });
   await cacheWatch.check(signal);
   const storeWatch = new StoreWatch({ clock, probe: async (maxAgeMs, limited) => await store.probe?.(maxAgeMs, limited) });
-  const gossip = await enterGossip({ config, parts: node, location, ...contact, clusterId, calls, credentials, store: storeWatch }, signal);
+  const entering = {
+    config,
+    parts: node,
+    location,
+    ...contact,
+    clusterId,
+    originId,
+    calls,
+    credentials,
+    store: storeWatch,
+    objectStore: store,
+  };
+  const gossip = await enterGossip(entering, signal);
   const { membership } = gossip;
-  const expected = readPersistedPeers(dataDir, clusterId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
+  const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
   const revokedTokens = new RevokedTokens(
     { acceptsTokens: config.httpAccess.tokenKeys.length > 0, maxRecordFormat: config.storage.maxRecordFormat },
@@ -107,7 +119,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const databaseLocation = locateDatabase(config, dataDir, location, contact.response);
   const servers = closing.use("database", new CloseStack(logger), (stack) => stack.close());
   const catalog = closing.use("catalog", await createCatalog({ startTimeoutMs: 0 }, { ...parts, database: node.database }), disposeAsync);
-  const options = { storageName, clusterId, cacheDir, onOutage: config.objectStorage.onOutage };
+  const options = { storageName, clusterId: originId, cacheDir, onOutage: config.objectStorage.onOutage };
   const takeover = new Takeover({ ...config, storageName }, { node, cache, catalog, store, membership });
   const warmCalls = { ...credentials, storageName };
   standbys = closing.use("standbys", openStandbyNotifier({ node, catalog, calls: warmCalls }), disposeAsync);
@@ -153,10 +165,10 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
 
   const sweeps = createSweeps({ gcIntervalMs: config.storage.gcIntervalMs, storageName }, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
-  const settings = { balancer, sticking, fleetWide, clusterId, liveNodes: () => liveNodes(node.views.current) };
+  const settings = { balancer, sticking, fleetWide, clusterId: originId, liveNodes: () => liveNodes(node.views.current) };
   const background = [
     openDatabase(databaseLocation, { ...parts, closing: servers, database: node.database, settings }, signal),
-    reconcileCatalog({ node: name, clusterId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
+    reconcileCatalog({ node: name, clusterId: originId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
     announceDatabase(databaseLocation, { clock, catalog, membership }, signal),
     gossip.loop.run(signal),
     gossip.monitor.run(signal),
@@ -172,7 +184,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     openHeatWatch(config.cluster.heat, { node, catalog, meter, calls: warmCalls }).run(signal),
     repositories.runHookOutbox(signal),
     maintainStore({ ...parts, store, storage }, signal),
-    persistPeers(dataDir, clusterId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
+    persistPeers(dataDir, originId, () => ({ gossip: membership.livePeers, recordFormat: recordFormat() }), { clock, logger }, signal),
   ];
   const presence = { node: name, clusterId, storageName, location, database: databaseLocation };
   return new ClusteredPresence(presence, {
@@ -180,6 +192,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     clock,
     credentials,
     views: node.views,
+    store,
     cache,
     catalog,
     background,

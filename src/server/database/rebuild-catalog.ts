@@ -9,7 +9,7 @@ import type { Config } from "../../config/index.ts";
 import { createLoadBalancer } from "../../db/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../observability/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
-import { openObjectStore, RepositoryScan, readClusterId } from "../../storage/index.ts";
+import { openObjectStore, RepositoryScan, readStoreIdentity } from "../../storage/index.ts";
 import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { defaultDataDir } from "../data-dir/choose-data-dir.ts";
 import { serversOf } from "./open-database.ts";
@@ -42,14 +42,14 @@ export async function rebuildCatalog(config: Config, options: RebuildCatalogOpti
     const location = knownLocation(config, dataDir, false);
     if (!location || (location.storeEmbedded && !existsSync(fileURLToPath(location.storeUrl)))) throw noStore();
     const store = closing.use("object store", await openObjectStore(location.storeUrl, parts), disposeAsync);
-    const clusterId = await readClusterId(store, signal);
-    if (clusterId === undefined) throw noStore();
-    const databaseLocation = databaseOf(config, dataDir, location, clusterId);
+    const identity = await readStoreIdentity({ ...parts, store }, signal);
+    if (!identity) throw noStore();
+    const databaseLocation = databaseOf(config, dataDir, location, identity.clusterId);
     const servers = await serversOf(databaseLocation, { ...parts, closing }, signal);
     const opened = await createLoadBalancer({ ...config.database.balancer, ...servers, applicationName: "gitaly catalog rebuild" }, parts);
     const database = closing.use("database", opened, disposeAsync);
     const source = createRepositorySource(new RepositoryScan({ ...parts, store }));
-    return await rebuild({ ...options, clusterId }, { ...parts, database, source, onPage: options.onProgress }, signal);
+    return await rebuild({ ...options, clusterId: identity.originId }, { ...parts, database, source, onPage: options.onProgress }, signal);
   } finally {
     await closing.close();
   }

@@ -3,18 +3,29 @@ import { join } from "node:path";
 /** Holds files that are being written; no key can name it, since segments do not start with a dot. */
 export const tempDirName = ".tmp";
 
-const fanOutName = /^[0-9a-f]{14}$/;
-const fanOutMark = "+";
+export const fanOutMark = "+";
+
+/** Whether a key's last segment is 14 hex digits, like a generation's slot. */
+export function isSlotLike(key: string): boolean {
+  return /(?:^|\/)[0-9a-f]{14}$/.test(key);
+}
+
+/** The relative path of a slot-like key's file. */
+export function fannedOutKey(key: string): string {
+  return `${key.slice(0, -4)}${fanOutMark}/${key.slice(-4, -2)}${fanOutMark}/${key.slice(-2)}`;
+}
+
+/** The inverse of `fannedOutKey`. Any other key is returned as it is. */
+export function withoutFanOut(key: string): string {
+  return key.replace(/(^|\/)([0-9a-f]{10})\+\/([0-9a-f]{2})\+\/([0-9a-f]{2})$/, "$1$2$3$4");
+}
 
 /**
  * The file of a key. A last segment of 14 hex digits (a generation's slot) is split into two directory levels of at most 256 entries. So
  * neither creating a slot nor finding the newest one reads a directory of 100,000 names. `+` marks such directories; no key contains it.
  */
 export function fileOfKey(root: string, key: string): string {
-  const at = key.lastIndexOf("/") + 1;
-  const name = key.slice(at);
-  if (!fanOutName.test(name)) return join(root, key);
-  return join(root, key.slice(0, at), name.slice(0, 10) + fanOutMark, name.slice(10, 12) + fanOutMark, name.slice(12));
+  return join(root, isSlotLike(key) ? fannedOutKey(key) : key);
 }
 
 /** What a directory entry means for keys. */

@@ -22,7 +22,7 @@ import { clusterIdKey } from "../records/keys.ts";
 import { continueAfter } from "./continue-after.ts";
 import { fsyncDir, makeDirs, makeRoot, syncParents } from "./filesystem-dirs.ts";
 import { ignoreMissing, translateFsError } from "./filesystem-errors.ts";
-import { fileOfKey, tempDirName } from "./filesystem-layout.ts";
+import { fileOfKey, isSlotLike, tempDirName } from "./filesystem-layout.ts";
 import { statSyncIfExists, WarmDirectories } from "./filesystem-stat.ts";
 import { walkStore } from "./filesystem-walk.ts";
 
@@ -36,6 +36,8 @@ export interface FilesystemStoreOptions {
   readonly create?: boolean;
   /** Temporary files that were not written for this long are leftovers of interrupted uploads. Default 3,600,000 (1 h). */
   readonly staleTempMs?: number;
+  /** Whether to read slots that are not fanned out, as a file-by-file copy of a bucket has them. Default false. */
+  readonly readsFlatSlots?: boolean;
 }
 
 export interface FilesystemStoreDeps {
@@ -74,6 +76,7 @@ export class FilesystemStore implements ObjectStore {
   /** The cluster id, as stored in the directory's id file. */
   #id: string | undefined;
   readonly #staleTempMs: number;
+  readonly #readsFlatSlots: boolean;
   readonly #deps: FilesystemStoreDeps;
   /** Directories whose names, up to the root, this process has made durable: path -> what `fsyncDir` returned for it. */
   readonly #durable = new LRUCache<string, string>({ max: 10_000 });
@@ -81,9 +84,14 @@ export class FilesystemStore implements ObjectStore {
   readonly #dirSyncs = new Coalescer<string>();
   readonly #warm: WarmDirectories;
 
-  constructor({ directory, staleTempMs = 3_600_000 }: FilesystemStoreOptions, identity: Stats, deps: FilesystemStoreDeps) {
+  constructor(
+    { directory, staleTempMs = 3_600_000, readsFlatSlots = false }: FilesystemStoreOptions,
+    identity: Stats,
+    deps: FilesystemStoreDeps,
+  ) {
     this.#root = directory;
     this.#staleTempMs = staleTempMs;
+    this.#readsFlatSlots = readsFlatSlots;
     this.#identity = identity;
     this.#deps = deps;
     this.#warm = new WarmDirectories(deps.clock);
@@ -97,8 +105,8 @@ export class FilesystemStore implements ObjectStore {
       if (sizeBytes <= maxBytes) return;
       throw new CodedError("limit_exceeded", "the object is larger than the caller allows", { key, sizeBytes, maxBytes });
     };
-    const file = fileOfKey(this.#root, key);
     try {
+      const file = this.#fileToRead(key);
       // Most calls check for a newer generation that does not exist.
       if (this.#warm.touch(dirname(file)) && !statSyncIfExists(file)) {
         await this.#checkRoot();
@@ -121,7 +129,7 @@ export class FilesystemStore implements ObjectStore {
     signal.throwIfAborted();
     const { from, to = Number.POSITIVE_INFINITY } = range;
     try {
-      const { handle, sizeBytes } = await openFile(fileOfKey(this.#root, key), (size) => checkRangeStart(key, range, size));
+      const { handle, sizeBytes } = await openFile(this.#fileToRead(key), (size) => checkRangeStart(key, range, size));
       const body = handle.createReadStream({ start: from, end: to - 1, autoClose: true, highWaterMark: 256 * 1024, signal });
       // The reader gets errors through the iteration. Without a listener, aborting an unread stream would end the process.
       body.on("error", () => {});
@@ -139,6 +147,11 @@ export class FilesystemStore implements ObjectStore {
     }
   }
 
+  #fileToRead(key: string): string {
+    const isFlat = this.#readsFlatSlots && isSlotLike(key) && statSyncIfExists(join(this.#root, key));
+    return isFlat ? join(this.#root, key) : fileOfKey(this.#root, key);
+  }
+
   /** Returns undefined for the error of a file that does not exist, if the store itself is there. Throws all others. */
   async #absentOr(error: unknown, key: string, signal: AbortSignal): Promise<undefined> {
     signal.throwIfAborted();
@@ -149,6 +162,7 @@ export class FilesystemStore implements ObjectStore {
   async put(key: string, body: PutBody, signal: AbortSignal): Promise<void> {
     checkStoreKey(key);
     await this.#writeAtomically(key, body, signal, async (temp, file) => await rename(temp, file));
+    if (key === clusterIdKey) await this.loadId();
   }
 
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {

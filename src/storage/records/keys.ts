@@ -33,6 +33,9 @@ export const urlSecretKey = "url-secret";
 /** The key that exists once every repository that an earlier version created has been checked for its markers. */
 export const markersCheckedKey = "markers-checked";
 
+/** The prefix of the records that hold the state of a store which `gitaly store copy` made. */
+export const copyStatePrefix = "copy/";
+
 /** The prefix of the hooks' outbox: pushes of which hooks have yet to be notified. */
 export const outboxPrefix = "notices/";
 

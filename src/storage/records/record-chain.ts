@@ -17,7 +17,7 @@ export interface ChainRecord {
   readonly body: string;
 }
 
-const maxRecordBytes = 16 * 1024 * 1024;
+export const maxChainRecordBytes = 16 * 1024 * 1024;
 const appendTimeoutMs = 30_000;
 const initialBackoffMs = 50;
 const maxBackoffMs = 1000;
@@ -105,7 +105,7 @@ export class RecordChain {
 
   /** Record `n`; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */
   async read(n: number, signal: AbortSignal): Promise<ChainRecord | undefined> {
-    const bytes = await this.#deps.store.get(this.#key(n), maxRecordBytes, signal);
+    const bytes = await this.#deps.store.get(this.#key(n), maxChainRecordBytes, signal);
     if (!bytes) return undefined;
     const text = Buffer.from(bytes).toString("utf8");
     if (text.indexOf("\n") !== 32) throw this.#damaged(n);
@@ -123,6 +123,16 @@ export class RecordChain {
   #key(n: number): string {
     return this.#prefix + (Number.MAX_SAFE_INTEGER - n).toString(16).padStart(14, "0");
   }
+}
+
+/** Whether a stored record was emptied, which means that a newer one exists. */
+export function isEmptiedChainRecord(bytes: Uint8Array): boolean {
+  return bytes.length === 33 && bytes[32] === 0x0a;
+}
+
+/** The key of the record that follows the one with this key. */
+export function nextChainKey(key: string): string {
+  return key.slice(0, -14) + (Number.parseInt(key.slice(-14), 16) - 1).toString(16).padStart(14, "0");
 }
 
 /** "+", 19 random hex digits and 12 of a checksum. Commit bdc00960 writes 32 random hex digits, and reads any 32 characters. */

@@ -9,6 +9,11 @@ const checkedGenerations = 1000;
 /** The prefix of a slot whose record was marked as lost. No version decodes it as a record: it starts with the invalid tag 7. */
 const placeholder = Buffer.from("\x07lost record\n");
 
+/** Whether a slot's record was marked as lost. */
+export function isPlaceholder(bytes: Uint8Array): boolean {
+  return placeholder.equals(bytes.subarray(0, placeholder.length));
+}
+
 /** Checks that each generation before `newest` is in the store, and that the next one continues it. */
 export async function checkChain(
   newest: Generation,
@@ -47,7 +52,7 @@ async function checkUnreadable(
   signal: AbortSignal,
 ): Promise<Findings> {
   if (slot.state === "damaged") {
-    const isMarkedLost = placeholder.equals(slot.bytes.subarray(0, placeholder.length)) || slot.digest === later?.parentDigest;
+    const isMarkedLost = isPlaceholder(slot.bytes) || slot.digest === later?.parentDigest;
     if (isMarkedLost) return noFindings;
   }
   return await repairable(`generation ${n} is ${slot.state} (${slot.key})`, repair, async () => {

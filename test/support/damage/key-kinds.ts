@@ -29,6 +29,7 @@ export const keyKinds = {
   "markers-checked": /^markers-checked$/,
   "cluster-id": /^cluster-id$/,
   "url-secret": /^url-secret$/,
+  "copy state": /^copy\//,
   notice: /^notices\//,
   "revoked token": /^revoked-tokens\//,
 };

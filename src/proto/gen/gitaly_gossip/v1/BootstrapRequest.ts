@@ -3,8 +3,10 @@
 
 export interface BootstrapRequest {
   'node'?: (string);
+  'storeProbe'?: (string);
 }
 
 export interface BootstrapRequest__Output {
   'node': (string);
+  'storeProbe': (string);
 }

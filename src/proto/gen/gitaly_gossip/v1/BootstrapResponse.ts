@@ -17,6 +17,7 @@ export interface BootstrapResponse {
   'hashSeedUndecided'?: (boolean);
   'endpoints'?: (_gitaly_gossip_v1_Endpoints | null);
   'storageName'?: (string);
+  'lacksStoreProbe'?: (boolean);
 }
 
 export interface BootstrapResponse__Output {
@@ -33,4 +34,5 @@ export interface BootstrapResponse__Output {
   'hashSeedUndecided': (boolean);
   'endpoints': (_gitaly_gossip_v1_Endpoints__Output | null);
   'storageName': (string);
+  'lacksStoreProbe': (boolean);
 }

@@ -1,0 +1,67 @@
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { abortable, expandPath } from "../../base/index.ts";
+import type { CliContext, CliCopyCounts, CliIo } from "../context.ts";
+import { UsageError } from "../errors.ts";
+import { formatBytes, formatJson, formatPairs, plain } from "../output.ts";
+import { Progress, type Stage } from "../progress.ts";
+import { listenForStop } from "../serve/stop-signals.ts";
+
+/** Options of `store copy`. */
+export interface CopyOptions {
+  readonly json?: boolean;
+}
+
+/** Runs one pass of a copy, and prints what it changed. Returns 1 if it was stopped early or the source is damaged. */
+export async function runStoreCopy(from: string, to: string, { json }: CopyOptions, context: CliContext): Promise<number> {
+  const { deps, io } = context;
+  const urls = { from: storeUrl(from, io), to: storeUrl(to, io) };
+  using stop = listenForStop(io, deps.clock);
+  const progress = new Progress(context);
+  let counts: CliCopyCounts = { folders: 0, foldersDone: 0, copied: 0, copiedBytes: 0, deleted: 0, damaged: 0 };
+  let complete = false;
+  try {
+    const running = deps.copyStore(
+      {
+        ...urls,
+        onProgress: (current) => {
+          counts = current;
+          progress.show(() => stageOf(current));
+        },
+        onDamaged: (key, problem) => progress.log(`gitaly: ${plain(key)} in the source: ${problem}`),
+      },
+      stop.drain,
+    );
+    counts = await abortable(running, stop.force);
+    complete = true;
+  } catch (error) {
+    if (!stop.drain.aborted) throw error;
+  } finally {
+    progress.end();
+  }
+  const { copied, copiedBytes, deleted, damaged } = counts;
+  io.stdout(json ? formatJson({ complete, copied, copied_bytes: copiedBytes, deleted, damaged }) : summary(counts, complete));
+  return complete && damaged === 0 ? 0 : 1;
+}
+
+/** A bare `name/prefix` is no path, because it could also mean a bucket. */
+function storeUrl(argument: string, io: CliIo): string {
+  if (!/^([/~$]|\.\.?(\/|$))/.test(argument)) return argument;
+  const expanded = expandPath(argument, io);
+  if ("problem" in expanded) throw new UsageError(expanded.problem);
+  return pathToFileURL(resolve(io.cwd, expanded.path)).href;
+}
+
+function summary({ copied, copiedBytes, deleted, damaged }: CliCopyCounts, complete: boolean): string {
+  const outcome = damaged === 0 ? "done" : "done, but the source is damaged; run gitaly repo fsck --all --repair on it, and copy again";
+  return `${complete ? outcome : "interrupted; run it again to resume"}\n\n${formatPairs([
+    ["objects copied", `${copied} (${formatBytes(copiedBytes)})`],
+    ["objects deleted", deleted],
+    ["damaged in the source", damaged],
+  ])}`;
+}
+
+function stageOf({ folders, foldersDone, copied, copiedBytes }: CliCopyCounts): Stage {
+  const text = `${foldersDone} of ${folders} repositories and pools, ${copied} objects copied (${formatBytes(copiedBytes)})`;
+  return { share: folders === 0 ? 0 : foldersDone / folders, text };
+}

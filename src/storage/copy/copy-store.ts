@@ -1,0 +1,67 @@
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { CodedError } from "../../base/index.ts";
+import { openFilesystemStore } from "../drivers/filesystem.ts";
+import type { ObjectStore } from "../object-store.ts";
+import { type OpenObjectStoreDeps, openObjectStore, redactStoreUrl } from "../open-object-store.ts";
+import { clusterIdKey, repositoriesPrefix } from "../records/keys.ts";
+import { copyBetweenStores } from "./copy-between-stores.ts";
+import type { CopyCounts, CopyObserver } from "./pass.ts";
+
+/** The URLs of two stores, as in `object_storage.url`, and callbacks. */
+export interface CopyStoreOptions extends CopyObserver {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Opens two stores and runs one pass of a copy. Errors: `bad_config` if they overlap, and those of `copyBetweenStores`. */
+export async function copyStore(options: CopyStoreOptions, deps: OpenObjectStoreDeps, signal: AbortSignal): Promise<CopyCounts> {
+  const { from, to } = options;
+  const [outer = "", inner = ""] = [locationOf(from, "FROM"), locationOf(to, "TO")].sort();
+  if (inner.startsWith(outer)) {
+    const problem = inner === outer ? "FROM and TO are the same store" : "one store lies inside the other; choose a TO outside of FROM";
+    throw new CodedError("bad_config", problem, { from: redactStoreUrl(from), to: redactStoreUrl(to) });
+  }
+  await using source = await openSource(from, deps).catch(blame("FROM"));
+  await using target = await openObjectStore(to, deps).catch(blame("TO"));
+  return await copyBetweenStores(options, { ...deps, source, target }, signal);
+}
+
+async function openSource(url: string, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
+  const directory = directoryOf(url);
+  if (directory === undefined) return await openObjectStore(url, deps);
+  if (![clusterIdKey, repositoriesPrefix].some((name) => existsSync(join(directory, name)))) {
+    throw new CodedError("failed_precondition", "the source holds no cluster", { store: redactStoreUrl(url) });
+  }
+  return await openFilesystemStore({ directory, readsFlatSlots: true }, deps);
+}
+
+/** The store's endpoint, bucket and prefix, ending in a slash. */
+function locationOf(url: string, argument: string): string {
+  if (!URL.canParse(url)) throw new CodedError("bad_config", `${argument} is neither a store URL nor a path that starts with /, ./ or ~`);
+  const directory = directoryOf(url);
+  if (directory !== undefined) return join(withLinksResolved(directory), "/");
+  const { protocol, host, pathname, searchParams } = new URL(url);
+  const endpoint = searchParams.get("endpoint")?.replace(/\/+$/, "") ?? "";
+  return [protocol, endpoint, host, ...pathname.split("/").filter((segment) => segment !== ""), ""].join("/");
+}
+
+function directoryOf(url: string): string | undefined {
+  const { protocol, host } = new URL(url);
+  return protocol === "file:" && host === "" ? fileURLToPath(url) : undefined;
+}
+
+function withLinksResolved(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(withLinksResolved(dirname(path)), basename(path));
+}
+
+/** The drivers' errors name the setting that usually holds the URL. */
+function blame(argument: string): (error: unknown) => never {
+  return (error) => {
+    if (!CodedError.is(error)) throw error;
+    const { key: _key, setting: _setting, ...fields } = error.fields;
+    const message = error.message.replaceAll("object_storage.url", argument);
+    throw new CodedError(error.code, message.includes(argument) ? message : `${argument}: ${message}`, fields, { cause: error });
+  };
+}

@@ -1,0 +1,76 @@
+import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-keys.ts";
+import type { Generation } from "../records/generation.ts";
+import { artifactsOf } from "../records/generation-artifacts.ts";
+import { artifactKey, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
+import { listNewestSlot, readSlot } from "./copied-slot.ts";
+import { contentKeyOf } from "./copy-lfs.ts";
+import { forEachParallel, hasPrefix, type Listing, type Listings } from "./listing.ts";
+import type { Pass } from "./pass.ts";
+import { surplus } from "./transfer.ts";
+
+/** What the newest generations of a pool's live repositories need in the target. */
+interface Needs {
+  readonly artifactKeys: Set<string>;
+  readonly repoIds: Set<string>;
+  readonly ancestors: Set<string>;
+  /** False if a newest record is damaged, or has fields of a newer version. */
+  isKnown: boolean;
+}
+
+/**
+ * The keys of a pool that only the target has, and that its newest generations do not need, in the order of their deletion. The source may
+ * have moved on since its records were copied, or may have lost an object of which the target has the only copy.
+ */
+export async function deletableKeys(
+  poolId: string,
+  listings: Listings,
+  endMarks: Listing,
+  pass: Pass,
+  signal: AbortSignal,
+): Promise<readonly (readonly string[])[]> {
+  const needs = await readNeeds(poolId, listings, pass, signal);
+  if (!needs.isKnown) return [];
+  const wasPurged = await hasPrefix(pass.deps.source, purgeMarksPrefix(poolId), signal);
+  const sourceContents = new Set([...listings.source.keys()].map(contentKeyOf));
+  const isDeletable = (key: string) => {
+    const marker = markerOf(poolId, key);
+    if (marker) return !needs.repoIds.has(marker.repoId) && endMarks.has(endMarksPrefix(poolId) + marker.name);
+    const { repoId, kind } = parseLfsKey(key) ?? {};
+    if (repoId === undefined) return !needs.artifactKeys.has(key);
+    const isNeeded = needs.repoIds.has(repoId) || (kind === "file" && needs.ancestors.has(repoId));
+    if (!isNeeded || kind === "upload" || key.startsWith(attachmentsPrefix({ poolId, repoId }))) return true;
+    // Only a purge deletes an LFS object that is needed, and it deletes the marks too.
+    return wasPurged && /\/files\//.test(key) && !sourceContents.has(contentKeyOf(key));
+  };
+  const deletable = surplus(listings).filter(isDeletable);
+  const rankOf = (key: string) => (forksOfAcceptedKey(key) !== undefined ? 0 : markerOf(poolId, key) ? 2 : 1);
+  return [0, 1, 2].map((rank) => deletable.filter((key) => rankOf(key) === rank));
+}
+
+async function readNeeds(poolId: string, listings: Listings, pass: Pass, signal: AbortSignal): Promise<Needs> {
+  const { target } = pass.deps;
+  const needs: Needs = { artifactKeys: new Set(), repoIds: new Set(), ancestors: new Set(), isKnown: true };
+  const keys = [...listings.source.keys(), ...listings.target.keys()];
+  const encodedPaths = new Set(keys.flatMap((key) => markerOf(poolId, key)?.encodedPath ?? []));
+  const add = (generation: Generation) => {
+    needs.repoIds.add(generation.repoId);
+    for (const ancestor of generation.ancestors) needs.ancestors.add(ancestor);
+    for (const { name } of artifactsOf(generation)) needs.artifactKeys.add(artifactKey(poolId, name));
+  };
+  const read = async (encodedPath: string, limited: AbortSignal) => {
+    const newest = await listNewestSlot(target, encodedPath, limited);
+    if (!newest) return;
+    const generation = (await readSlot(target, encodedPath, newest.n, limited))?.generation;
+    if (!generation || generation.later) needs.isKnown = false;
+    else if (generation.state === "live" && generation.poolId === poolId) add(generation);
+  };
+  await forEachParallel([...encodedPaths], read, signal);
+  return needs;
+}
+
+function markerOf(poolId: string, key: string) {
+  const prefix = [markersPrefix(poolId), forkMarkersPrefix(poolId)].find((markers) => key.startsWith(markers));
+  const name = prefix === undefined ? "" : key.slice(prefix.length);
+  const parts = parseMarkerName(name);
+  return parts && { ...parts, name };
+}
