@@ -1,8 +1,9 @@
 import { CodedError } from "../base/index.ts";
+import type { SignedRequest } from "../storage/index.ts";
 import type { LfsObjectLocation, LfsStore } from "./lfs-store.ts";
 import type { Action, BatchObject, Pointer } from "./messages.ts";
 
-/** How long a signed URL is valid. */
+/** How long a signed URL is valid, unless its credentials expire earlier. */
 const signedUrlTtlMs = 3_600_000;
 
 /** The node's URLs for the LFS objects of one repository. */
@@ -52,8 +53,8 @@ export function objectError(pointer: Pointer, error: unknown): BatchObject {
 
 const objectCodes: Partial<Record<CodedError["code"], number>> = { not_found: 404, invalid_argument: 422 };
 
-function signedAction({ url, headers }: { readonly url: string; readonly headers: Readonly<Record<string, string>> }): Action {
-  return { href: url, header: headers, expires_in: signedUrlTtlMs / 1000 };
+function signedAction({ url, headers, expiresInMs = signedUrlTtlMs }: SignedRequest): Action {
+  return { href: url, header: headers, expires_in: Math.floor(expiresInMs / 1000) };
 }
 
 function nodeAction(href: string, { authorization }: NodeLinks): Action {

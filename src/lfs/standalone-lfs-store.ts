@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { type Clock, makeDir, type Random, type RepositoryName } from "../base/index.ts";
-import { FilesystemStore, openFilesystemStore, RecordChain } from "../storage/index.ts";
+import { FilesystemStore, findObject, openFilesystemStore, RecordChain } from "../storage/index.ts";
 import type { OpenLfsStore } from "./lfs-store.ts";
 
 export interface StandaloneLfsStoresDeps {
@@ -30,11 +30,7 @@ export function standaloneLfsStores(deps: StandaloneLfsStoresDeps): OpenLfsStore
       locks: new RecordChain("lfs/gitaly-locks/", { ...deps, store }),
       direct: undefined,
       isEmpty: async (signal) => (await store.list({ prefix: "lfs/objects/", maxKeys: 1 }, signal)).objects.length === 0,
-      async find(oid, signal) {
-        const key = keyOf(oid);
-        const { objects } = await store.list({ prefix: key, maxKeys: 1 }, signal);
-        return objects.find((object) => object.key === key);
-      },
+      find: (oid, signal) => findObject(store, keyOf(oid), signal),
       async put(oid, content, signal) {
         // The store would make directories that only the node's user can read, unlike the rest of the repository.
         await makeDir(dirname(join(directory, keyOf(oid))));

@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { CodedError, errnoOf, neverAborted, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
 import { isMarked } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
-import { openObjectStore, probeStore, redactStoreUrl } from "../storage/index.ts";
+import { describeClockSkew, openObjectStore, probeStore, readStoreTime, redactStoreUrl } from "../storage/index.ts";
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
@@ -35,7 +35,7 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
   yield await check("git", () => checkGit(config));
   for (const storage of config.storages) yield checkStorage(storage);
   if (config.storages.length === 0) {
-    yield await check("object_storage", (signal) => checkStore(config, signal));
+    yield await check("object_storage", () => checkStore(config));
     yield await check("database", (signal) => checkDatabase(config, signal));
     yield await check("membership", (signal) => checkMembership(config, parts, signal));
   }
@@ -46,6 +46,9 @@ export async function* runChecks(config: Config): AsyncGenerator<CheckResult> {
 
 async function check(name: string, run: (signal: AbortSignal) => Promise<string>): Promise<CheckResult> {
   using deadline = startDeadline(systemClock, checkTimeoutMs, neverAborted);
+  // The deadline's timer alone would let the process end without a result.
+  using keepAlive = new ProcessKeepAlive();
+  keepAlive.ref();
   try {
     return { name, ok: true, message: await run(deadline.signal) };
   } catch (error) {
@@ -73,15 +76,21 @@ async function checkGit(config: Config): Promise<string> {
   return `version ${git.version}`;
 }
 
-async function checkStore(config: Config, signal: AbortSignal): Promise<string> {
+async function checkStore(config: Config): Promise<string> {
   const dataDir = config.dataDir ?? defaultDataDir(process.env);
   const url = config.objectStorage.url ?? pathToFileURL(join(dataDir, "objects")).href;
   await using store = await openObjectStore(url, parts, { create: !isMarked(dataDir) }).catch((cause: unknown) => {
     throw new Error(redactStoreUrl(url), { cause });
   });
-  const health = await probeStore({ ...parts, store }, { probeTimeoutMs: checkTimeoutMs }, signal);
-  if (health.state === "proven") return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order`;
-  throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
+  // The probe has its own deadline, after which it reports the store's last error.
+  const health = await probeStore({ ...parts, store }, { probeTimeoutMs: checkTimeoutMs }, neverAborted);
+  if (health.state !== "proven") {
+    throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
+  }
+  using deadline = startDeadline(systemClock, checkTimeoutMs);
+  const storeTime = await readStoreTime({ ...parts, store }, deadline.signal);
+  const skew = describeClockSkew(storeTime() - systemClock.now());
+  return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order${skew === undefined ? "" : `, but ${skew}`}`;
 }
 
 async function checkDatabase(config: Config, signal: AbortSignal): Promise<string> {

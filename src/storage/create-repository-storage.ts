@@ -61,6 +61,7 @@ import type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
+import { findObject } from "./scan/find-object.ts";
 import { listPages } from "./scan/list-all.ts";
 import { listPaths } from "./scan/list-paths.ts";
 import { storageMetrics } from "./storage-metrics.ts";
@@ -363,8 +364,8 @@ async function recentArtifacts(
   const storeTime = await readStoreTime(deps, signal);
   const old = new Set<Artifact>();
   await inBatches(artifacts, async (artifact) => {
-    const { objects } = await deps.store.list({ prefix: artifactKey(poolId, artifact.name), maxKeys: 1 }, signal);
-    if (objects[0] && objects[0].lastModifiedMs + ageMs <= storeTime()) old.add(artifact);
+    const found = await findObject(deps.store, artifactKey(poolId, artifact.name), signal);
+    if (found && found.lastModifiedMs + ageMs <= storeTime()) old.add(artifact);
   });
   return artifacts.filter((artifact) => !old.has(artifact));
 }

@@ -2,6 +2,8 @@ export { digestOfBytes } from "./artifacts/digest-of-bytes.ts";
 export { openPublicObjects, type PublicObjects } from "./artifacts/public-objects.ts";
 export type { RefTableFile, RefTableFiles } from "./artifacts/ref-table-files.ts";
 export { hasManyRefTables } from "./artifacts/store-refs.ts";
+export { describeClockSkew } from "./clock-skew.ts";
+export { readStoreTime } from "./collect/store-time.ts";
 export type { PackReplacement } from "./commit/replace-packs.ts";
 export { type CopyStoreOptions, copyStore } from "./copy/copy-store.ts";
 export { claimStore, readStoreIdentity, type StoreIdentity } from "./copy/store-identity.ts";
@@ -54,5 +56,6 @@ export type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
+export { findObject } from "./scan/find-object.ts";
 export { listAll, listPages } from "./scan/list-all.ts";
 export { RepositoryScan, type ScannedRepository } from "./scan/repository-scan.ts";

@@ -1,4 +1,5 @@
-import { type Clock, CodedError, type Random, randomHex, startDeadline } from "../base/index.ts";
+import { type Clock, CodedError, linkSignals, type Random, randomHex, sharedAbortController, startDeadline } from "../base/index.ts";
+import { describeFailure } from "./describe-failure.ts";
 import type { CreateResult, ObjectStore } from "./object-store.ts";
 import type { StoreHealth } from "./repository-storage.ts";
 import { listPages } from "./scan/list-all.ts";
@@ -6,6 +7,8 @@ import { listPages } from "./scan/list-all.ts";
 const raceWidth = 16;
 const maxProbeBytes = 1024;
 const maxCreates = 6;
+/** How long the race goes on after its first winner. SeaweedFS 4.18 takes two seconds for each loser, one after the other. */
+const raceTailMs = 2000;
 
 export interface ProbeOptions {
   /** Timeout of the whole probe, in milliseconds. Default 60,000. */
@@ -30,13 +33,18 @@ export async function probeStore(deps: ProbeDeps, options: ProbeOptions, signal:
   using deadline = startDeadline(deps.clock, options.probeTimeoutMs, signal);
   const probe = new Probe(deps, deadline.signal);
   try {
-    const health = (await probe.createOnly()) ?? (await probe.race()) ?? (await probe.readAfterWrite()) ?? (await probe.listOrder());
+    // Lists come before reads of absent keys, which AWS denies without the permission to list.
+    const health = (await probe.createOnly()) ?? (await probe.race()) ?? (await probe.listOrder()) ?? (await probe.readAfterWrite());
     return health ?? { state: "proven", message: "" };
   } catch (error) {
     signal.throwIfAborted();
-    const code = CodedError.is(error) ? error.code : "store_unavailable";
-    const detail = CodedError.is(error) && typeof error.fields["answer"] === "string" ? ` (${error.fields["answer"]})` : "";
-    return { state: "unproven", message: `${error instanceof Error ? error.message : "the object store is unavailable"}${detail}`, code };
+    if (deadline.signal.aborted) {
+      const cause = deps.store.lastError || "the object store does not respond; check its address, the proxy and the firewall";
+      return { state: "unproven", message: `the probe timed out: ${cause}`, code: "deadline_exceeded" };
+    }
+    if (CodedError.is(error)) return { state: "unproven", message: describeFailure(error), code: error.code };
+    const message = error instanceof Error ? error.message : "the object store is unavailable";
+    return { state: "unproven", message, code: "store_unavailable" };
   } finally {
     await probe.cleanUp();
   }
@@ -59,14 +67,16 @@ class Probe {
     if (first instanceof CodedError) return readOnly(`the store refuses writes: ${String(first.fields["answer"])}`);
     if (first.outcome === "unknown") {
       if (first.refused) return readOnly(`the store refuses create-only writes: ${first.detail}`);
-      throw new CodedError("store_unavailable", "the store does not say what became of a create-only write", { answer: first.detail });
+      throw createFailed(first.detail);
     }
     // A proxy may have retried the request, which then found the object of the first attempt.
     if (first.outcome === "occupied" && (await this.#get(key)) !== "first") return readOnly("the store calls a new key occupied");
-    const second = await this.#create(key, "second");
+    const second = await this.#createAgain(key, "second");
     if (second.outcome === "created") return readOnly("the store accepted a second create-only write (If-None-Match: *) of one key");
     if (second.outcome === "unknown") {
-      // 409 and 503 are valid responses. The read below shows whether anything was overwritten.
+      // A throttled write has not tested the condition.
+      if (second.pauseMs !== undefined) throw createFailed(second.detail);
+      // 409 is a valid response. The read below shows whether anything was overwritten.
       if (second.refused) return readOnly(`the store responds to a second create-only write with ${second.detail}`);
     }
     const found = await this.#get(key);
@@ -76,8 +86,8 @@ class Probe {
 
   async race(): Promise<StoreHealth | undefined> {
     const key = this.#key("race");
-    const outcomes = await Promise.all(Array.from({ length: raceWidth }, (_, i) => this.#create(key, String(i))));
-    const winners = outcomes.flatMap(({ outcome }, i) => (outcome === "created" ? [String(i)] : []));
+    const outcomes = await this.#raceFor(key);
+    const winners = outcomes.flatMap((outcome, i) => (outcome === "created" ? [String(i)] : []));
     if (winners.length > 1) return readOnly(`${winners.length} of ${raceWidth} concurrent create-only writes of one key were accepted`);
     const found = await this.#get(key);
     if (winners.length === 1 && found !== winners[0])
@@ -127,7 +137,7 @@ class Probe {
     await Promise.allSettled(this.#written.map((key) => store.delete(key, deadline.signal)));
   }
 
-  /** Makes the first create-only write. Retries with another key while the store is overloaded. */
+  /** Makes the first create-only write. Retries with another key while the store is overloaded, and once after other failures. */
   async #firstCreate(): Promise<{ key: string; first: CreateResult | CodedError }> {
     for (let attempt = 1; ; attempt++) {
       const key = this.#key(`create-${attempt}`);
@@ -136,10 +146,43 @@ class Probe {
         if (CodedError.is(error, "store_unavailable") && error.fields["refused"] === true) return error;
         throw error;
       });
-      const pauseMs = !(first instanceof CodedError) && first.outcome === "unknown" ? first.pauseMs : undefined;
-      if (pauseMs === undefined || attempt === maxCreates) return { key, first };
-      await this.#deps.clock.sleep(pauseMs * attempt * (0.5 + this.#deps.random.float()), this.#signal);
+      if (first instanceof CodedError || first.outcome !== "unknown" || first.refused) return { key, first };
+      // A driver learns the store's time from the first response, so a second attempt gets past clock skew.
+      if (attempt >= (first.pauseMs === undefined ? 2 : maxCreates)) return { key, first };
+      if (first.pauseMs !== undefined) await this.#pause(first.pauseMs, attempt);
     }
+  }
+
+  /** Retries while the store throttles the key. */
+  async #createAgain(key: string, text: string): Promise<CreateResult> {
+    for (let attempt = 1; ; attempt++) {
+      const result = await this.#create(key, text);
+      if (result.outcome !== "unknown" || result.pauseMs === undefined || attempt === maxCreates) return result;
+      await this.#pause(result.pauseMs, attempt);
+    }
+  }
+
+  /** The outcomes of concurrent create-only writes. Each writes its index. */
+  async #raceFor(key: string): Promise<readonly CreateResult["outcome"][]> {
+    const { store, clock } = this.#deps;
+    const over = sharedAbortController();
+    using linked = linkSignals(this.#signal, over.signal);
+    let tail: Disposable | undefined;
+    const run = async (i: number) => {
+      try {
+        const { outcome } = await store.createIfAbsent(key, Buffer.from(String(i)), linked.signal);
+        if (outcome === "created") tail ??= clock.timer(raceTailMs, () => over.abort(new CodedError("cancelled", "the race is over")));
+        return outcome;
+      } catch (error) {
+        if (over.signal.aborted) return "unknown";
+        throw error;
+      }
+    };
+    return await Promise.all(Array.from({ length: raceWidth }, (_, i) => run(i))).finally(() => tail?.[Symbol.dispose]());
+  }
+
+  #pause(pauseMs: number, attempt: number): Promise<void> {
+    return this.#deps.clock.sleep(pauseMs * attempt * (0.5 + this.#deps.random.float()), this.#signal);
   }
 
   #key(name: string): string {
@@ -160,6 +203,10 @@ class Probe {
     const bytes = await this.#deps.store.get(key, maxProbeBytes, this.#signal);
     return bytes === undefined ? undefined : Buffer.from(bytes).toString();
   }
+}
+
+function createFailed(detail: string): CodedError {
+  return new CodedError("store_unavailable", `a create-only write failed: ${detail}`);
 }
 
 function readOnly(message: string): StoreHealth {

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { neverAborted } from "../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../src/base/index.ts";
 import { type ListRequest, listPages, type ObjectStore } from "../../src/storage/index.ts";
 import { tempDir } from "../support/temp-dir.ts";
 
@@ -28,7 +28,14 @@ export function objectStoreCompliance(
       return bytes === undefined ? undefined : Buffer.from(bytes).toString();
     };
     const put = (key: string, body: string) => store.put(key, Buffer.from(body), neverAborted);
-    const create = async (key: string, body: string) => (await store.createIfAbsent(key, Buffer.from(body), neverAborted)).outcome;
+    const createOnce = (key: string, body: string) => store.createIfAbsent(key, Buffer.from(body), neverAborted);
+    /** Like the product, it pauses for as long as a store that throttles it requests. */
+    const create = async (key: string, body: string): Promise<string> => {
+      const result = await createOnce(key, body);
+      if (result.outcome !== "unknown" || result.pauseMs === undefined) return result.outcome;
+      await systemClock.sleep(result.pauseMs, neverAborted);
+      return await create(key, body);
+    };
     const listAll = async (request: ListRequest) => {
       const keys: string[] = [];
       const prefixes: string[] = [];
@@ -73,8 +80,8 @@ export function objectStoreCompliance(
 
     test("exactly one of many concurrent create-only writes wins, and its bytes are stored", async () => {
       for (let round = 0; round < race.rounds; round++) {
-        const outcomes = await Promise.all(Array.from({ length: race.writers }, (_, i) => create(`race/${round}`, `writer ${i}`)));
-        const winners = outcomes.flatMap((outcome, i) => (outcome === "created" ? [`writer ${i}`] : []));
+        const outcomes = await Promise.all(Array.from({ length: race.writers }, (_, i) => createOnce(`race/${round}`, `writer ${i}`)));
+        const winners = outcomes.flatMap(({ outcome }, i) => (outcome === "created" ? [`writer ${i}`] : []));
         expect(winners).toHaveLength(1);
         expect(await text(`race/${round}`)).toBe(winners[0]);
       }
@@ -120,7 +127,7 @@ export function objectStoreCompliance(
       const upload = await direct.signUpload(key, { sizeBytes: 5 }, 60_000);
       const send = (body: string) => fetch(upload.url, { method: "PUT", headers: upload.headers, body });
       expect((await send("12345")).status).toBeOneOf([200, 201]);
-      expect((await send("54321")).status).toBeOneOf([403, 409, 412]);
+      expect((await send("54321")).status).toBeOneOf([403, 409, 412, 429]);
       const download = await direct.signDownload(key, 60_000);
       expect(await (await fetch(download.url, { headers: download.headers })).text()).toBe("12345");
       expect(await (await fetch(download.url, { headers: { Range: "bytes=1-3" } })).text()).toBe("234");

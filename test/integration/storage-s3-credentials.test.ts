@@ -64,7 +64,7 @@ test("credentials that are replaced in their file are used without a restart, by
 test("refused credentials are an outage that names them, never an empty or a read-only store", async () => {
   await using s3 = await setUp();
   s3.accept("second");
-  const problem = "the object store does not know this node's access key";
+  const problem = "the object store does not know this node's access key; check the key and the endpoint";
   await expect(s3.store.get("a", 1, neverAborted)).rejects.toMatchObject({ code: "store_unavailable", message: problem });
   expect(s3.store.lastError).toBe(problem);
   const health = await probeStore({ store: s3.store, ...deps }, { probeTimeoutMs: 10_000 }, neverAborted);
@@ -75,7 +75,7 @@ test("credentials that have expired are named, and requests succeed once they ar
   let fault: S3Fault | undefined = "expiredToken";
   await using front = await startS3Front({ store: new MemoryObjectStore(), fault: () => fault });
   await using store = await openObjectStore(front.url, deps);
-  const problem = "this node's credentials for the object store have expired";
+  const problem = "this node's credentials for the object store have expired; renew them";
   await expect(store.get("a", 1, neverAborted)).rejects.toMatchObject({ code: "store_unavailable", message: problem });
   fault = undefined;
   expect(await store.get("a", 1, neverAborted)).toBeUndefined();

@@ -1,22 +1,25 @@
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import type { ObjectStore } from "../../src/storage/index.ts";
+import type { TestCertificate } from "./certificates.ts";
 import { FrontParts, sendFrontAnswer } from "./s3-front-parts.ts";
 import { FrontSender } from "./s3-front-sender.ts";
 
 /**
  * The faults of an S3 server.
  *
- * - `error500`, `error503`, `error409`, `error403`: the status; nothing is applied. `error500AfterCommit`: the request
+ * - `error500`, `error503`, `error429`, `error409`, `error403`: the status; nothing is applied. `error500AfterCommit`: the request
  *   is applied, then status 500. `error200`: status 200, with an error as the body; nothing is applied.
  * - `lostReply`: the request is applied, then the connection is destroyed. `reset`: the connection is destroyed before
  *   anything is applied.
  * - `shortBody`: a body ends early. `ignoreCondition`: If-None-Match has no effect. `say304`: status 304 instead of
  *   412.
  * - `expiredToken`: 403 ExpiredToken. `error400`: 400 RequestTimeout, nothing is applied. `emptyPage`: a list that is truncated before its first entry.
+ * - `wrongRegion`, `wrongSigningRegion`: the bucket is in eu-north-1. `kmsDenied`: 403 for lack of a KMS permission.
  * - `ignoreRange`: a request for a range gets the whole object.
  * - `html404`: a proxy's 404. `noBucket`: 404 NoSuchBucket. `hang`: no response. `deaf`: no response, and the request's
  *   body is not read. `stall`: a body stops in the middle, and the connection stays open.
@@ -24,7 +27,11 @@ import { FrontSender } from "./s3-front-sender.ts";
 export type S3Fault =
   | "error500"
   | "error503"
+  | "error429"
   | "error409"
+  | "wrongRegion"
+  | "wrongSigningRegion"
+  | "kmsDenied"
   | "error403"
   | "error400"
   | "emptyPage"
@@ -55,6 +62,11 @@ export interface S3FrontOptions {
   readonly refuseChecksums?: boolean;
   /** Compares uploads with the SHA-256 in their header, as AWS does. */
   readonly checkContent?: boolean;
+  /** Refuses uploads without Content-MD5 or a checksum, as AWS does for a bucket with Object Lock retention. */
+  readonly objectLock?: boolean;
+  /** Denies writes that do not request SSE-KMS with this key, as a bucket policy can. */
+  readonly kmsKeyId?: string;
+  readonly tls?: TestCertificate;
   /** The Retry-After header of responses with status 503. */
   readonly retryAfter?: () => string | undefined;
   /** Delays each response, and limits the speed of each download. */
@@ -87,20 +99,22 @@ export async function startS3Front(options: S3FrontOptions): Promise<S3Front> {
   const parts = new FrontParts(options.store, options.now ?? Date.now);
   const sender = new FrontSender(options.throttle?.bytesPerSecond);
   const ranges: string[] = [];
-  const server = createServer((request, response) => {
+  const { tls } = options;
+  const server = tls ? createTlsServer({ cert: tls.certificate, key: tls.key }) : createServer();
+  server.on("request", (request: IncomingMessage, response: ServerResponse) => {
     if (request.method === "GET" && !request.url?.includes("?list-type")) ranges.push(request.headers.range ?? "");
     answer(options, parts, sender, request, response).catch((error: unknown) => {
       if (!response.headersSent) sendError(response, 500, "InternalError", String(error));
       else response.destroy();
     });
   });
-  server.on("connection", (socket) => {
+  server.on("connection", (socket: Socket) => {
     sockets.add(socket);
     socket.on("close", () => sockets.delete(socket));
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const endpoint = `${tls ? "https" : "http"}://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return {
     endpoint,
     url: `s3://test-key:test-secret@${bucket}/some/prefix?endpoint=${encodeURIComponent(endpoint)}`,
@@ -158,6 +172,13 @@ async function answer(
     if (retryAfter !== undefined) response.setHeader("retry-after", retryAfter);
     return sendError(response, 503, "SlowDown");
   }
+  if (fault === "wrongRegion") return sendError(response.setHeader("x-amz-bucket-region", "eu-north-1"), 301, "PermanentRedirect");
+  if (fault === "wrongSigningRegion") return sendError(response, 400, "AuthorizationHeaderMalformed", "", "<Region>eu-north-1</Region>");
+  if (fault === "kmsDenied")
+    return sendError(response, 403, "AccessDenied", "User: u is not authorized to perform: kms:GenerateDataKey on k");
+  if (fault === "error429") return sendError(response, 429, "TooManyRequests");
+  const violation = violationOf(options, request, url, body);
+  if (violation) return sendError(response, ...violation);
   if (fault === "error409") return sendError(response, 409, "ConditionalRequestConflict");
   if (fault === "error400") return sendError(response, 400, "RequestTimeout");
   if (fault === "error403") return sendError(response, 403, "AccessDenied");
@@ -174,6 +195,17 @@ async function answer(
     return void response.writeHead(204).end();
   }
   sendError(response, 405, "MethodNotAllowed");
+}
+
+/** The status and code with which the bucket refuses a write for its headers. */
+function violationOf(options: S3FrontOptions, { method, headers }: IncomingMessage, url: URL, body: Buffer): [number, string] | undefined {
+  const md5 = headers["content-md5"];
+  if (md5 !== undefined && md5 !== createHash("md5").update(body).digest("base64")) return [400, "BadDigest"];
+  const isUpload = method === "PUT" && headers["x-amz-copy-source"] === undefined;
+  if (options.objectLock && isUpload && (md5 ?? headers["x-amz-checksum-sha256"]) === undefined) return [400, "InvalidRequest"];
+  const startsObject = method === "PUT" ? !url.searchParams.has("uploadId") : method === "POST" && url.searchParams.has("uploads");
+  const keyId = headers["x-amz-server-side-encryption"] === "aws:kms" && headers["x-amz-server-side-encryption-aws-kms-key-id"];
+  return options.kmsKeyId !== undefined && startsObject && keyId !== options.kmsKeyId ? [403, "AccessDenied"] : undefined;
 }
 
 /** The time that the client signed its request with. */
@@ -265,7 +297,7 @@ async function readBody(request: IncomingMessage): Promise<Buffer> {
   return Buffer.concat(chunks);
 }
 
-function sendError(response: ServerResponse, status: number, code: string, message = code): void {
-  const xml = `<?xml version="1.0"?><Error><Code>${code}</Code><Message>${message}</Message></Error>`;
+function sendError(response: ServerResponse, status: number, code: string, message = code, elements = ""): void {
+  const xml = `<?xml version="1.0"?><Error><Code>${code}</Code><Message>${message}</Message>${elements}</Error>\n`;
   response.writeHead(status, { "content-type": "application/xml", "content-length": Buffer.byteLength(xml) }).end(xml);
 }

@@ -54,6 +54,7 @@ export async function createBucket(endpoint: string, options: Omit<CreateBucketC
 
 /** Runs a server in a temporary directory, and waits until it can create a bucket. */
 export async function startS3Server({ program, args, env, port }: S3ServerCommand): Promise<S3Server> {
+  if (!existsSync(program)) throw new Error(`${program} is not installed`);
   const dir = await tempDir();
   const child = spawn(program, args, { cwd: dir.path, env: { HOME: dir.path, ...env }, stdio: ["ignore", "ignore", "pipe"] });
   let log = "";

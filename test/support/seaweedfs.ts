@@ -13,8 +13,14 @@ export async function startSeaweedfs(): Promise<S3Server> {
   const args = ["server", "-dir=.", "-ip=127.0.0.1", "-s3", `-s3.port=${port}`, "-s3.port.iceberg=0", "-master.telemetry=false"];
   for (const flag of ["master.port", "volume.port", "filer.port"]) args.push(`-${flag}=${await freePort()}`);
   for (const service of ["master", "volume", "filer", "s3"]) args.push(`-${service}.port.grpc=${await freePort()}`);
-  // Each bucket takes several volumes. Without peers, the master skips its election.
-  args.push("-volume.max=200", "-master.volumeSizeLimitMB=256", "-master.peers=none");
+  // Each bucket takes several volumes.
+  args.push(
+    "-volume.max=200",
+    "-master.volumeSizeLimitMB=256",
+    "-master.peers=none",
+    "-master.electionTimeout=200ms",
+    "-master.heartbeatInterval=50ms",
+  );
   args.push("-filer.localSocket=filer.sock", "-s3.localSocket=s3.sock");
   return await startS3Server({ program: path, args, env: { AWS_ACCESS_KEY_ID: accessKey, AWS_SECRET_ACCESS_KEY: secretKey }, port });
 }

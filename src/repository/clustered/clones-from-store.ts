@@ -115,9 +115,10 @@ export class ClonesFromStore {
     let bytesBefore = 0;
     const remote = await Promise.all(
       packs.remote.map(async ({ artifact, checksum }) => {
-        const expiresInMs = Math.min(hourMs + bytesBefore / minBytesPerMs, maxExpiresInMs);
+        const startsInMs = bytesBefore / minBytesPerMs;
+        const expiresInMs = Math.min(hourMs + startsInMs, maxExpiresInMs);
         bytesBefore += artifact.sizeBytes;
-        return { checksum, url: await this.#deps.objects.sign(poolId, artifact, expiresInMs, signal) };
+        return { checksum, url: await this.#deps.objects.sign(poolId, artifact, expiresInMs, signal, urlReuseMs + startsInMs) };
       }),
     );
     this.#signed.set(packs, { remote, signedMs: nowMs });

@@ -17,8 +17,8 @@ export interface PublicObjects {
   /** The protocol of the URLs: "http" or "https". */
   readonly protocol: string;
 
-  /** Signs a URL. Errors: `store_unavailable`. */
-  sign(poolId: string, artifact: Artifact, expiresInMs: number, signal: AbortSignal): Promise<string>;
+  /** Signs a URL. It expires earlier if the store's credentials do. Errors: `store_unavailable`, also if that is within `minMs`. */
+  sign(poolId: string, artifact: Artifact, expiresInMs: number, signal: AbortSignal, minMs?: number): Promise<string>;
 
   /**
    * Opens the object of a URL for reads until `signal` aborts. `path` begins with `/-/objects/`. Errors: `permission_denied` if the URL has
@@ -43,7 +43,11 @@ export function openPublicObjects(publicUrl: string, deps: PublicObjectsDeps): P
   if (!direct) return new ServedObjects(publicUrl, protocol, deps);
   return {
     protocol,
-    sign: async (poolId, { name }, expiresInMs) => (await direct.signDownload(artifactKey(poolId, name), expiresInMs)).url,
+    async sign(poolId, { name }, expiresInMs, _signal, minMs = 0) {
+      const signed = await direct.signDownload(artifactKey(poolId, name), expiresInMs);
+      if (signed.expiresInMs === undefined || signed.expiresInMs >= minMs) return signed.url;
+      throw new CodedError("store_unavailable", "the credentials for the object store expire before a client would use the signed URL");
+    },
     open: async () => {
       throw new CodedError("not_found", "clients get objects from the store itself");
     },

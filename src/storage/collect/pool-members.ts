@@ -22,6 +22,7 @@ import { findMarker } from "../records/markers.ts";
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
 import type { CollectRequest } from "../repository-storage.ts";
+import { findObject } from "../scan/find-object.ts";
 import { listAll } from "../scan/list-all.ts";
 import { checkNotLost, type LostRecordsDeps } from "./check-not-lost.ts";
 import type { PoolFiles } from "./pool-files.ts";
@@ -188,9 +189,7 @@ export class PoolMembers {
     const { store, reader } = this.#deps;
     for (const { name, sizeBytes } of artifactsOf(newest)) {
       const key = artifactKey(this.#poolId, name);
-      const [found] = this.#files.artifacts.has(name)
-        ? [this.#files.artifacts.get(name)]
-        : (await store.list({ prefix: key, maxKeys: 1 }, signal)).objects;
+      const found = this.#files.artifacts.get(name) ?? (await findObject(store, key, signal));
       if (found?.sizeBytes === sizeBytes) continue;
       // A later generation may have dropped the file, and another collector deleted it.
       const current = await reader.newest(newest.path, signal);

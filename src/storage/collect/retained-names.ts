@@ -6,6 +6,7 @@ import { artifactsOf } from "../records/generation-artifacts.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "../records/keys.ts";
 import { needsUpgrade } from "../records/successor.ts";
+import { findObject } from "../scan/find-object.ts";
 
 export interface RetainedDeps {
   readonly store: ObjectStore;
@@ -70,8 +71,8 @@ export async function writtenAtMs(
   signal: AbortSignal,
 ): Promise<number> {
   for (let slot = n; slot <= newest.n; slot++) {
-    const { objects } = await store.list({ prefix: slotKey(encodeRepositoryPath(path), slot), maxKeys: 1 }, signal);
-    if (objects[0]) return objects[0].lastModifiedMs;
+    const found = await findObject(store, slotKey(encodeRepositoryPath(path), slot), signal);
+    if (found) return found.lastModifiedMs;
   }
   return Number.POSITIVE_INFINITY;
 }

@@ -1,15 +1,15 @@
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import type { Clock } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
+import type { S3Agents } from "./s3-agents.ts";
 import { isCredentialsError } from "./s3-errors.ts";
 import type { S3Location } from "./s3-url.ts";
 
 export interface S3ClientDeps {
-  readonly clock: Clock;
+  readonly agents: S3Agents;
   readonly logger: Logger;
 }
 
-const maxSockets = 128;
 const minRefreshIntervalMs = 5000;
 
 /** Creates the SDK's client for a bucket. */
@@ -24,16 +24,11 @@ export function createS3Client(sdk: typeof import("@aws-sdk/client-s3"), locatio
     forcePathStyle: location.forcePathStyle,
     // A retry by the SDK could find the object of its own first attempt and report "occupied". Our callers retry, and handle that case.
     maxAttempts: 1,
-    // Many stores refuse the newer checksum headers. The digests in artifact names guard integrity instead.
+    // Many stores refuse the newer checksum headers. Content-MD5 and the digests in artifact names guard integrity instead.
     requestChecksumCalculation: "WHEN_REQUIRED",
     responseChecksumValidation: "WHEN_REQUIRED",
     expectContinueHeader: false,
-    requestHandler: {
-      connectionTimeout: 10_000,
-      httpAgent: { keepAlive: true, maxSockets },
-      httpsAgent: { keepAlive: true, maxSockets },
-      logger,
-    },
+    requestHandler: { connectionTimeout: 10_000, ...deps.agents, logger },
     // The SDK passes this on to its credential providers. Without it, they read a credentials file only once.
     ignoreCache: true,
   };

@@ -1,38 +1,36 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
+import { explain, isCredentialMistake, type S3Failure, setupMistake } from "./s3-explanations.ts";
 
-/** The status and name of an SDK error. Its message is omitted, since some echo keys and signatures. */
-interface S3Failure {
-  readonly status: number | undefined;
-  readonly name: string;
+/** The parts of an SDK error that are used. */
+interface SdkError {
+  readonly name?: unknown;
+  readonly message?: unknown;
+  readonly Region?: unknown;
+  readonly $metadata?: { readonly httpStatusCode?: unknown };
+  readonly $response?: { readonly headers?: Readonly<Record<string, string>> };
 }
 
 /** The retry delay if the store does not specify one. */
 const defaultPauseMs = 1000;
 
-/** Messages for authentication failures. They may be transient: credentials are rotated, and clocks are corrected. */
-const authErrorMessages: Readonly<Record<string, string>> = {
-  CredentialsProviderError: "this node finds no credentials for the object store",
-  ExpiredToken: "this node's credentials for the object store have expired",
-  InvalidAccessKeyId: "the object store does not know this node's access key",
-  InvalidToken: "the object store does not accept this node's session token",
-  RequestTimeTooSkewed: "this machine's clock differs too much from the object store's",
-  SignatureDoesNotMatch: "the object store does not accept this node's secret key",
-  TokenRefreshRequired: "this node's credentials for the object store have expired",
-};
-
 /** True if the store refused the request because of its credentials, which may have been rotated since they were loaded. */
 export function isCredentialsError(error: unknown): boolean {
-  const { name } = failureOf(error);
-  return name in authErrorMessages && name !== "RequestTimeTooSkewed";
+  return isCredentialMistake(failureOf(error));
 }
 
 function failureOf(error: unknown): S3Failure {
-  const { name, $metadata } = error as { name?: unknown; $metadata?: { httpStatusCode?: unknown } };
+  const { name, message, Region, $metadata, $response } = error as SdkError;
   const status = $metadata?.httpStatusCode;
   return {
     status: typeof status === "number" ? status : undefined,
-    name: errnoOf(error) ?? (typeof name === "string" && /^[A-Za-z0-9_.]{1,64}$/.test(name) ? name : "Error"),
+    name: errnoOf(error) ?? asIdentifier(name) ?? "Error",
+    message: typeof message === "string" ? message : "",
+    region: asIdentifier($response?.headers?.["x-amz-bucket-region"] ?? Region),
   };
+}
+
+function asIdentifier(value: unknown): string | undefined {
+  return typeof value === "string" && /^[\w.:-]{1,64}$/.test(value) ? value : undefined;
 }
 
 /** True only if the store itself says that the key does not exist. Any other 404 may come from a proxy or mean a missing bucket. */
@@ -59,9 +57,15 @@ export function isBadDigest(error: unknown): boolean {
 }
 
 /** The failure in human-readable form, for example `412 PreconditionFailed` or `ECONNRESET`. */
-export function describeS3Error(error: unknown): string {
+function describeS3Error(error: unknown): string {
   const { status, name } = failureOf(error);
   return status === undefined ? name : `${status} ${name}`;
+}
+
+/** Why a write failed: the cause and remedy if they are known, and the store's response. */
+export function describeFailedWrite(error: unknown): string {
+  const explanation = explain(failureOf(error), "put");
+  return explanation === undefined ? describeS3Error(error) : `${explanation} (${describeS3Error(error)})`;
 }
 
 /** True if a create-only write found an existing object. Some stores respond with 304 instead of 412. */
@@ -70,11 +74,15 @@ export function isOccupied(error: unknown): boolean {
   return status === 412 || status === 304;
 }
 
-/** True if the store understood the request and refuses it. */
+/**
+ * True if the store understood the request and refuses it. A mistake in the setup does not count: it says nothing about this request, and
+ * may be transient, since credentials are rotated and clocks are corrected.
+ */
 export function isRefusal(error: unknown): boolean {
-  const { status, name } = failureOf(error);
+  const failure = failureOf(error);
+  const { status, name } = failure;
   // S3 responds with 400 RequestTimeout if a body arrives too slowly.
-  if (status === undefined || name === "RequestTimeout" || name in authErrorMessages) return false;
+  if (status === undefined || name === "RequestTimeout" || setupMistake(failure) !== undefined) return false;
   return status === 501 || (status >= 400 && status < 500 && ![404, 408, 409, 412, 425, 429].includes(status));
 }
 
@@ -85,7 +93,7 @@ export function isRefusal(error: unknown): boolean {
 export function overloadPauseMs(error: unknown): number | undefined {
   const { status } = failureOf(error);
   if (status !== 429 && status !== 503) return undefined;
-  const headers = (error as { $response?: { headers?: Readonly<Record<string, string>> } }).$response?.headers ?? {};
+  const headers = (error as SdkError).$response?.headers ?? {};
   const retryAfter = headers["retry-after"] ?? "";
   const pauseMs = /^\d{1,9}$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.parse(headers["date"] ?? "");
   return Number.isFinite(pauseMs) ? Math.max(0, pauseMs) : 0;
@@ -97,8 +105,6 @@ export function translateS3Error(error: unknown, op: string, key: string): Coded
   const answer = describeS3Error(error);
   const pauseMs = overloadPauseMs(error);
   const fields = { op, key, answer, transient: !isRefusal(error), ...(pauseMs === undefined ? {} : { overloaded: true, pauseMs }) };
-  const problem =
-    authErrorMessages[failureOf(error).name] ??
-    (answer === "501 NotImplemented" ? "the object store does not implement this request" : "the object store is unavailable");
+  const problem = explain(failureOf(error), op) ?? "the object store is unavailable";
   return new CodedError("store_unavailable", problem, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }

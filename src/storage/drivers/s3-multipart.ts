@@ -1,6 +1,8 @@
 import type { S3Client } from "@aws-sdk/client-s3";
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
 import { withFileBody } from "../artifacts/file-body.ts";
+import { contentMd5 } from "./s3-content-md5.ts";
+import type { S3Encryption } from "./s3-encryption.ts";
 import { isNoSuchUpload, translateS3Error } from "./s3-errors.ts";
 import type { FilePart, MultipartUpload, MultipartUploads } from "./store-driver.ts";
 
@@ -8,6 +10,7 @@ export interface S3MultipartDeps {
   readonly sdk: typeof import("@aws-sdk/client-s3");
   readonly client: S3Client;
   readonly random: Random;
+  readonly encryption: S3Encryption;
   /** Maps a store key to its bucket and S3 key. */
   readonly at: (key: string) => { readonly Bucket: string; readonly Key: string };
 }
@@ -23,9 +26,9 @@ export class S3Multipart implements MultipartUploads {
   }
 
   async begin(key: string, signal: AbortSignal): Promise<MultipartUpload> {
-    const { sdk, at, random } = this.#deps;
+    const { sdk, at, random, encryption } = this.#deps;
     const mark = randomHex(random, 16);
-    const input = { ...at(key), Metadata: { [markName]: mark } };
+    const input = { ...at(key), ...encryption, Metadata: { [markName]: mark } };
     const { UploadId: id } = await this.#run("begin", key, signal, () =>
       this.#deps.client.send(new sdk.CreateMultipartUploadCommand(input), { abortSignal: signal }),
     );
@@ -35,10 +38,11 @@ export class S3Multipart implements MultipartUploads {
 
   async send(upload: MultipartUpload, part: FilePart, signal: AbortSignal, onProgress: () => void): Promise<string> {
     const { client, sdk, at } = this.#deps;
+    const ContentMD5 = await contentMd5(part, signal);
     const { ETag: tag } = await this.#run("part", upload.key, signal, () =>
       withFileBody(part, signal, onProgress, (body, limited) => {
         const input = { ...at(upload.key), UploadId: upload.id, PartNumber: part.number, Body: body, ContentLength: part.sizeBytes };
-        return client.send(new sdk.UploadPartCommand(input), { abortSignal: limited });
+        return client.send(new sdk.UploadPartCommand({ ...input, ContentMD5 }), { abortSignal: limited });
       }),
     );
     if (tag === undefined) throw incomplete("part", upload.key);

@@ -1,14 +1,16 @@
 import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";
 import type { S3Client } from "@aws-sdk/client-s3";
+import type { S3Clock } from "./s3-clock.ts";
 
-type Signer = S3Client["config"]["httpAuthSchemes"][number]["signer"];
+type Signer = Awaited<ReturnType<S3Client["config"]["signer"]>>;
 type HttpRequest = Parameters<Signer["sign"]>[0];
 type Headers = Readonly<Record<string, string>>;
 
 export interface S3RequestsDeps {
   readonly sdk: typeof import("@aws-sdk/client-s3");
   readonly client: S3Client;
+  readonly storeClock: S3Clock;
   /** Sends a request, and reloads the credentials if the store refuses them. */
   readonly renewing: <T>(send: () => Promise<T>) => Promise<T>;
   /** Maps a store key to its bucket and S3 key. */
@@ -35,7 +37,6 @@ interface Template {
   /** The path of a request without the key. */
   readonly root: string;
   readonly signer: Signer;
-  readonly signing: Readonly<Record<string, unknown>>;
 }
 
 /** Read limit for a response body that is not an object. */
@@ -43,7 +44,7 @@ const maxTextBytes = 64 * 1024;
 
 /**
  * Gets, puts and deletes single objects. The SDK's commands do the same, but take several times the CPU time. The SDK's client still
- * resolves the endpoint and credentials, signs, corrects clock skew and pools connections. Errors look like those of the SDK.
+ * resolves the endpoint and credentials, signs and pools connections. Errors look like those of the SDK.
  */
 export class S3Requests {
   readonly #deps: S3RequestsDeps;
@@ -84,15 +85,13 @@ export class S3Requests {
   }
 
   async #send({ method, key, headers, body }: Request, signal: AbortSignal): Promise<S3Response> {
-    const { config } = this.#deps.client;
+    const { client, storeClock } = this.#deps;
     this.#template ??= await makeTemplate(this.#deps);
-    const { request, root, signer, signing } = this.#template;
-    // The signer records the time of the request here, to compare it with the time of the response.
-    const properties = { ...signing };
+    const { request, root, signer } = this.#template;
     const unsigned = { ...request, method, path: root + encodeKey(key), headers: { ...request.headers, ...headers }, body };
-    const signed = await signer.sign(unsigned, {}, properties);
-    const { response } = await config.requestHandler.handle(signed, { abortSignal: signal });
-    signer.successHandler?.(response, properties);
+    const signed = await signer.sign(unsigned, { signingDate: new Date(storeClock.now()) });
+    const { response } = await client.config.requestHandler.handle(signed, { abortSignal: signal });
+    storeClock.observe(response.headers);
     return { status: response.statusCode, headers: response.headers, body: response.body };
   }
 }
@@ -108,9 +107,10 @@ async function errorOf(response: S3Response): Promise<Error> {
 }
 
 function errorFrom({ status, headers }: S3Response, text: string): Error {
-  const name = /<Code>([^<]*)<\/Code>/.exec(text)?.[1];
-  return Object.assign(new Error("the object store refuses a request"), {
-    name,
+  const element = (name: string) => new RegExp(`<${name}>([^<]*)</${name}>`).exec(text)?.[1];
+  return Object.assign(new Error(element("Message")), {
+    name: element("Code"),
+    Region: element("Region"),
     $metadata: { httpStatusCode: status },
     $response: { headers },
   });
@@ -121,14 +121,11 @@ function makeTemplate({ client, sdk, at }: S3RequestsDeps): Promise<Template> {
   const command = new sdk.HeadObjectCommand(at("x"));
   return new Promise((resolve, reject) => {
     command.middlewareStack.add(
-      (_, { endpointV2, authSchemes }) =>
+      (_, { endpointV2 }) =>
         async (prepared) => {
           const request = prepared.request as HttpRequest;
-          const signer = client.config.httpAuthSchemes.find(({ schemeId }) => schemeId === "aws.auth#sigv4")?.signer;
-          if (!signer) throw new Error("the SDK's client has no signer");
-          const { signingRegion, signingName } = authSchemes?.[0] ?? {};
-          const signing = { config: client.config, context: { endpointV2 }, signingRegion, signingName };
-          resolve({ request: { ...request, query: {} }, root: request.path.slice(0, -1), signer, signing });
+          const signer = await client.config.signer(endpointV2?.properties?.authSchemes?.[0]);
+          resolve({ request: { ...request, query: {} }, root: request.path.slice(0, -1), signer });
           return { response: undefined, output: { $metadata: {} } };
         },
       { step: "build", priority: "low", name: "makeTemplate" },

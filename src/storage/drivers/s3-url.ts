@@ -1,4 +1,5 @@
 import { CodedError } from "../../base/index.ts";
+import type { S3Encryption } from "./s3-encryption.ts";
 
 /** A parsed `s3://` url. */
 export interface S3Location {
@@ -13,12 +14,13 @@ export interface S3Location {
   readonly isForeign?: boolean;
   /** Default: true with an endpoint, false without. */
   readonly forcePathStyle: boolean;
+  readonly encryption: S3Encryption;
   /** From the url's user info; undefined means the AWS SDK's default provider chain. */
   readonly credentials: { readonly accessKeyId: string; readonly secretAccessKey: string } | undefined;
 }
 
 /**
- * Reads `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true`; `s3://KEY:SECRET@BUCKET` carries credentials.
+ * Reads `s3://BUCKET/PREFIX?endpoint=…&region=…&forcePathStyle=true&sse=…&kmsKeyId=…`; `s3://KEY:SECRET@BUCKET` carries credentials.
  * Errors: `bad_config`, without the url's secrets.
  */
 export function parseS3Url(url: URL): S3Location {
@@ -30,7 +32,8 @@ export function parseS3Url(url: URL): S3Location {
     throw badUrl("object_storage.url has a prefix with characters other than A-Z a-z 0-9 . _ - /, or one longer than 100");
   }
   for (const name of url.searchParams.keys()) {
-    if (!["endpoint", "region", "forcePathStyle"].includes(name)) throw badUrl("object_storage.url has an unknown parameter", { name });
+    if (!["endpoint", "region", "forcePathStyle", "sse", "kmsKeyId"].includes(name))
+      throw badUrl("object_storage.url has an unknown parameter", { name });
   }
   const endpoint = url.searchParams.get("endpoint") ?? undefined;
   if (endpoint !== undefined && !isEndpoint(endpoint)) throw badUrl("object_storage.url has an endpoint that is no http or https url");
@@ -43,8 +46,22 @@ export function parseS3Url(url: URL): S3Location {
     endpoint,
     region: url.searchParams.get("region") ?? undefined,
     forcePathStyle: style === "true",
+    encryption: parseEncryption(url.searchParams),
     credentials: url.username === "" ? undefined : { accessKeyId: decode(url.username), secretAccessKey: decode(url.password) },
   };
+}
+
+function parseEncryption(parameters: URLSearchParams): S3Encryption {
+  const keyId = parameters.get("kmsKeyId");
+  const sse = parameters.get("sse") ?? (keyId === null ? undefined : "aws:kms");
+  if (sse === undefined) return {};
+  if (sse !== "AES256" && sse !== "aws:kms" && sse !== "aws:kms:dsse") {
+    throw badUrl("object_storage.url: sse is AES256, aws:kms or aws:kms:dsse");
+  }
+  if (keyId === null) return { ServerSideEncryption: sse };
+  if (sse === "AES256") throw badUrl("object_storage.url: kmsKeyId needs sse=aws:kms or aws:kms:dsse");
+  if (!/^[!-~]{1,2048}$/.test(keyId)) throw badUrl("object_storage.url: kmsKeyId is not the id, alias or ARN of a key");
+  return { ServerSideEncryption: sse, SSEKMSKeyId: keyId };
 }
 
 function decode(text: string): string {

@@ -2,7 +2,7 @@ import type { Readable } from "node:stream";
 import type { S3Client } from "@aws-sdk/client-s3";
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import { withFileBody } from "../artifacts/file-body.ts";
+import { type FileSlice, withFileBody } from "../artifacts/file-body.ts";
 import {
   type ByteRange,
   type CreateResult,
@@ -16,10 +16,14 @@ import {
   type ObjectStream,
   type PutBody,
 } from "../object-store.ts";
+import { createS3Agents } from "./s3-agents.ts";
 import { createS3Client, createS3Signer, refreshRefusedCredentials } from "./s3-client.ts";
+import { S3Clock } from "./s3-clock.ts";
+import { contentMd5 } from "./s3-content-md5.ts";
 import { S3DirectAccess } from "./s3-direct-access.ts";
+import { encryptionHeaders } from "./s3-encryption.ts";
 import {
-  describeS3Error,
+  describeFailedWrite,
   isNoSuchKey,
   isOccupied,
   isRangeNotSatisfiable,
@@ -27,6 +31,7 @@ import {
   overloadPauseMs,
   translateS3Error,
 } from "./s3-errors.ts";
+import { noRegion } from "./s3-explanations.ts";
 import { S3Multipart } from "./s3-multipart.ts";
 import { S3Requests } from "./s3-requests.ts";
 import { removeStaleUploads } from "./s3-stale-uploads.ts";
@@ -38,8 +43,8 @@ type Presigner = typeof import("@aws-sdk/s3-request-presigner");
 
 /** The delay before a create-only write is retried, if an overloaded store specifies none. */
 const minPauseMs = 500;
-/** The maximum size of a single PUT. */
-const maxPutBytes = 5 * 1024 ** 3;
+/** The maximum size of a single PUT on Cloudflare R2. AWS takes 5 MiB more. */
+const maxPutBytes = 5 * 1024 ** 3 - 5 * 1024 ** 2;
 
 export interface S3StoreDeps {
   readonly logger: Logger;
@@ -47,12 +52,16 @@ export interface S3StoreDeps {
   readonly random: Random;
 }
 
-/** Opens a bucket. Sends no request. */
+/** Opens a bucket. Sends no request to it. Errors: `bad_config`. */
 export async function openS3Store(location: S3Location, deps: S3StoreDeps): Promise<S3Store> {
   // The SDK warns about older versions of Node as a raw line on stderr; the version of Node that it needs is pinned with its own.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
   const [sdk, presigner] = await Promise.all([import("@aws-sdk/client-s3"), import("@aws-sdk/s3-request-presigner")]);
-  const client = createS3Client(sdk, location, deps);
+  const client = createS3Client(sdk, location, { ...deps, agents: await createS3Agents(location.endpoint, process.env) });
+  // A node can serve without a foreign bucket, so only requests to that one fail.
+  if (!location.isForeign && (await client.config.region().catch(() => "")) === "") {
+    throw new CodedError("bad_config", noRegion, { key: "object_storage.url" });
+  }
   return new S3Store(location, { ...deps, sdk, presigner, client });
 }
 
@@ -66,7 +75,8 @@ export class S3Store implements StoreDriver {
   readonly #sdk: Sdk;
   readonly #client: S3Client;
   readonly #requests: S3Requests;
-  readonly #clock: Clock;
+  readonly #storeClock: S3Clock;
+  readonly #encryptionHeaders: Readonly<Record<string, string>>;
   readonly #isForeign: boolean;
 
   constructor(location: S3Location, deps: S3StoreDeps & { readonly sdk: Sdk; readonly presigner: Presigner; readonly client: S3Client }) {
@@ -76,12 +86,13 @@ export class S3Store implements StoreDriver {
     this.#isForeign = location.isForeign ?? false;
     this.#sdk = deps.sdk;
     this.#client = deps.client;
-    this.#clock = deps.clock;
-    const renewing = refreshRefusedCredentials(deps.client, deps.clock);
-    this.#requests = new S3Requests({ ...deps, renewing, at: (key) => this.#at(key) });
-    this.parts = new S3Multipart({ ...deps, at: (key) => this.#at(key) });
+    this.#storeClock = new S3Clock(deps);
+    this.#encryptionHeaders = encryptionHeaders(location.encryption);
+    const shared = { ...deps, storeClock: this.#storeClock, encryption: location.encryption, at: (key: string) => this.#at(key) };
+    this.#requests = new S3Requests({ ...shared, renewing: refreshRefusedCredentials(deps.client, deps.clock) });
+    this.parts = new S3Multipart(shared);
     const signer = createS3Signer(deps.sdk, location, deps.client);
-    this.direct = new S3DirectAccess({ maxBytes: maxPutBytes }, { ...deps, signer, at: (key) => this.#at(key) });
+    this.direct = new S3DirectAccess({ maxBytes: maxPutBytes }, { ...shared, signer, exists: (key, signal) => this.#exists(key, signal) });
   }
 
   async get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
@@ -148,11 +159,11 @@ export class S3Store implements StoreDriver {
   async put(key: string, body: PutBody, signal: AbortSignal, onProgress: () => void = () => {}): Promise<void> {
     this.#checkKey(key);
     signal.throwIfAborted();
-    const send = (content: Uint8Array | Readable, sizeBytes: number, limited: AbortSignal) =>
-      this.#requests.put(key, content, { "content-length": `${sizeBytes}` }, limited);
+    const content = body instanceof Uint8Array ? body : { ...body, from: 0 };
+    const headers = await this.#uploadHeaders(content, signal);
     try {
-      if (body instanceof Uint8Array) await send(body, body.length, signal);
-      else await withFileBody({ ...body, from: 0 }, signal, onProgress, (stream, limited) => send(stream, body.sizeBytes, limited));
+      if (content instanceof Uint8Array) await this.#requests.put(key, content, headers, signal);
+      else await withFileBody(content, signal, onProgress, (stream, limited) => this.#requests.put(key, stream, headers, limited));
     } catch (error) {
       signal.throwIfAborted();
       throw translateS3Error(error, "put", key);
@@ -163,11 +174,11 @@ export class S3Store implements StoreDriver {
     this.#checkKey(key);
     signal.throwIfAborted();
     try {
-      await this.#requests.put(key, body, { "content-length": `${body.length}`, "if-none-match": "*" }, signal);
+      await this.#requests.put(key, body, { ...(await this.#uploadHeaders(body, signal)), "if-none-match": "*" }, signal);
       return { outcome: "created" };
     } catch (error) {
       if (isOccupied(error)) return { outcome: "occupied" };
-      const detail = signal.aborted ? "timed out" : describeS3Error(error);
+      const detail = signal.aborted ? "timed out" : describeFailedWrite(error);
       const pauseMs = overloadPauseMs(error);
       return {
         outcome: "unknown",
@@ -222,19 +233,28 @@ export class S3Store implements StoreDriver {
   }
 
   async removeStaleUploads(signal: AbortSignal): Promise<number> {
-    // The client derives this machine's clock skew from the store's responses.
-    const nowMs = this.#clock.now() + this.#client.config.systemClockOffset;
     const deps = { sdk: this.#sdk, client: this.#client, bucket: this.#bucket };
     try {
-      return await removeStaleUploads(deps, this.#prefix, nowMs, signal);
+      return await removeStaleUploads(deps, this.#prefix, this.#storeClock.now(), signal);
     } catch (error) {
       signal.throwIfAborted();
-      throw translateS3Error(error, "list", "");
+      throw translateS3Error(error, "sweep", "");
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#client.destroy();
+  }
+
+  async #uploadHeaders(content: Uint8Array | FileSlice, signal: AbortSignal): Promise<Record<string, string>> {
+    const md5 = await contentMd5(content, signal);
+    const length = content instanceof Uint8Array ? content.length : content.sizeBytes;
+    return { "content-length": `${length}`, ...(md5 === undefined ? {} : { "content-md5": md5 }), ...this.#encryptionHeaders };
+  }
+
+  async #exists(key: string, signal: AbortSignal): Promise<boolean> {
+    await using stream = await this.open(key, signal);
+    return stream !== undefined;
   }
 
   #checkKey(key: string): void {

@@ -60,7 +60,12 @@ export class LfsObjects {
   async hasAny(incarnation: PoolIncarnation, signal: AbortSignal): Promise<boolean> {
     const prefix = incarnationPrefix(incarnation);
     const { objects, prefixes } = await this.#deps.store.list({ prefix, delimiter: "/" }, signal);
-    return objects.length > 0 || prefixes.some((folder) => folder !== attachmentsPrefix(incarnation));
+    if (objects.length > 0) return true;
+    for (const folder of prefixes.filter((found) => found !== attachmentsPrefix(incarnation))) {
+      // A listed folder may be empty.
+      if ((await this.#deps.store.list({ prefix: folder, maxKeys: 1 }, signal)).objects.length > 0) return true;
+    }
+    return false;
   }
 
   /** Whether `incarnation` can read every LFS object that an earlier one had. It may have been forked before some of them were accepted. */
@@ -93,8 +98,7 @@ export class LfsObjects {
   async #lookUp(incarnation: PoolIncarnation, sha256: string, signal: AbortSignal) {
     const key = lfsObjectKey(incarnation, sha256);
     // The content sorts before its marks, and the mark with the fewest forks before the others.
-    const { objects } = await this.#deps.store.list({ prefix: key, maxKeys: 2 }, signal);
-    const [content, mark] = objects;
+    const [content, mark] = await listAll(this.#deps.store, key, signal);
     if (content?.key !== key) return undefined;
     return { key, sizeBytes: content.sizeBytes, forks: mark && forksOfAcceptedKey(mark.key) };
   }

@@ -78,7 +78,7 @@ export class ManagedStore implements ObjectStore {
         checksContent: (signal) => this.#requests.retry(this.#smallRequest("put"), signal, (limited) => direct.checksContent(limited)),
         signUpload: (key, content, expiresInMs) => direct.signUpload(key, content, expiresInMs),
         copy: (from, to, sizeBytes, signal) => {
-          const kind = { op: "copy", timeoutMs: this.#writeTimeoutMs(sizeBytes) } as const;
+          const kind = { op: "copy", writtenKey: to, timeoutMs: this.#writeTimeoutMs(sizeBytes) } as const;
           return this.#requests.retry(kind, signal, (limited) => direct.copy(from, to, sizeBytes, limited));
         },
       }
@@ -114,13 +114,15 @@ export class ManagedStore implements ObjectStore {
     if (parts && !(body instanceof Uint8Array) && body.sizeBytes > singlePutBytes)
       return await this.#putMultipart(parts, key, body, signal);
     const sizeBytes = body instanceof Uint8Array ? body.length : body.sizeBytes;
-    await this.#upload("put", sizeBytes, signal, (limited, onProgress) => this.#driver.put(key, body, limited, onProgress));
+    await this.#upload({ op: "put", writtenKey: key }, sizeBytes, signal, (limited, onProgress) =>
+      this.#driver.put(key, body, limited, onProgress),
+    );
   }
 
   async createIfAbsent(key: string, body: Uint8Array, signal: AbortSignal): Promise<CreateResult> {
     let sent = false;
     try {
-      return await this.#requests.once(this.#smallRequest("create"), signal, async (limited) => {
+      return await this.#requests.once(this.#smallRequest("create", key), signal, async (limited) => {
         sent = true;
         return await this.#driver.createIfAbsent(key, body, limited);
       });
@@ -139,7 +141,7 @@ export class ManagedStore implements ObjectStore {
   }
 
   delete(key: string, signal: AbortSignal): Promise<void> {
-    return this.#requests.retry(this.#smallRequest("delete"), signal, (limited) => this.#driver.delete(key, limited));
+    return this.#requests.retry(this.#smallRequest("delete", key), signal, (limited) => this.#driver.delete(key, limited));
   }
 
   async removeStaleUploads(signal: AbortSignal): Promise<number> {
@@ -154,8 +156,8 @@ export class ManagedStore implements ObjectStore {
     await this.#driver[Symbol.asyncDispose]();
   }
 
-  #smallRequest(op: RequestKind["op"]): RequestKind {
-    return { op, timeoutMs: this.#options.requestTimeoutMs };
+  #smallRequest(op: RequestKind["op"], writtenKey?: string): RequestKind {
+    return { op, writtenKey, timeoutMs: this.#options.requestTimeoutMs };
   }
 
   #writeTimeoutMs(sizeBytes: number): number {
@@ -191,7 +193,7 @@ export class ManagedStore implements ObjectStore {
       {
         begin: (limited) => this.#requests.retry(this.#smallRequest("part"), limited, (once) => parts.begin(key, once)),
         send: (upload, part, limited) =>
-          this.#upload("part", part.sizeBytes, limited, (once, onProgress) => parts.send(upload, part, once, onProgress)),
+          this.#upload({ op: "part" }, part.sizeBytes, limited, (once, onProgress) => parts.send(upload, part, once, onProgress)),
         complete: (upload, tags, limited) =>
           this.#requests.retry({ op: "part", timeoutMs: completeTimeoutMs }, limited, (once) => parts.complete(upload, tags, once)),
         abort: (upload) => this.#abortUpload(parts, upload),
@@ -217,12 +219,12 @@ export class ManagedStore implements ObjectStore {
 
   /** Fails an attempt if the upload stalls for `idleTimeoutMs`, or exceeds its overall timeout. */
   #upload<T>(
-    op: "put" | "part",
+    { op, writtenKey }: Omit<RequestKind, "timeoutMs">,
     sizeBytes: number,
     signal: AbortSignal,
     send: (signal: AbortSignal, onProgress: () => void) => Promise<T>,
   ): Promise<T> {
-    return this.#requests.retry({ op, timeoutMs: this.#writeTimeoutMs(sizeBytes) }, signal, async (limited) => {
+    return this.#requests.retry({ op, writtenKey, timeoutMs: this.#writeTimeoutMs(sizeBytes) }, signal, async (limited) => {
       const stalled = sharedAbortController();
       using linked = linkSignals(limited, stalled.signal);
       let timer: Disposable | undefined;

@@ -1,4 +1,5 @@
 import { type Clock, CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { describeFailure } from "../describe-failure.ts";
 
 export interface OutageOptions {
   /** The store counts as down once it has responded to no request for this long, in milliseconds. Default 10,000. */
@@ -24,6 +25,8 @@ export class OutageDetector implements AsyncDisposable {
   #respondedAtMs = Number.NEGATIVE_INFINITY;
   #silentSinceMs: number | undefined;
   #isDown = false;
+  /** Why the last ping failed, unless it timed out. */
+  #cause: string | undefined;
   #pinging: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
   #closed = false;
 
@@ -35,8 +38,8 @@ export class OutageDetector implements AsyncDisposable {
   /** Throws `store_unavailable` while the store is down. */
   check(): void {
     if (!this.#isDown) return;
-    const silentMs = Math.round(this.#silentMs());
-    throw new CodedError("store_unavailable", "the object store has not responded for a while", { silentMs }, { retryAfterMs: 2000 });
+    const fields = { silentMs: Math.round(this.#silentMs()), ...(this.#cause === undefined ? {} : { answer: this.#cause }) };
+    throw new CodedError("store_unavailable", "the object store has not responded for a while", fields, { retryAfterMs: 2000 });
   }
 
   /** Call this when the store has responded to a request, with any status. */
@@ -73,7 +76,10 @@ export class OutageDetector implements AsyncDisposable {
       using deadline = startDeadline(this.#deps.clock, pingTimeoutMs, signal);
       const responded = await this.#deps.ping(deadline.signal).then(
         () => true,
-        () => false,
+        (error: unknown) => {
+          this.#cause = CodedError.is(error, "store_unavailable") ? describeFailure(error) : undefined;
+          return false;
+        },
       );
       signal.throwIfAborted();
       if (responded) return this.noteResponse();

@@ -1,5 +1,6 @@
 import { abortable, type Clock, CodedError, type Random, Semaphore, startDeadline } from "../../base/index.ts";
 import type { Counter, Gauge, Histogram, Metrics, Tracer } from "../../observability/index.ts";
+import { describeFailure } from "../describe-failure.ts";
 import type { CreateResult } from "../object-store.ts";
 import { OutageDetector, type OutageOptions } from "./outage-detector.ts";
 import { type RetryOptions, RetryPlan } from "./retry-plan.ts";
@@ -24,6 +25,8 @@ export interface RequestDeps {
 export interface RequestKind {
   readonly op: "get" | "open" | "put" | "create" | "list" | "delete" | "part" | "copy";
   readonly timeoutMs: number;
+  /** The key that it writes or deletes. */
+  readonly writtenKey?: string | undefined;
 }
 
 type Send<T> = (signal: AbortSignal) => Promise<T>;
@@ -183,11 +186,12 @@ export class Requests implements AsyncDisposable {
       const result = await this.#timed(kind, signal, send);
       const pauseMs = kind.op === "create" ? slowDownOfCreate(result as CreateResult) : undefined;
       if (pauseMs === undefined) pass.succeeded();
-      else pass.overloaded(pauseMs);
+      else pass.overloaded(pauseMs, kind.writtenKey);
       return { result, permit };
     } catch (error) {
       permit[Symbol.dispose]();
-      if (CodedError.is(error) && error.fields["overloaded"] === true) pass.overloaded(Number(error.fields["pauseMs"] ?? 0));
+      if (CodedError.is(error) && error.fields["overloaded"] === true)
+        pass.overloaded(Number(error.fields["pauseMs"] ?? 0), kind.writtenKey);
       throw error;
     } finally {
       pass[Symbol.dispose]();
@@ -273,10 +277,6 @@ function isSilence(error: unknown): boolean {
 
 function isOverload(error: unknown): boolean {
   return CodedError.is(error) && error.fields["overloaded"] === true;
-}
-
-function describeFailure({ message, fields }: CodedError): string {
-  return typeof fields["answer"] === "string" ? `${message} (${fields["answer"]})` : message;
 }
 
 function slowDownOfCreate(result: CreateResult): number | undefined {

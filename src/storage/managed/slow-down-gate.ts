@@ -1,4 +1,4 @@
-import { backoffMs, type Clock, CodedError, offAbort, onAbort } from "../../base/index.ts";
+import { backoffMs, type Clock, CodedError, offAbort, onAbort, ProcessKeepAlive } from "../../base/index.ts";
 
 export interface SlowDownGateOptions {
   readonly maxConcurrency: number;
@@ -11,8 +11,11 @@ export interface GatePass extends Disposable {
   /** False if the gate has closed again. A request that was not sent yet must then enter again. */
   readonly valid: boolean;
   succeeded(): void;
-  /** Call this when the store has throttled the request. `pauseMs` is the delay that it requested; 0 if it specified none. */
-  overloaded(pauseMs: number): void;
+  /**
+   * Call this when the store has throttled the request. `pauseMs` is the delay that it requested; 0 if it specified none. `writtenKey` is
+   * the key of a write.
+   */
+  overloaded(pauseMs: number, writtenKey: string | undefined): void;
 }
 
 /** The concurrency limit after a pause, until the first response. */
@@ -23,6 +26,9 @@ const maxGrowth = 10;
  * Makes all requests of a node back off together while the store is overloaded. After a throttling response, no request is sent for a
  * while. Then four run concurrently, and each success admits one more, until the limit is lifted. Without the gate, a thousand callers
  * would each retry on their own.
+ *
+ * Some stores allow one write per second to a key. So throttled writes close the gate only if they have different keys, with no success
+ * between them.
  */
 export class SlowDownGate {
   readonly #options: SlowDownGateOptions;
@@ -35,6 +41,7 @@ export class SlowDownGate {
   /** All pauses so far, and those since the last success. */
   #pauses = 0;
   #consecutivePauses = 0;
+  #throttledKey: string | undefined;
 
   constructor(options: SlowDownGateOptions, { clock }: { readonly clock: Clock }) {
     this.#options = options;
@@ -68,9 +75,12 @@ export class SlowDownGate {
       },
       succeeded: () => {
         this.#consecutivePauses = 0;
+        this.#throttledKey = undefined;
         if (++this.#limit >= this.#options.maxConcurrency) this.#limit = Number.POSITIVE_INFINITY;
       },
-      overloaded: (pauseMs) => {
+      overloaded: (pauseMs, writtenKey) => {
+        this.#throttledKey ??= writtenKey;
+        if (writtenKey !== undefined && writtenKey === this.#throttledKey && this.#consecutivePauses === 0) return;
         // If the gate has closed since this request was sent, its response is outdated.
         if (isValid()) this.#close(pauseMs);
       },
@@ -93,6 +103,9 @@ export class SlowDownGate {
   async #wait(signal: AbortSignal, untilMs: number): Promise<void> {
     const leftMs = untilMs - this.#clock.monotonic();
     if (leftMs <= 0 || this.#closedUntilMs > untilMs) throw this.#overloaded();
+    // Timers do not keep the process alive, and a command may have nothing else to wait for.
+    using keepAlive = new ProcessKeepAlive();
+    keepAlive.ref();
     await new Promise<void>((resolve, reject) => {
       const leave = () => {
         this.#queue.delete(grant);

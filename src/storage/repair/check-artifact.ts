@@ -4,6 +4,7 @@ import type { ObjectStore } from "../object-store.ts";
 import type { Artifact, Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { artifactKey, parseArtifactName } from "../records/keys.ts";
+import { findObject } from "../scan/find-object.ts";
 
 /** The first object file of a generation that is missing from the store or has the wrong size. */
 export async function firstMissingArtifact(store: ObjectStore, generation: Generation, signal: AbortSignal): Promise<Artifact | undefined> {
@@ -33,8 +34,8 @@ export async function artifactDamage(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const key = artifactKey(poolId, artifact.name);
-  const [found] = (await store.list({ prefix: key, maxKeys: 1 }, signal)).objects;
-  if (found?.key !== key) return `the store lacks ${key}`;
+  const found = await findObject(store, key, signal);
+  if (!found) return `the store lacks ${key}`;
   if (found.sizeBytes !== artifact.sizeBytes) return `${key} has ${found.sizeBytes} bytes, not ${artifact.sizeBytes}`;
   if (content && (await digestOfObject(store, key, signal)) !== parseArtifactName(artifact.name)?.sha256) return `${key} is damaged`;
   return undefined;

@@ -6,6 +6,7 @@ import type { ObjectStore } from "../object-store.ts";
 import { ifDamaged } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import { RecordChain, type RecordChainDeps } from "../records/record-chain.ts";
+import { findObject } from "../scan/find-object.ts";
 import { listAll } from "../scan/list-all.ts";
 import { checkInheritance } from "./check-inheritance.ts";
 import { type Findings, mergeFindings, noFindings, repairable } from "./findings.ts";
@@ -34,7 +35,7 @@ async function objectProblems(
     if (present.has(oid)) continue;
     // The content of a running upload may have arrived after the listing had passed its key.
     const key = mark.slice(0, mark.lastIndexOf("."));
-    if ((await store.list({ prefix: key, maxKeys: 1 }, signal)).objects[0]?.key === key) continue;
+    if (await findObject(store, key, signal)) continue;
     problems.push(`LFS object ${oid} is lost: push it again with git lfs push --all, or delete ${mark} from the store to give it up`);
   }
   for (const [oid, key] of content ? present : []) {

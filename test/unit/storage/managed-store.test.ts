@@ -296,3 +296,33 @@ test("the last failure is reported until a request is answered; aborted and inva
   expect(store.lastError).toBe("");
   expect(await metrics.expose()).toContain("gitaly_storage_answers 1\n");
 });
+
+test("throttled writes of one key delay no other request, but those of two keys do", async () => {
+  const { clock, store } = simulated((key) => (key.startsWith("hot") ? slowDown() : undefined));
+  const caller = new AbortController();
+  const write = (key: string) => store.put(key, Buffer.from("x"), caller.signal).catch(() => {});
+  const readTakesMs = async () => {
+    await clock.advance(1);
+    const startedMs = clock.monotonic();
+    await clock.until(store.get("other", 1, neverAborted));
+    return clock.monotonic() - startedMs;
+  };
+  const writes = [write("hot-1"), write("hot-1")];
+  expect(await readTakesMs()).toBe(0);
+  writes.push(write("hot-1"), write("hot-2"));
+  expect(await readTakesMs()).toBeGreaterThan(200);
+  caller.abort();
+  await Promise.all(writes);
+});
+
+test("while the store counts as down, errors still name the cause", async () => {
+  const { clock, store } = simulated(() => {
+    throw new CodedError("store_unavailable", "no bucket", { transient: true, answer: "404" });
+  });
+  const failure = () => clock.until(store.get("a", 1, neverAborted).catch((error: unknown) => error));
+  await failure();
+  await clock.advance(5000);
+  await failure();
+  await clock.advance(20_000);
+  expect(await failure()).toMatchObject({ message: expect.stringContaining("for a while"), fields: { answer: "no bucket (404)" } });
+});

@@ -102,3 +102,10 @@ test("a store that cannot be reached, or loses answers, is unproven and can be t
   expect(await storage.probe(neverAborted)).toEqual({ state: "proven", message: "" });
   expect(storage.health.state).toBe("proven");
 });
+
+test("a probe that times out reports the store's last error", async () => {
+  const store = Object.assign(new MemoryObjectStore(), { lastError: "the object store throttles requests" });
+  store.createIfAbsent = async () => ({ outcome: "unknown", detail: "503 SlowDown", refused: false, pauseMs: 60_000 });
+  const health = await probeStore({ store, clock: systemClock, random: systemRandom }, { probeTimeoutMs: 10 }, neverAborted);
+  expect(health).toMatchObject({ state: "unproven", message: "the probe timed out: the object store throttles requests" });
+});

@@ -1,7 +1,9 @@
 import { Readable } from "node:stream";
 import * as sdk from "@aws-sdk/client-s3";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { neverAborted } from "../../../src/base/index.ts";
+import { neverAborted, systemClock } from "../../../src/base/index.ts";
+import { silentLogger } from "../../../src/observability/index.ts";
+import { S3Clock } from "../../../src/storage/drivers/s3-clock.ts";
 import { S3Requests } from "../../../src/storage/drivers/s3-requests.ts";
 
 beforeAll(() => void vi.stubEnv("AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED", "true"));
@@ -41,7 +43,8 @@ function setUp(config: sdk.S3ClientConfig, handle: (request: Sent) => { readonly
     requestHandler: requestHandler as unknown as NonNullable<sdk.S3ClientConfig["requestHandler"]>,
   });
   const at = (key: string) => ({ Bucket: "bucket", Key: `prefix/${key}` });
-  return { client, at, requests: new S3Requests({ sdk, client, at, renewing: (send) => send() }) };
+  const storeClock = new S3Clock({ client, clock: systemClock, logger: silentLogger });
+  return { client, at, requests: new S3Requests({ sdk, client, at, storeClock, renewing: (send) => send() }) };
 }
 
 test.each<[string, sdk.S3ClientConfig]>([

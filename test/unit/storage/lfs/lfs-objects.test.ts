@@ -3,17 +3,17 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import type { ListedObject } from "../../../../src/storage/index.ts";
-import { lfsObjectKey, lfsPrefix, type PoolIncarnation } from "../../../../src/storage/lfs/lfs-keys.ts";
+import { lfsObjectKey, lfsPrefix, lfsUploadsPrefix, type PoolIncarnation } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { LfsObjects } from "../../../../src/storage/lfs/lfs-objects.ts";
 import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/lfs/unneeded-lfs-objects.ts";
-import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
+import { QuirkyOrderStore } from "../../../support/s3-front-quirks.ts";
 
 const poolId = "f".repeat(32);
 const lifeOf = (n: number): PoolIncarnation => ({ poolId, repoId: n.toString(16).padStart(32, "0") });
 const sha = (text: string) => createHash("sha256").update(text).digest("hex");
 
 class Scene {
-  readonly store = new MemoryObjectStore();
+  readonly store = new QuirkyOrderStore();
   /** Another node each time: nothing may depend on what one node remembers. */
   get files(): LfsObjects {
     return new LfsObjects({ store: this.store, clock: systemClock, random: systemRandom });
@@ -112,4 +112,13 @@ test("in any order of uploads, forks, removals and collections, each repository 
     }),
     { numRuns: 200 },
   );
+});
+
+test("a folder that is listed after its last upload was deleted counts as no LFS object", async () => {
+  const { store, files } = new Scene();
+  const key = `${lfsUploadsPrefix(lifeOf(1), sha("x"))}0`;
+  await store.put(key, Buffer.from("x"), neverAborted);
+  expect(await files.hasAny(lifeOf(1), neverAborted)).toBe(true);
+  await store.delete(key, neverAborted);
+  expect(await files.hasAny(lifeOf(1), neverAborted)).toBe(false);
 });
