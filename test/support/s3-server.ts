@@ -1,13 +1,10 @@
-import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CreateBucketCommand, type CreateBucketCommandInput, S3Client } from "@aws-sdk/client-s3";
 import { packageRoot } from "../../src/base/index.ts";
 import { accessKey, secretKey } from "./ceph.ts";
-import { tempDir } from "./temp-dir.ts";
-import { until } from "./until.ts";
+import { startServerProcess } from "./server-process.ts";
 
 /** A running S3 server. Disposing it kills the server and removes its data. */
 export interface S3Server extends AsyncDisposable {
@@ -55,32 +52,12 @@ export async function createBucket(endpoint: string, options: Omit<CreateBucketC
 /** Runs a server in a temporary directory, and waits until it can create a bucket. */
 export async function startS3Server({ program, args, env, port }: S3ServerCommand): Promise<S3Server> {
   if (!existsSync(program)) throw new Error(`${program} is not installed`);
-  const dir = await tempDir();
-  const child = spawn(program, args, { cwd: dir.path, env: { HOME: dir.path, ...env }, stdio: ["ignore", "ignore", "pipe"] });
-  let log = "";
-  child.stderr.on("data", (chunk) => {
-    log = (log + chunk).slice(-4000);
-  });
-  const exited = once(child, "exit");
-  // The server must not outlive a test runner that exits early.
-  const kill = () => void child.kill("SIGKILL");
-  process.once("exit", kill);
   const endpoint = `http://127.0.0.1:${port}`;
+  const server = await startServerProcess([program, ...args], env, () => createBucket(endpoint));
   const client = s3ClientOf(endpoint);
   const stop = async () => {
-    process.off("exit", kill);
     client.destroy();
-    kill();
-    await exited;
-    await dir[Symbol.asyncDispose]();
+    await server[Symbol.asyncDispose]();
   };
-  const isReady = async () => {
-    if (child.exitCode !== null) throw new Error(`${program} ended with ${child.exitCode}: ${log}`);
-    return (await createBucket(endpoint).catch(() => undefined)) !== undefined;
-  };
-  await until(`${program} is ready`, isReady, 120_000).catch(async (error: unknown) => {
-    await stop();
-    throw error;
-  });
   return { endpoint, client, createBucket: (options) => createBucket(endpoint, options), [Symbol.asyncDispose]: stop };
 }

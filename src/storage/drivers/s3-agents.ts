@@ -3,7 +3,7 @@ import { type ClientRequest, Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { createSecureContext, rootCertificates, type SecureContext } from "node:tls";
 import { CodedError, errnoOf } from "../../base/index.ts";
-import { bypassesProxy, type Destination, type Environment, proxyOf } from "./s3-proxy.ts";
+import { bypassesProxy, type Destination, type Environment, proxyOf } from "./store-proxy.ts";
 
 /** What `http.request` needs of an agent. */
 interface RequestAgent {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bypassesProxy, proxyOf } from "../../../src/storage/drivers/s3-proxy.ts";
+import { bypassesProxy, proxyOf } from "../../../src/storage/drivers/store-proxy.ts";
 
 test.each<[string, string, boolean]>([
   ["", "localhost", true],
