@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createInterface } from "node:readline/promises";
 import { decodeTextFile, setHeapGrowth, systemClock } from "../../src/base/index.ts";
 import { type CliIo, runCli } from "../../src/cli/index.ts";
-import { initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
+import { hasPassword, initialConfig, loadClientConfig, loadConfig, showConfig } from "../../src/config/index.ts";
 
 const io: CliIo = {
   stdout: (text) => void process.stdout.write(text),
@@ -35,6 +35,7 @@ const code = await runCli(process.argv.slice(2), io, {
   loadClientConfig,
   showConfig,
   initialConfig,
+  hasPassword,
   createServer: async (config) => {
     setHeapGrowth();
     const node = await (await server()).createServer(config);

@@ -172,6 +172,8 @@ export interface CliDeps<C extends CliConfig = CliConfig> {
   readonly loadClientConfig: (input: Omit<CliConfigInput, "flags">) => CliClientConfig;
   /** The text of a configuration file for a new cluster. */
   readonly initialConfig: (input: CliConfigInput, random: Random) => string;
+  /** Whether a URL contains a secret, and so does not belong on a command line. */
+  readonly hasPassword: (url: string) => boolean;
   readonly createServer: (config: C) => Promise<CliServer>;
   readonly runChecks: (config: C) => AsyncIterable<CliCheck>;
   readonly watchDatabase: (config: C) => Promise<CliDatabaseWatch>;

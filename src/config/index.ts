@@ -7,3 +7,4 @@ export type { ConfigInput } from "./merge.ts";
 export { completeConfig } from "./program/complete-config.ts";
 export type { ServerConfig } from "./program/server-config.ts";
 export { showConfig } from "./show-config.ts";
+export { hasPassword } from "./urls.ts";

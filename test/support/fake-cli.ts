@@ -1,6 +1,7 @@
 import type { Clock } from "../../src/base/index.ts";
 import type { CliDeps, CliIo, CliServer } from "../../src/cli/index.ts";
 import { runCli } from "../../src/cli/index.ts";
+import { hasPassword } from "../../src/config/index.ts";
 
 /** A test's parts for a command. All of them are optional. */
 export interface FakeCli {
@@ -146,6 +147,7 @@ export async function runFakeCli(
     createServer: refuse("createServer"),
     runChecks: refuse("runChecks"),
     watchDatabase: refuse("watchDatabase"),
+    hasPassword,
     copyStore: refuse("a store copy"),
     rebuildCatalog: refuse("rebuildCatalog"),
     runHook: refuse("a child process"),

@@ -15,7 +15,7 @@ export interface CopyOptions {
 /** Runs one pass of a copy, and prints what it changed. Returns 1 if it was stopped early or the source is damaged. */
 export async function runStoreCopy(from: string, to: string, { json }: CopyOptions, context: CliContext): Promise<number> {
   const { deps, io } = context;
-  const urls = { from: storeUrl(from, io), to: storeUrl(to, io) };
+  const urls = { from: storeUrl("FROM", from, context), to: storeUrl("TO", to, context) };
   using stop = listenForStop(io, deps.clock);
   const progress = new Progress(context);
   let counts: CliCopyCounts = { folders: 0, foldersDone: 0, copied: 0, copiedBytes: 0, deleted: 0, damaged: 0 };
@@ -44,8 +44,19 @@ export async function runStoreCopy(from: string, to: string, { json }: CopyOptio
   return complete && damaged === 0 ? 0 : 1;
 }
 
+function storeUrl(name: string, argument: string, { io, deps }: CliContext): string {
+  if (deps.hasPassword(argument)) {
+    const hint = `put the URL in an environment variable, and give env:VARIABLE as ${name}`;
+    throw new UsageError(`${name}: a URL with a password does not belong on the command line, where others can read it`, hint);
+  }
+  const variable = /^env:(\w+)$/.exec(argument)?.[1];
+  const value = variable === undefined ? argument : io.env[variable];
+  if (!value) throw new UsageError(variable === undefined ? `${name} is empty` : `${name}: the variable ${variable} is not set`);
+  return withPathAsUrl(value, io);
+}
+
 /** A bare `name/prefix` is no path, because it could also mean a bucket. */
-function storeUrl(argument: string, io: CliIo): string {
+function withPathAsUrl(argument: string, io: CliIo): string {
   if (!/^([/~$]|\.\.?(\/|$))/.test(argument)) return argument;
   const expanded = expandPath(argument, io);
   if ("problem" in expanded) throw new UsageError(expanded.problem);

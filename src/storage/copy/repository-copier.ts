@@ -48,8 +48,8 @@ export class RepositoryCopier {
   readonly #deps: RepositoryCopierDeps;
   #prepared: Prepared | undefined;
   #previous: SlotContent | undefined;
-  /** What is wrong with the chain, by key, unless a later restore or removal settles it. */
-  readonly #breaks = new Map<string, string>();
+  /** The keys of records that do not continue the chain. A later restore or removal settles that. */
+  readonly #breaks = new Set<string>();
 
   /** `folder` is `repos/K/`. */
   constructor(folder: string, deps: RepositoryCopierDeps) {
@@ -68,7 +68,7 @@ export class RepositoryCopier {
       const hasMovedOn = missing.length > 0 && (await listNewestSlot(pass.deps.source, this.#encodedPath, signal))?.n !== newest;
       if (hasMovedOn) continue;
       for (const key of missing) pass.reportDamage(key, "the newest generation needs it, but it is lost");
-      for (const [key, problem] of this.#breaks) pass.reportDamage(key, problem);
+      for (const key of this.#breaks) pass.reportDamage(key, "the record does not continue the one before it");
       return;
     }
     throw new CodedError("conflict", "the source collects a repository's files faster than they are copied; raise storage.retention", {
@@ -143,14 +143,18 @@ export class RepositoryCopier {
 
   async #checkChain(slot: SlotContent, signal: AbortSignal): Promise<void> {
     const { generation, n, key } = slot;
-    const isNext = this.#previous?.n === n - 1;
-    const previous = isNext || n === 1 ? this.#previous : await readSlot(this.#deps.pass.deps.target, this.#encodedPath, n - 1, signal);
+    const { pass } = this.#deps;
+    const lastRead = this.#previous;
     this.#previous = slot;
     if (!generation) {
-      if (!isPlaceholder(slot.bytes)) this.#breaks.set(key, "the record is damaged");
+      if (isPlaceholder(slot.bytes)) return;
+      // A restore or removal past a damaged record names the damaged bytes as its parent.
+      const next = await readSlot(pass.deps.source, this.#encodedPath, n + 1, signal);
+      if (next?.generation?.parentDigest !== slot.digest) pass.reportDamage(key, "the record is damaged");
     } else if (replacesContent(generation)) this.#breaks.clear();
-    else if (n > 1 && previous?.generation && previous.digest !== generation.parentDigest) {
-      this.#breaks.set(key, "the record does not continue the one before it");
+    else if (n > 1) {
+      const previous = lastRead?.n === n - 1 ? lastRead : await readSlot(pass.deps.target, this.#encodedPath, n - 1, signal);
+      if (previous?.generation && previous.digest !== generation.parentDigest) this.#breaks.add(key);
     }
   }
 

@@ -219,6 +219,14 @@ test("reports a record that does not continue the chain", async () => {
   expect((await scene.copy()).damage).toEqual([`${slot(3)}: the record does not continue the one before it`]);
 });
 
+test("does not report a damaged record that a removal has settled", async () => {
+  await scene.copy();
+  scene.put(slot(2), "damaged");
+  await provenStorage(scene.source).remove("app.git", neverAborted);
+  for (const _pass of [1, 2]) expect((await scene.copy()).damage).toEqual([]);
+  expect(scene.target.objects.has(slot(3))).toBe(true);
+});
+
 test("never leaves an emptied record of locks as the newest", async () => {
   const locksIn = (store: typeof scene.source) => new RecordChain(lfsLocksPrefix(app), scene.depsOn(store));
   const first = await locksIn(scene.source).append(undefined, "a".repeat(300), neverAborted);
