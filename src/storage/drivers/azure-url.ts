@@ -1,4 +1,5 @@
 import { badUrl, checkParameters, parseFlag, parsePrefix } from "./bucket-url.ts";
+import type { Environment } from "./store-proxy.ts";
 
 /** How to reach and authenticate to a storage account. `endpoint` is its URL without a trailing slash. */
 export type AzureAccount =
@@ -16,8 +17,6 @@ export interface AzureLocation {
   /** The account's endpoint in URLs that clients get, if it differs. */
   readonly publicEndpoint?: string | undefined;
 }
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * Reads `azblob://[ACCOUNT:KEY@]CONTAINER/PREFIX?storage_account=…&domain=…&protocol=…&localemu=…`, with defaults from the variables that

@@ -1,4 +1,5 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
+import { describeClockSkew } from "../clock-skew.ts";
 import type { CreateResult } from "../object-store.ts";
 
 /** A failed request to a bucket. It omits the store's message, since some echo signatures. */
@@ -23,11 +24,11 @@ export const noCredentialsCode = "NoCredentials";
 const minPauseMs = 500;
 /** The retry delay for callers if the store does not specify one. */
 const defaultPauseMs = 1000;
-const maxSkewMs = 5 * 60_000;
 
 const unknownCaCodes = [
   "DEPTH_ZERO_SELF_SIGNED_CERT",
   "SELF_SIGNED_CERT_IN_CHAIN",
+  "UNABLE_TO_GET_ISSUER_CERT",
   "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
   "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
 ];
@@ -48,9 +49,8 @@ export function connectionFailure(error: unknown): BucketFailure {
 
 /** Advice if a response's Date header shows that this machine's clock is wrong. */
 export function clockSkewAdvice(date: string | undefined, nowMs: number): string | undefined {
-  const skewMs = Math.abs(Date.parse(date ?? "") - nowMs);
-  if (!(skewMs > maxSkewMs)) return undefined;
-  return `this machine's clock differs from the object store's by ${Math.round(skewMs / 60_000)} minutes; synchronize it with NTP`;
+  const offsetMs = Date.parse(date ?? "") - nowMs;
+  return Number.isNaN(offsetMs) ? undefined : describeClockSkew(offsetMs);
 }
 
 /** The `store_unavailable` error of a failure. */

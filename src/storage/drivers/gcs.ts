@@ -40,7 +40,7 @@ export async function openGcsStore(location: GcsLocation, { clock }: { readonly 
   return new GcsStore(location, {
     clock,
     credentials: sdk && new GcsCredentials(sdk, clock),
-    agent: await createStoreAgent(location.endpoint),
+    agent: await createStoreAgent(location.endpoint, process.env),
   });
 }
 

@@ -103,7 +103,7 @@ describe.each(drivers)("$name", ({ open, codes, unauthenticated }) => {
   test("clock skew is told from wrong credentials", async () => {
     const [status, code] = unauthenticated;
     await using skewed = await storeOn(failing(status, code, { date: new Date(Date.now() + 3_600_000).toUTCString() }));
-    expect((await failureOf(skewed.store.get("a", 1, neverAborted))).message).toMatch(/clock differs .* by 60 minutes/);
+    expect((await failureOf(skewed.store.get("a", 1, neverAborted))).message).toMatch(/clock is 60 minutes behind/);
     await using wrong = await storeOn(failing(status, code));
     const { message, fields } = await failureOf(wrong.store.get("a", 1, neverAborted));
     expect(message).toMatch(/does not accept this node's credentials/);
@@ -198,7 +198,8 @@ test("requests to Google go through HTTP_PROXY", async () => {
   await using target = await listenHttp(failing(500, "InternalError"));
   await using proxy = await listenHttp(failing(404, "NoSuchKey"));
   vi.stubEnv("http_proxy", proxy.url).stubEnv("no_proxy", "other.test");
-  await using store = await drivers[1].open(target.url);
+  // Loopback addresses bypass the proxy. This one also means this machine.
+  await using store = await drivers[1].open(target.url.replace("127.0.0.1", "0.0.0.0"));
   expect(await store.get("a", 1, neverAborted)).toBeUndefined();
 });
 
