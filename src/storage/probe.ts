@@ -39,7 +39,7 @@ export async function probeStore(deps: ProbeDeps, options: ProbeOptions, signal:
   } catch (error) {
     signal.throwIfAborted();
     if (deadline.signal.aborted) {
-      const cause = deps.store.lastError || "the object store does not respond; check its address, the proxy and the firewall";
+      const cause = deps.store.lastError || "the object store does not respond";
       return { state: "unproven", message: `the probe timed out: ${cause}`, code: "deadline_exceeded" };
     }
     if (CodedError.is(error)) return { state: "unproven", message: describeFailure(error), code: error.code };

@@ -42,6 +42,7 @@ test.each<[string, Partial<S3FrontOptions>, RegExp]>([
   ["no bucket", { fault: () => "noBucket" }, /bucket does not exist; create it.*404 NoSuchBucket/],
   ["the wrong region", { fault: () => "wrongRegion" }, /another region; set region=eu-north-1 in its URL.*301/],
   ["the wrong region in the signature", { fault: () => "wrongSigningRegion" }, /is unproven.*set region=eu-north-1 in its URL.*400/],
+  ["an endpoint that is a web site", { fault: () => "html404" }, /not from an S3 API; check the endpoint/],
   ["an unknown access key", { accessKey: () => "other" }, /does not know this node's access key; check/],
   ["no permission to put", { fault: (method) => (method === "PUT" ? "error403" : undefined) }, /is read_only.*grant s3:PutObject/],
   ["no permission to get", { fault: (method) => (method === "GET" ? "error403" : undefined) }, /grant s3:GetObject/],
@@ -86,6 +87,12 @@ test("a private CA is trusted once AWS_CA_BUNDLE names it", async () => {
   expect(await check(front.url)).toMatch(/^FAIL.*AWS_CA_BUNDLE cannot be read.*ENOENT/);
   await writeFile(join(dir.path, "ca.pem"), ca.certificate);
   expect(await check(front.url)).toMatch(/^ok/);
+});
+
+test("an endpoint at which nothing listens", async () => {
+  const front = await start();
+  await front[Symbol.asyncDispose]();
+  expect(await check(front.url)).toMatch(/^FAIL.*refuses connections; check/);
 });
 
 test("https to a store without TLS", async () => {

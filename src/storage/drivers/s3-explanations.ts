@@ -39,6 +39,7 @@ const otherMistakes: Readonly<Record<string, string>> = {
   ERR_TLS_CERT_ALTNAME_INVALID: "the object store's certificate is for another host name; check the endpoint and forcePathStyle",
   EPROTO: noTls,
   ERR_SSL_WRONG_VERSION_NUMBER: noTls,
+  ECONNREFUSED: "the object store or its proxy refuses connections; check that it runs, and the endpoint and the proxy variables",
   ENOTFOUND: "the host name of the object store or its proxy does not resolve; check the endpoint, the region and the proxy variables",
 };
 
@@ -85,5 +86,7 @@ export function explain(failure: S3Failure, op: string): string | undefined {
   }
   if (/^kms[.:]/i.test(name)) return "the object store cannot use the KMS key; check kmsKeyId in the URL, and that the key is enabled";
   if (status === 429 || name === "SlowDown") return "the object store throttles requests; lower the load or raise its rate limit";
+  if (name === "Error" && status !== undefined && status < 500)
+    return "the response is not from an S3 API; check the endpoint and the proxy";
   return status === 501 ? "the object store does not implement this request" : undefined;
 }

@@ -74,9 +74,8 @@ export class S3Requests {
     return this.#deps.renewing(async () => {
       const response = await this.#send(request, signal);
       if (response.status >= 300) {
-        // MinIO closes the connection after it has refused a body, without `Connection: close`. The next request on it would be reset.
-        const { socket } = response.body as Partial<IncomingMessage>;
-        throw await errorOf(response).finally(() => request.body && socket?.destroy());
+        if (request.body) dropConnection(response.body);
+        throw await errorOf(response);
       }
       const text = await readText(response.body);
       // S3 may send the status before it knows whether the request succeeds.
@@ -94,6 +93,15 @@ export class S3Requests {
     storeClock.observe(response.headers);
     return { status: response.statusCode, headers: response.headers, body: response.body };
   }
+}
+
+/**
+ * Closes a response's connection at its end, before the pool can give it to another request. MinIO closes it after it has refused a body,
+ * without `Connection: close`, so that request would be reset.
+ */
+function dropConnection(body: Readable): void {
+  const { socket } = body as Partial<IncomingMessage>;
+  body.once("end", () => socket?.destroy());
 }
 
 /** A signature covers the path with all but the unreserved characters escaped. */
