@@ -7,7 +7,7 @@ import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../observability/index.ts";
-import { describeClockSkew, openObjectStore, probeStore, readStoreTime, redactStoreUrl } from "../storage/index.ts";
+import { describeClockSkew, openObjectStore, probeStore, readStoreIdentity, readStoreTime, redactStoreUrl } from "../storage/index.ts";
 import { checkMembership } from "./check-membership.ts";
 import { problemWithStorage } from "./check-storages.ts";
 import { defaultDataDir } from "./data-dir/choose-data-dir.ts";
@@ -88,6 +88,8 @@ async function checkStore(config: Config): Promise<string> {
     throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
   }
   using deadline = startDeadline(systemClock, checkTimeoutMs);
+  // Refuses what a node refuses: an unfinished copy, or the wrong key layout.
+  await readStoreIdentity({ ...parts, store }, deadline.signal);
   const storeTime = await readStoreTime({ ...parts, store }, deadline.signal);
   const skew = describeClockSkew(storeTime() - systemClock.now());
   return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order${skew === undefined ? "" : `, but ${skew}`}`;

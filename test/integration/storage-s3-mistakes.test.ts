@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { loadConfig } from "../../src/config/index.ts";
 import { runChecks } from "../../src/server/index.ts";
+import { fannedOutKey } from "../../src/storage/drivers/filesystem-layout.ts";
 import { createCertificate } from "../support/certificates.ts";
 import { configInput } from "../support/config-input.ts";
 import { startForwardProxy } from "../support/forward-proxy.ts";
@@ -66,6 +67,16 @@ test("no region", async () => {
   const url = front.url.replace(/\?.*/, "?forcePathStyle=true");
   expect(await check(url)).toMatch(/^FAIL.*no valid region; add region=REGION to its URL, or set AWS_REGION/);
   expect(await check(`${url}&region=eu-north-1`)).toMatch(/^ok/);
+});
+
+test.each([
+  ["cluster-id", "unopened copy\n", /^FAIL.*unfinished copy; let gitaly store copy finish/],
+  [fannedOutKey("repos/a/g/1ffffffffffffe"), "", /^FAIL.*convert it with gitaly store copy/],
+])("check fails for a copy that nodes refuse because of %s", async (key, text, expected) => {
+  const store = new MemoryObjectStore({ now: Date.now });
+  store.objects.set(`some/prefix/${key}`, { bytes: Buffer.from(text), lastModifiedMs: 0 });
+  await using front = await start({ store });
+  expect(await check(front.url)).toMatch(expected);
 });
 
 test("no credentials", async () => {
