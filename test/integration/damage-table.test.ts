@@ -103,7 +103,8 @@ test("the table covers every kind of key", () => {
     .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix attachmentKey clusterIdKey contentsPrefix copyStatePrefix endMarksPrefix forkMarkersPrefix forksPrefix " +
+    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix clusterIdKey contentsPrefix copyStatePrefix " +
+      "endMarksPrefix forkMarkersPrefix forksPrefix " +
       "generationsPrefix incarnationPrefix inheritanceKey lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
       "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
   );
