@@ -91,3 +91,8 @@ export function errnoOf(error: unknown): string | undefined {
   const code = (error as NodeJS.ErrnoException).code;
   return typeof code === "string" ? code : undefined;
 }
+
+/** If a disposal failed while another error was in flight, the disposal's error; `await using` wraps the two. Else `error` itself. */
+export function unwrapSuppressed(error: unknown): unknown {
+  return error instanceof Error && error.name === "SuppressedError" && "error" in error ? error.error : error;
+}

@@ -19,7 +19,7 @@ export { commaList } from "./comma-list.ts";
 export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
 export { parseDuration } from "./duration.ts";
-export { type Code, CodedError, errnoOf, type Fields } from "./errors.ts";
+export { type Code, CodedError, errnoOf, type Fields, unwrapSuppressed } from "./errors.ts";
 export { setHeapGrowth } from "./heap-growth.ts";
 export { grpcUrl, hostPort, hostPortOf, splitHostPort } from "./host-port.ts";
 export { sendHttpRequest } from "./http-request.ts";

@@ -22,6 +22,10 @@ export {
 } from "./joining/query-peers.ts";
 export { checkSameStore, lacksStoreProbe } from "./joining/same-store.ts";
 export { verifyStore } from "./joining/verify-store.ts";
+export { endLeasesOfGoneMembers } from "./leases/end-leases-of-gone-members.ts";
+export { leaseChecks } from "./leases/lease-check.ts";
+export { leasePeers } from "./leases/lease-peers.ts";
+export { RecallClients } from "./leases/recall-clients.ts";
 export { LoadMeter } from "./load/load-meter.ts";
 export { LoadWatch } from "./load/load-watch.ts";
 export { meteredReads, openHeatWatch } from "./load/open-heat-watch.ts";

@@ -141,6 +141,8 @@ export interface Config {
     readonly gcIntervalMs: number;
     /** Maximum concurrent compactions on this node. Undefined means a quarter of the CPU cores. */
     readonly compactions: number | undefined;
+    /** Whether the node takes a read lease if the store is a bucket. Default true. */
+    readonly readLeases?: boolean | undefined;
     /** The newest record format that the node writes. Undefined means the newest that every member reads. */
     readonly maxRecordFormat?: number | undefined;
   };

@@ -174,6 +174,12 @@ export const keys = {
     undefined,
     { unset: "the newest format that every member reads" },
   ),
+  "storage.read_leases": key(
+    "boolean",
+    flag,
+    "Whether an owner serves reads under a lease, without a request to the object store. With false, the node takes no lease, but still recalls those of others. A directory store needs none.",
+    true,
+  ),
   "storage.compactions": key(
     "integer",
     integer(0, 64),

@@ -157,6 +157,8 @@ export interface ReceivePackOptions {
   readonly isComplete?: () => boolean;
   /** Called once if objects seem to be missing. Returns true if files of the repository were damaged and `snapshot` now replaces them. */
   readonly repair?: (signal: AbortSignal) => Promise<boolean>;
+  /** Called before the results are reported. If it rejects, all commands fail with its error, so it must not after a commit. */
+  readonly beforeReport?: () => Promise<void>;
   /** Called once with the result of the push, even if the client has disconnected. Not called for an empty probe request. */
   readonly onReport?: ((report: PushReport) => void) | undefined;
   readonly signal: AbortSignal;

@@ -11,7 +11,7 @@ export type OpenContext = Pick<RequestContext, "signal"> & Partial<RequestContex
 
 /**
  * Opens a repository for a request. During an outage of the object store that may be a stale version, never older than the caller accepts.
- * Errors: those of `Repositories.open`; `permission_denied` if the repository has another id than `name`.
+ * `toWrite` is for the ref advertisement before a push. Errors: those of `Repositories.open`; `permission_denied` if the repository has another id than `name`.
  */
 export async function openForRead(
   { repositories }: OpenDeps,
@@ -19,7 +19,7 @@ export async function openForRead(
   context: OpenContext,
   { toWrite = false }: Pick<OpenOptions, "toWrite"> = {},
 ): Promise<RepositoryVersion> {
-  const options = { toWrite, maxStaleMs: context.maxStalenessMs, quarantine: name.quarantine };
+  const options = { toWrite, toAdvertise: toWrite, maxStaleMs: context.maxStalenessMs, quarantine: name.quarantine };
   const version = await repositories.value.open(name, context.signal, options);
   if (name.id !== undefined) await checkId(name, version, version, context);
   context.onOpen?.(version);

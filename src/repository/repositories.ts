@@ -209,6 +209,8 @@ export interface RepositoryCheck {
 export interface OpenOptions {
   /** Whether a write will follow. Default false. */
   readonly toWrite?: boolean;
+  /** With `toWrite`: whether the version is only advertised to a client, and decides nothing about the write. Default false. */
+  readonly toAdvertise?: boolean;
   /** The greatest `staleMs` of the version that the caller accepts. Default: any. */
   readonly maxStaleMs?: number | undefined;
   /** A running push whose objects the version has besides its own, or alone. `failed_precondition` if no such push runs here. */

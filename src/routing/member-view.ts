@@ -35,6 +35,8 @@ export interface MemberInfo {
   readonly supportsProbe?: boolean | undefined;
   /** Whether its version enforces neither branch protection nor token revocations. */
   readonly ignoresProtection?: boolean | undefined;
+  /** Its read lease, if it takes one. */
+  readonly lease?: { readonly id: string; readonly termMs: number } | undefined;
   /** The cluster-wide settings in which a live member differs from this node. */
   readonly conflicts?: readonly SettingConflict[] | undefined;
 }

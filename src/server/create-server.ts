@@ -16,7 +16,7 @@ import { joinTargets, MemberViews, NodeStatus, readPersistedHost, readPersistedP
 import type { Config } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import { createGit, defaultGitOptions } from "../git/index.ts";
-import type { DrainProgress, NodeFacts, PeerProbes, ServicesDeps } from "../grpc/services/index.ts";
+import type { DrainProgress, LeaseHolder, NodeFacts, PeerProbes, ServicesDeps } from "../grpc/services/index.ts";
 import { storageUrl } from "../http/server/index.ts";
 import type { LfsService } from "../lfs/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
@@ -181,6 +181,7 @@ async function assemble(config: Config, base: Base): Promise<GitalyServer> {
     view: () => views.current,
     routingView: (protocol) => views.routing(protocol),
     probes: late.probes,
+    leases: late.leases,
     onViewChange: (listener) => views.onChange(listener),
     placementOf: (path) => node?.presence?.placementOf(path) ?? defaultPlacement,
     warm: (paths, signal, limits) => late.warmer.value.warm(paths, signal, limits),
@@ -219,6 +220,7 @@ function lateParts(standalone: boolean) {
     publicObjects: new LateInit<PublicObjects>({ code: "not_found", message: "this node gives no objects to clients" }),
     warmer: new LateInit<Warmer>(),
     probes: new LateInit<PeerProbes>(),
+    leases: new LateInit<LeaseHolder>(),
     database: new LateInit<LoadBalancer>({ code: "database_unavailable", message: "the catalog has no database" }),
   };
 }

@@ -3,7 +3,7 @@ import type { MemberViews, NodeStatus, PersistedPorts } from "../cluster/index.t
 import type { JoinAddress } from "../config/index.ts";
 import type { LoadBalancer } from "../db/index.ts";
 import type { Git } from "../git/index.ts";
-import type { PeerProbes } from "../grpc/services/index.ts";
+import type { LeaseHolder, PeerProbes } from "../grpc/services/index.ts";
 import type { LfsService } from "../lfs/index.ts";
 import type { Warmer } from "../maintenance/index.ts";
 import type { NodeTls } from "../network/index.ts";
@@ -43,4 +43,5 @@ export interface NodeParts {
   readonly warmer: LateInit<Warmer>;
   readonly revocations: LateInit<TokenRevocations>;
   readonly probes: LateInit<PeerProbes>;
+  readonly leases: LateInit<LeaseHolder>;
 }

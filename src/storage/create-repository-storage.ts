@@ -10,7 +10,6 @@ import {
 } from "../base/index.ts";
 import type { Logger, Metrics } from "../observability/index.ts";
 import type { ProtectionChange } from "../refs/index.ts";
-import type { ArtifactDeps } from "./artifacts/artifacts.ts";
 import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact.ts";
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
 import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
@@ -18,14 +17,16 @@ import { RefTables } from "./artifacts/ref-tables.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
 import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
-import { inBatches } from "./collect/in-batches.ts";
 import { MarkerCheck } from "./collect/marker-check.ts";
+import { recentArtifacts } from "./collect/recent-artifacts.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
 import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
 import { Publisher, type PublisherOptions } from "./commit/publisher.ts";
 import { type CommitGraphReplacement, replaceCommitGraph } from "./commit/replace-commit-graph.ts";
 import { type PackReplacement, replacePacks } from "./commit/replace-packs.ts";
+import { type LeasedGeneration, LeasedReads } from "./leases/leased-reads.ts";
+import { ReadLeases } from "./leases/read-leases.ts";
 import { type ForkRequest, forkRepository } from "./lifecycle/fork.ts";
 import {
   changeExpiry,
@@ -44,10 +45,10 @@ import type { StorePurge } from "./purge/store-purge.ts";
 import { addChecksums } from "./records/add-checksums.ts";
 import { ifDamaged } from "./records/damage-error.ts";
 import type { Artifact, Generation } from "./records/generation.ts";
-import { checksumFormat, encodeGeneration, newestRecordFormat } from "./records/generation-codec.ts";
+import { checksumFormat, encodeGeneration, leaseFormat, newestRecordFormat } from "./records/generation-codec.ts";
 import { GenerationReader, type GenerationReaderDeps, type GenerationReaderOptions } from "./records/generation-reader.ts";
 import { type HistoryEntry, type HistoryRequest, readHistory, readHistoryPastDamage, type UnreadableEntry } from "./records/history.ts";
-import { artifactKey, poolsPrefix } from "./records/keys.ts";
+import { poolsPrefix } from "./records/keys.ts";
 import type { RecordEncoder, SlotDeps } from "./records/slot.ts";
 import { removePastDamage } from "./repair/remove-past-damage.ts";
 import { createStoreRepair, type StoreRepair } from "./repair/store-repair.ts";
@@ -61,7 +62,6 @@ import type {
   StorageHousekeeping,
   StoreHealth,
 } from "./repository-storage.ts";
-import { findObject } from "./scan/find-object.ts";
 import { listPages } from "./scan/list-all.ts";
 import { listPaths } from "./scan/list-paths.ts";
 import { storageMetrics } from "./storage-metrics.ts";
@@ -107,6 +107,8 @@ export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathe
    * shares the store.
    */
   readonly sharedRecordFormat?: () => number;
+  /** Owned by the caller. Default: the storage takes no lease, and revokes those that records name. */
+  readonly leases?: ReadLeases;
 }
 
 /** A storage that writes only after a probe has proven its store. Its health is `unproven` until then. */
@@ -137,7 +139,9 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   readonly #reader: GenerationReader;
   readonly #refTables: RefTables;
   readonly #publisher: Publisher;
-  readonly #writesChecksums: () => boolean;
+  readonly #leasedReads: LeasedReads;
+  /** The newest format that every node reads and the operator allows. */
+  readonly #writableFormat: () => number;
   readonly #closing = sharedAbortController();
   readonly #markerCheck: MarkerCheck;
   readonly #extraConnections = new Semaphore(maxExtraConnections);
@@ -148,10 +152,18 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#reader = new GenerationReader(options, deps);
     const { recordFormat = newestRecordFormat } = options;
     const shared = deps.sharedRecordFormat ?? (() => recordFormat);
-    const encode: RecordEncoder = (draft) => encodeGeneration(draft, Math.min(recordFormat, shared()), options.maxRecordFormat);
-    this.#writesChecksums = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat) >= checksumFormat;
+    this.#writableFormat = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat);
+    const closing = this.#closing.signal;
+    const leases = deps.leases ?? withoutOwnLease(deps, closing);
+    const encode: RecordEncoder = (draft) => {
+      const holders = this.#writableFormat() >= leaseFormat ? leases.holdersOf(draft) : [];
+      const encoded = encodeGeneration({ ...draft, holders }, Math.min(recordFormat, shared()), options.maxRecordFormat);
+      return { ...encoded, baseHolders: draft.holders };
+    };
     this.#refTables = new RefTables(options, deps);
-    this.#deps = { ...deps, reader: this.#reader, encode, refTables: this.#refTables };
+    this.#deps = { ...deps, reader: this.#reader, leases, encode, refTables: this.#refTables };
+    const mayWrite = () => this.#health.state === "proven" && this.#writableFormat() >= leaseFormat;
+    this.#leasedReads = new LeasedReads(options, { ...this.#deps, mayWrite, closing });
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
     this.#markerCheck = new MarkerCheck(this.#deps);
     this.purge = createStorePurge(options, this.#deps);
@@ -174,8 +186,12 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
 
   async newest(path: string, signal: AbortSignal): Promise<Generation | undefined> {
     checkRelativePath(path);
-    const newest = await this.#reader.newest(path, signal);
+    const newest = await this.#leasedReads.probe(path, signal);
     return newest?.state === "live" ? newest : undefined;
+  }
+
+  leased(path: string): LeasedGeneration | undefined {
+    return this.#leasedReads.read(path);
   }
 
   lastKnown(path: string): { readonly generation: Generation; readonly ageMs: number } | undefined {
@@ -268,7 +284,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   }
 
   async addChecksums(poolId: string, signal: AbortSignal): Promise<number> {
-    if (!this.#writesChecksums()) return 0;
+    if (this.#writableFormat() < checksumFormat) return 0;
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
     return await addChecksums(poolId, this.#options, this.#deps, linked.signal);
@@ -327,6 +343,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     await this.#publisher[Symbol.asyncDispose]();
+    await this.#leasedReads.settled();
     this.#refTables[Symbol.dispose]();
   }
 
@@ -353,19 +370,9 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   }
 }
 
-/** The artifacts that are younger than `ageMs`, by the store's clock. */
-async function recentArtifacts(
-  poolId: string,
-  artifacts: readonly Artifact[],
-  ageMs: number,
-  deps: ArtifactDeps,
-  signal: AbortSignal,
-): Promise<readonly Artifact[]> {
-  const storeTime = await readStoreTime(deps, signal);
-  const old = new Set<Artifact>();
-  await inBatches(artifacts, async (artifact) => {
-    const found = await findObject(deps.store, artifactKey(poolId, artifact.name), signal);
-    if (found && found.lastModifiedMs + ageMs <= storeTime()) old.add(artifact);
-  });
-  return artifacts.filter((artifact) => !old.has(artifact));
+/** For a storage outside a cluster. */
+function withoutOwnLease(deps: RepositoryStorageDeps, closing: AbortSignal): ReadLeases {
+  const leases = new ReadLeases({ holdsLease: false }, deps);
+  closing.addEventListener("abort", () => leases[Symbol.dispose]());
+  return leases;
 }

@@ -14,6 +14,9 @@ export {
   type RepositoryStorageOptions,
 } from "./create-repository-storage.ts";
 export { FilesystemStore, openFilesystemStore } from "./drivers/filesystem.ts";
+export type { LeasedGeneration } from "./leases/leased-reads.ts";
+export { newestForClient } from "./leases/newest-for-client.ts";
+export { type LeasePeers, ReadLeases, type Recall } from "./leases/read-leases.ts";
 export { digestOfObject } from "./lfs/digest-of-object.ts";
 export type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 export { lfsLocksPrefix, lfsObjectKey, lfsUploadsPrefix } from "./lfs/lfs-keys.ts";
@@ -35,9 +38,9 @@ export { type OpenObjectStoreDeps, openForeignBucket, openObjectStore, redactSto
 export { probeStore } from "./probe.ts";
 export type { HeldArtifact, UsedPool } from "./purge/store-purge.ts";
 export { attachmentKey } from "./records/attachment-key.ts";
-export type { Artifact, Generation, Pack } from "./records/generation.ts";
+export { type Artifact, contentDigest, type Generation, type Lease, type Pack } from "./records/generation.ts";
 export { artifactsOf } from "./records/generation-artifacts.ts";
-export { canStoreCommitGraph, newestRecordFormat, protectionFormat } from "./records/generation-codec.ts";
+export { canStoreCommitGraph, generationLimits, leaseFormat, newestRecordFormat, protectionFormat } from "./records/generation-codec.ts";
 export type { HistoryEntry, UnreadableEntry } from "./records/history.ts";
 export { type ArtifactExt, outboxPrefix, parseArtifactName, revokedTokensPrefix } from "./records/keys.ts";
 export { coveredObjects, layerOf } from "./records/labels.ts";

@@ -13,6 +13,7 @@ import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
 import type { CollectResult } from "./collect/collect-result.ts";
 import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
 import type { PackReplacement } from "./commit/replace-packs.ts";
+import type { LeasedGeneration } from "./leases/leased-reads.ts";
 import type { PoolIncarnation } from "./lfs/lfs-keys.ts";
 import type { ForkRequest } from "./lifecycle/fork.ts";
 import type { RestoreRequest } from "./lifecycle/restore.ts";
@@ -110,6 +111,12 @@ export interface RepositoryStorage extends AsyncDisposable {
 
   /** The newest generation; undefined if there is none or if it is in state `deleted`. */
   newest(path: string, signal: AbortSignal): Promise<Generation | undefined>;
+
+  /**
+   * The newest generation without a request to the store, if this node's read lease proves it; else undefined. Only for a client's read and
+   * a write's first base: everything else uses `newest`, which does not depend on clocks.
+   */
+  leased(path: string): LeasedGeneration | undefined;
 
   /**
    * The newest generation that this node knows, without a request to the store, and how long ago it was last confirmed as the newest, in

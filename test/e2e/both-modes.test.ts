@@ -268,6 +268,7 @@ const calls: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
   },
   "gitaly_gossip.v1.ClusterService/Bootstrap": (scene) => onlyInCluster(scene, scene.client.cluster.bootstrap({ node: "test" })),
   "gitaly_gossip.v1.ClusterService/Probe": (scene) => onlyInCluster(scene, scene.client.cluster.probe({})),
+  "gitaly_gossip.v1.ClusterService/RecallLease": (scene) => onlyInCluster(scene, scene.client.cluster.recallLease({})),
   "gitaly_gossip.v1.ClusterService/DialBack": (scene) => {
     const { node: name, grpc: grpcAddress, gossip: gossipAddress } = scene.facts;
     return onlyInCluster(scene, scene.client.cluster.dialBack({ endpoints: { name, grpcAddress, gossipAddress, supportsProbe: true } }));

@@ -41,6 +41,7 @@ const draft: GenerationDraft = {
   lastDrop: undefined,
   expiresAtMs: 0,
   commitGraph: undefined,
+  holders: [],
   protectedBranches: [],
   symbolicRefs: new Map([["refs/heads/old", "refs/heads/main"]]),
   ancestors: [],

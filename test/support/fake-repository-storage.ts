@@ -79,6 +79,7 @@ export class FakeRepositoryStorage implements Pick<RepositoryStorage, "newest" |
       expiresAtMs: 0,
       commitGraph: undefined,
       ancestors: [],
+      holders: [],
       digest: createHash("sha256").update(`${repoId} ${txid}`).digest("hex"),
     };
     this.#newest.set(path, generation);

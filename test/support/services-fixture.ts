@@ -33,7 +33,7 @@ export interface FakeRepository {
 
 /** A first generation with the given `content`. */
 export function fakeGeneration(path: string, content: Partial<Generation> = {}): Generation {
-  const none = { change: undefined, lastDrop: undefined, commitGraph: undefined, expiresAtMs: 0, ancestors: [] };
+  const none = { change: undefined, lastDrop: undefined, commitGraph: undefined, expiresAtMs: 0, ancestors: [], holders: [] };
   return {
     ...none,
     format: 1,
@@ -188,6 +188,7 @@ export class ServicesFixture {
       view: () => this.#view,
       routingView: () => this.#view,
       probes: this.probes,
+      leases: new LateInit(),
       onViewChange: (listener) => {
         this.listeners.add(listener);
         return { [Symbol.dispose]: () => void this.listeners.delete(listener) };
@@ -264,6 +265,7 @@ export class ServicesFixture {
     return {
       changeSettings: notFaked,
       draft: notFaked,
+      leased: () => undefined,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
       setProtection: notFaked,
       removeIf: notFaked,

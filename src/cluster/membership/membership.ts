@@ -136,6 +136,12 @@ export class Membership implements AsyncDisposable {
     this.#announce();
   }
 
+  /** Announces this node's read lease. */
+  setLease(lease: NodeFacts["lease"]): void {
+    this.#facts = { ...this.#facts, lease };
+    this.#announce();
+  }
+
   /** Advertises other addresses. */
   setEndpoints({ grpcAddress, httpUrl, gossipAddress }: Endpoints): void {
     this.#facts = { ...this.#facts, grpcAddress, httpUrl: httpUrl || this.#facts.httpUrl };

@@ -4,7 +4,7 @@ import type { NodeMeta, NodeMeta__Output } from "../../proto/gen/gitaly_gossip/v
 import type { PushPullState, PushPullState__Output } from "../../proto/gen/gitaly_gossip/v1/PushPullState.ts";
 import { messageCodec } from "../../proto/index.ts";
 import { ringHashVersion } from "../../ring/index.ts";
-import { newestRecordFormat } from "../../storage/index.ts";
+import { generationLimits, type Lease, newestRecordFormat } from "../../storage/index.ts";
 import type { SharedSettings } from "./setting-conflicts.ts";
 
 export type NodeState = "warming" | "ready" | "draining";
@@ -29,6 +29,8 @@ export interface NodeFacts {
   readonly httpOnLoopback?: boolean | undefined;
   /** Undefined for version 0.1.0. */
   readonly settings?: SharedSettings | undefined;
+  /** Undefined if the node takes no read lease. */
+  readonly lease?: Lease | undefined;
 }
 
 const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta");
@@ -62,8 +64,11 @@ export function encodeNodeMeta(facts: NodeFacts): Uint8Array {
     loadPercent: facts.loadPercent ?? 0,
     ...(facts.httpOnLoopback && { httpOnLoopback: true }),
     ...(facts.settings && { settings: settingsMessage(facts.settings) }),
+    ...(facts.lease && { leaseId: Buffer.from(facts.lease.id, "hex"), leaseTermMs: facts.lease.termMs }),
   });
   if (bytes.length <= maxMetaBytes) return bytes;
+  // No record names a lease that is not announced.
+  if (facts.lease) return encodeNodeMeta({ ...facts, lease: undefined });
   // Addresses that leave no space for the settings still work; peers then treat the node like one of version 0.1.0.
   if (facts.settings) return encodeNodeMeta({ ...facts, settings: undefined });
   throw new CodedError("limit_exceeded", "node metadata is larger than 512 bytes", { sizeBytes: bytes.length });
@@ -85,6 +90,11 @@ function settingsOf({ replicas, hashSeed, databaseId, storageName }: NonNullable
     databaseId: databaseId.toString("hex") || undefined,
     storageName: storageName || defaultStorageName,
   };
+}
+
+function leaseOf({ leaseId, leaseTermMs: termMs }: NodeMeta__Output): Lease | undefined {
+  const isValid = leaseId.length === 16 && termMs > 0 && termMs <= generationLimits.leaseTermMs;
+  return isValid ? { id: leaseId.toString("hex"), termMs } : undefined;
 }
 
 /** Another node's decoded metadata. */
@@ -127,6 +137,7 @@ export function decodeNodeMeta(bytes: Uint8Array): AnnouncedFacts | undefined {
     loadPercent: message.loadPercent === undefined ? undefined : Math.min(message.loadPercent, 100),
     httpOnLoopback: message.httpOnLoopback || undefined,
     settings: message.settings ? settingsOf(message.settings) : undefined,
+    lease: leaseOf(message),
   };
 }
 

@@ -86,6 +86,12 @@ export class Push {
 
   /** Reads the body to its end and moves the refs. Errors: those of the body, the signal's reason, `git_failed`. */
   async run(body: PushBody): Promise<PushOutcome> {
+    const outcome = await this.#serve(body);
+    const failed = await this.#awaitPublish(this.#options.beforeReport?.() ?? Promise.resolve(), this.#changes);
+    return failed ? { ...outcome, results: failed } : outcome;
+  }
+
+  async #serve(body: PushBody): Promise<PushOutcome> {
     const { objectFormat } = this.#request;
     if (objectFormat !== undefined && objectFormat !== this.#view.objectFormat) {
       await body.drain(this.#limits.maxPackBytes);

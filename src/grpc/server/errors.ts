@@ -1,6 +1,6 @@
 import type { OutgoingHttpHeaders } from "node:http2";
 import { status } from "@grpc/grpc-js";
-import { type Code, CodedError, type Fields } from "../../base/index.ts";
+import { type Code, CodedError, type Fields, unwrapSuppressed } from "../../base/index.ts";
 import type { LimitError } from "../../proto/gen/gitaly/LimitError.ts";
 import type { RedirectError } from "../../proto/gen/gitaly_gossip/v1/RedirectError.ts";
 import type { RetryInfo } from "../../proto/gen/google/rpc/RetryInfo.ts";
@@ -141,7 +141,7 @@ export function statusTrailers({ code, message, details }: CallStatus): Outgoing
 /** The error in the chain of causes whose code the client gets. */
 export function decisiveError(error: unknown): CodedError | undefined {
   const chain: CodedError[] = [];
-  for (let at = error, depth = 0; at instanceof Error && depth < 8; at = at.cause, depth++) {
+  for (let at = unwrapSuppressed(error), depth = 0; at instanceof Error && depth < 8; at = at.cause, depth++) {
     if (CodedError.is(at)) chain.push(at);
   }
   // Both have the same status, and the outer error explains why git failed.

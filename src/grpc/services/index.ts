@@ -2,4 +2,4 @@ export { tokenAfterChange } from "./caller-consistency.ts";
 export { status as nodeStatus } from "./cluster/status.ts";
 export { createServices } from "./create-services.ts";
 export type { RemoteName, RemoteRepository } from "./other-storage.ts";
-export type { DiskSpace, DrainProgress, NodeCheck, NodeFacts, PeerProbes, ServicesDeps } from "./services-deps.ts";
+export type { DiskSpace, DrainProgress, LeaseHolder, NodeCheck, NodeFacts, PeerProbes, ServicesDeps } from "./services-deps.ts";

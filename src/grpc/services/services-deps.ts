@@ -101,6 +101,12 @@ export interface PeerProbes {
   dialBack(request: DialBackRequest__Output, signal: AbortSignal): Promise<DialBackResponse>;
 }
 
+/** The holder of this node's read lease. */
+export interface LeaseHolder {
+  /** Notes that the generations up to `n` are recalled. Returns false if the lease is not this process's. */
+  confirmRecall(recall: { readonly leaseId: string; readonly path: string; readonly n: number }): boolean;
+}
+
 /** Everything that the services may use. Each handler names the parts that it needs. */
 export interface ServicesDeps {
   /** What handlers draw on that gather the messages of a stream. Default: no limit. */
@@ -148,6 +154,8 @@ export interface ServicesDeps {
   routingView(protocol: "grpc" | "http"): MemberView;
   /** Set once the node gossips. */
   readonly probes: LateInit<PeerProbes>;
+  /** Set once the node has found its store. */
+  readonly leases: LateInit<LeaseHolder>;
   /** Calls `listener` after each change of a view, until disposed. */
   onViewChange(listener: () => void): Disposable;
   /** Where the repository is served, as far as this node knows. */

@@ -1,4 +1,4 @@
-import { type Code, CodedError, shellQuote, wrongRepositoryError } from "../../base/index.ts";
+import { type Code, CodedError, shellQuote, unwrapSuppressed, wrongRepositoryError } from "../../base/index.ts";
 import { outOfMemory } from "../../git/index.ts";
 import type { Principal } from "../../policy/auth/index.ts";
 
@@ -36,7 +36,8 @@ const challenge = { "WWW-Authenticate": 'Basic realm="gitaly", charset="UTF-8"' 
  * Converts an error to a response. Errors that are not meant for clients become "internal error". `storageName` is the storage in the URL,
  * if it names one. A `principal` scoped to one repository does not learn which others exist.
  */
-export function httpError(error: unknown, path: string, storageName?: string, principal?: Principal): HttpError {
+export function httpError(thrown: unknown, path: string, storageName?: string, principal?: Principal): HttpError {
+  const error = unwrapSuppressed(thrown);
   if (!CodedError.is(error)) return { status: 500, code: "internal", message: "internal error", headers: {} };
   const { code, message } = error;
   if (code === "repository_not_found") {

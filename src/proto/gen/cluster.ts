@@ -60,6 +60,8 @@ import type { PurgeCacheResponse as _gitaly_gossip_v1_PurgeCacheResponse, PurgeC
 import type { PurgeObjectsRequest as _gitaly_gossip_v1_PurgeObjectsRequest, PurgeObjectsRequest__Output as _gitaly_gossip_v1_PurgeObjectsRequest__Output } from './gitaly_gossip/v1/PurgeObjectsRequest.ts';
 import type { PurgeObjectsResponse as _gitaly_gossip_v1_PurgeObjectsResponse, PurgeObjectsResponse__Output as _gitaly_gossip_v1_PurgeObjectsResponse__Output } from './gitaly_gossip/v1/PurgeObjectsResponse.ts';
 import type { PushPullState as _gitaly_gossip_v1_PushPullState, PushPullState__Output as _gitaly_gossip_v1_PushPullState__Output } from './gitaly_gossip/v1/PushPullState.ts';
+import type { RecallLeaseRequest as _gitaly_gossip_v1_RecallLeaseRequest, RecallLeaseRequest__Output as _gitaly_gossip_v1_RecallLeaseRequest__Output } from './gitaly_gossip/v1/RecallLeaseRequest.ts';
+import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, RecallLeaseResponse__Output as _gitaly_gossip_v1_RecallLeaseResponse__Output } from './gitaly_gossip/v1/RecallLeaseResponse.ts';
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from './gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
 import type { RepositoryInfo as _gitaly_gossip_v1_RepositoryInfo, RepositoryInfo__Output as _gitaly_gossip_v1_RepositoryInfo__Output } from './gitaly_gossip/v1/RepositoryInfo.ts';
@@ -186,6 +188,8 @@ export interface ProtoGrpcType {
       PurgeObjectsRequest: MessageTypeDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsRequest__Output>
       PurgeObjectsResponse: MessageTypeDefinition<_gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
       PushPullState: MessageTypeDefinition<_gitaly_gossip_v1_PushPullState, _gitaly_gossip_v1_PushPullState__Output>
+      RecallLeaseRequest: MessageTypeDefinition<_gitaly_gossip_v1_RecallLeaseRequest, _gitaly_gossip_v1_RecallLeaseRequest__Output>
+      RecallLeaseResponse: MessageTypeDefinition<_gitaly_gossip_v1_RecallLeaseResponse, _gitaly_gossip_v1_RecallLeaseResponse__Output>
       RemoveUnchangedRepositoryRequest: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output>
       RemoveUnchangedRepositoryResponse: MessageTypeDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
       RepositoryInfo: MessageTypeDefinition<_gitaly_gossip_v1_RepositoryInfo, _gitaly_gossip_v1_RepositoryInfo__Output>

@@ -1,9 +1,10 @@
 import { type Clock, CodedError } from "../../base/index.ts";
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryCache } from "../../cache/index.ts";
 import type { Generation } from "../../storage/index.ts";
+import { acquireLeased, type LeasedPinDeps, type NewestPin } from "./leased-pin.ts";
 
-export interface AcquireToPushDeps {
-  readonly cache: Pick<RepositoryCache, "acquire">;
+export interface AcquireToPushDeps extends LeasedPinDeps {
+  readonly cache: Pick<RepositoryCache, "acquire" | "acquireGeneration">;
   readonly clock: Clock;
   /** Called with each generation that a call reads or writes. This starts a compaction. */
   readonly onUsed: (generation: Generation) => void;
@@ -19,23 +20,24 @@ const pollIntervalMs = 250;
 
 /**
  * Pins the newest generation for a push, or for the advertisement before it, whose errors git shows to its user. Waits if there are too
- * many packs. Errors: those of `acquire`; `limit_exceeded`, with a retry delay, if the repository is not compacted in time.
+ * many packs. The step `plan` reads what a later write decides on, so it does not rely on a read lease. Errors: those of `acquire`; `limit_exceeded`, with a retry delay, if the repository is not compacted in time.
  */
 export async function acquireToPush(
   path: string,
-  step: "advertise" | "receive",
+  step: "advertise" | "plan" | "receive",
   deps: AcquireToPushDeps,
   signal: AbortSignal,
-): Promise<RepositoryPin> {
+): Promise<NewestPin> {
   const { cache, clock, onUsed } = deps;
   const startedMs = clock.monotonic();
-  const maxPauseMs = step === "advertise" ? 0 : pauseMs;
+  const maxPauseMs = step === "receive" ? pauseMs : 0;
   for (;;) {
-    const pin = await cache.acquire(path, signal);
+    const leased = step === "plan" ? undefined : await acquireLeased(path, deps, signal);
+    const pin = leased?.pin ?? (await cache.acquire(path, signal));
     onUsed(pin.generation);
     const packs = pin.generation.packs.length;
     const waitedMs = clock.monotonic() - startedMs;
-    if (packs < throttlePackCount || (packs < maxPackCount && waitedMs >= maxPauseMs)) return pin;
+    if (packs < throttlePackCount || (packs < maxPackCount && waitedMs >= maxPauseMs)) return leased ?? { pin };
     await pin[Symbol.asyncDispose]();
     if (waitedMs >= maxWaitMs) {
       throw new CodedError(

@@ -5,7 +5,7 @@ import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import { type CloneRequest, type Git, openRequest, packfileUrisResponse, type RemotePack } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { distinctTips } from "../../refs/index.ts";
-import type { Generation, PublicObjects } from "../../storage/index.ts";
+import { contentDigest, type Generation, type PublicObjects } from "../../storage/index.ts";
 import { type ClonePacks, noClonePacks, planClonePacks } from "./clone-packs.ts";
 import { canShare, packsOfBranches, packsToShare } from "./packs-to-share.ts";
 
@@ -129,7 +129,7 @@ export class ClonesFromStore {
     const shared = packsToShare(generation);
     if (packBytes(shared) < this.#options.minBytes) return noClonePacks;
     const key = createHash("sha256")
-      .update([generation.digest, ...wants].join("\n"))
+      .update([contentDigest(generation), ...wants].join("\n"))
       .digest("hex");
     const cached = this.#cache.get(key);
     if (cached) return cached;

@@ -7,6 +7,7 @@ import {
   type Generation,
   type HistoryEntry,
   layerOf,
+  newestForClient,
   type Pack,
   type RepositoryStorage,
   type StorageHousekeeping,
@@ -53,7 +54,7 @@ export class ClusteredGenerations implements Generations {
   }
 
   async idOf({ relativePath }: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
-    return (await this.#deps.storage.newest(relativePath, signal))?.repoId;
+    return (await newestForClient(this.#deps.storage, relativePath, signal))?.repoId;
   }
 
   async history(
@@ -62,7 +63,11 @@ export class ClusteredGenerations implements Generations {
     limit: number,
     signal: AbortSignal,
   ): Promise<readonly RepositoryChange[]> {
-    const entries = await this.#deps.storage.historyPastDamage(relativePath, { limit, ...(from === undefined ? {} : { from }) }, signal);
+    const entries = await this.#deps.storage.historyPastDamage(
+      relativePath,
+      { limit, skipsLeaseRecords: true, ...(from === undefined ? {} : { from }) },
+      signal,
+    );
     if (entries.length === 0) throw notFound(relativePath);
     return entries.map(changeOf);
   }

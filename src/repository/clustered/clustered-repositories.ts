@@ -16,7 +16,14 @@ import type { Git } from "../../git/index.ts";
 import type { Hooks, PushHooks } from "../../hooks/index.ts";
 import type { Logger, Tracer } from "../../observability/index.ts";
 import { checkRefsDigest, type ProtectionChange, type PushRestrictions } from "../../refs/index.ts";
-import type { Generation, ObjectStore, PublicObjects, RepositoryStorage, StorageHousekeeping } from "../../storage/index.ts";
+import {
+  type Generation,
+  newestForClient,
+  type ObjectStore,
+  type PublicObjects,
+  type RepositoryStorage,
+  type StorageHousekeeping,
+} from "../../storage/index.ts";
 import { checkHookFiles } from "../custom-hooks/custom-hooks.ts";
 import { HookCopies } from "../custom-hooks/hook-copies.ts";
 import type { Generations } from "../generations.ts";
@@ -45,6 +52,7 @@ import { ClusteredVersion } from "./clustered-version.ts";
 import { ClusteredWrite, type ClusteredWriteDeps } from "./clustered-write.ts";
 import type { SharedFetches } from "./fetches/shared-fetches.ts";
 import { forkClustered } from "./fork.ts";
+import { acquireLeased } from "./leased-pin.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { PendingCatalogUpdates } from "./pending-catalog-updates.ts";
 import type { PurgeDeps } from "./purge/purge-repository.ts";
@@ -176,13 +184,12 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   async #open({ relativePath }: RepositoryName, signal: AbortSignal, options: OpenOptions): Promise<RepositoryVersion> {
     if (options.toWrite) {
       this.#checkWritable();
-      return new ClusteredVersion(await acquireToPush(relativePath, "advertise", this.#deps, signal), this.#deps);
+      const { pin } = await acquireToPush(relativePath, options.toAdvertise ? "advertise" : "plan", this.#deps, signal);
+      return new ClusteredVersion(pin, this.#deps);
     }
     const { storageName } = this.#options;
     const push = options.quarantine && this.#quarantines.find({ storageName, relativePath }, options.quarantine);
-    const { pin, staleMs }: ReadPin = this.#staleReads
-      ? await this.#staleReads.acquire(relativePath, signal, options.maxStaleMs)
-      : { pin: await this.#deps.cache.acquire(relativePath, signal), staleMs: undefined };
+    const { pin, staleMs } = await this.#acquireToRead(relativePath, options, signal);
     this.#deps.onUsed(pin.generation);
     const deps = { ...this.#deps, reading: this.#deps.onRead?.(relativePath) };
     if (push) {
@@ -193,11 +200,19 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     return new ClusteredVersion(pin, { ...deps, clonesFromStore: this.#clonesFromStore }, staleMs);
   }
 
+  async #acquireToRead(path: string, { maxStaleMs }: OpenOptions, signal: AbortSignal): Promise<ReadPin> {
+    const leased = await acquireLeased(path, this.#deps, signal);
+    if (!leased && this.#staleReads) return await this.#staleReads.acquire(path, signal, maxStaleMs);
+    return { pin: leased?.pin ?? (await this.#deps.cache.acquire(path, signal)), staleMs: undefined };
+  }
+
   async write({ relativePath }: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
     this.#checkWritable();
     const open = () => acquireToPush(relativePath, "receive", this.#deps, signal);
-    const pin = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
-    return new ClusteredWrite(pin, this.#writeDeps(caller));
+    const { pin, verify } = await (this.#deps.tracer?.step("open repository", {}, open) ?? open());
+    // A caller that is gone gets no result that could be stale.
+    const verifyBase = verify && (async () => (signal.aborted ? undefined : await verify(signal)));
+    return new ClusteredWrite(pin, { ...this.#writeDeps(caller), verifyBase });
   }
 
   async draft({ relativePath }: RepositoryName, options: DraftOptions, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite> {
@@ -220,7 +235,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   }
 
   async exists({ relativePath }: RepositoryName, signal: AbortSignal): Promise<boolean> {
-    return (await this.#deps.storage.newest(relativePath, signal)) !== undefined;
+    return (await newestForClient(this.#deps.storage, relativePath, signal)) !== undefined;
   }
 
   async create({ relativePath }: RepositoryName, options: CreateOptions, signal: AbortSignal): Promise<void> {
@@ -301,6 +316,11 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   async settle({ relativePath }: RepositoryName, token: CatalogToken, signal: AbortSignal): Promise<void> {
     await this.#catalogUpdates.ended(relativePath, signal);
     await this.#deps.catalog.settle(relativePath, token, signal);
+  }
+
+  /** Call this with each lease record that this node writes, so that the catalog has the number of the newest generation. */
+  noteLeaseRecord(generation: Generation): void {
+    this.#updateCatalog(generation, Promise.resolve());
   }
 
   /** Delivers pending outbox entries to the hooks until `signal` aborts. Never rejects. */

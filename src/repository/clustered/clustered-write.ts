@@ -25,6 +25,8 @@ export interface ClusteredWriteDeps extends ClusteredVersionDeps {
   readonly pushRestrictions?: PushRestrictions | undefined;
   readonly storageName: string;
   readonly caller?: Caller | undefined;
+  /** Set if the base came from a read lease. See `LeasedGeneration.verify`. */
+  readonly verifyBase?: (() => Promise<void>) | undefined;
   /** Called after a commit, before the caller gets its result. `cached` resolves when the cache has adopted the write's packs. */
   readonly onCommitted: (generation: Generation, cached: Promise<unknown>) => void;
 }
@@ -38,6 +40,8 @@ export class ClusteredWrite implements RepositoryWrite {
   /** Resolves when the cache has the packs of the last commit. */
   #cached: Promise<unknown> | undefined;
   readonly #scratch: ScratchDirs;
+  /** Unset once the write has gone to the store, which then decides its result. */
+  #verifyBase: ClusteredWriteDeps["verifyBase"];
   #quarantine: ReturnType<RepositoryCache["quarantine"]> | undefined;
 
   constructor(pin: RepositoryPin, deps: ClusteredWriteDeps) {
@@ -46,6 +50,7 @@ export class ClusteredWrite implements RepositoryWrite {
     this.#deps = deps;
     this.#damage = new CacheRepair(pin, deps);
     this.#scratch = new ScratchDirs(deps.cache);
+    this.#verifyBase = deps.verifyBase;
   }
 
   get repoId(): string | undefined {
@@ -82,13 +87,12 @@ export class ClusteredWrite implements RepositoryWrite {
   /** What a push does besides the checks of its objects. A push that a hook inspects is served alone. */
   async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const { batcher, pushHooks, storageName, caller = unknownCaller } = this.#deps;
-    const { generation } = this.#pin;
-    const { path: relativePath, n: base, symbolicRefs } = generation;
+    const { path: relativePath, n: base, symbolicRefs } = this.#pin.generation;
     const inspection = runsHooks
       ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs })
       : undefined;
     const publish: ReceivePackOptions["publish"] = (push, limited) => this.commit(push, limited);
-    const join = batcher && ((push: SmallPush, limited: AbortSignal) => batcher.join(push, { generation, actor: caller.user }, limited));
+    const join = batcher && ((push: SmallPush, limited: AbortSignal) => this.#join(batcher, push, limited));
     return {
       quarantineDir: () => this.quarantineDir(),
       maxPackBytes: caller.maxPackBytes,
@@ -97,9 +101,25 @@ export class ClusteredWrite implements RepositoryWrite {
       isComplete: () => this.#isComplete(),
       repair: (limited) => this.#damage.afterMissingObjects(limited),
       inspection,
+      beforeReport: () => this.#verifyIfUncommitted(),
       publish: inspection?.through(publish) ?? publish,
       ...(join && inspection?.mayJoin !== false && { join: inspection?.through(join) ?? join }),
     };
+  }
+
+  async #join(batcher: PushBatcher, push: SmallPush, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
+    const { caller = unknownCaller, verifyBase } = this.#deps;
+    this.#verifyBase = undefined;
+    const results = await batcher.join(push, { generation: this.#pin.generation, actor: caller.user }, signal);
+    // The batcher rejects stale old values by itself.
+    if (!results?.some(({ status }) => status !== "rejected")) this.#verifyBase = verifyBase;
+    return results;
+  }
+
+  async #verifyIfUncommitted(): Promise<void> {
+    const verify = this.#verifyBase;
+    this.#verifyBase = undefined;
+    await verify?.();
   }
 
   async keep(objects: AsyncIterable<Uint8Array>, signal: AbortSignal, options?: Pick<PushOptions, "isImport">): Promise<void> {
@@ -124,6 +144,7 @@ export class ClusteredWrite implements RepositoryWrite {
     const base = this.#pin.generation;
     const packs = await this.packsToStore(push, base.headChosen || push.isPush === false ? base.head : undefined, signal);
     const staysComplete = push.pack?.linksExist === true && this.#isComplete();
+    if (push.commands.length + packs.length > 0) this.#verifyBase = undefined;
     const published = await storage.publish(
       {
         path: base.path,
@@ -154,8 +175,9 @@ export class ClusteredWrite implements RepositoryWrite {
     return packsToStore(this.#pin, push, head, { ...this.#deps, scratch: this.#scratch }, signal);
   }
 
+  /** Errors: those of `verifyBase`, if nothing was committed. They replace the caller's result, which may come from a stale base. */
   async [Symbol.asyncDispose](): Promise<void> {
-    if (!this.#cached) return await this.#release();
+    if (!this.#cached) return await this.#verifyIfUncommitted().finally(() => this.#release());
     // The caller does not wait for the cache.
     void this.#deps.releasing.track(this.#cached.then(() => this.#release()));
   }

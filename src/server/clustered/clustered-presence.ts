@@ -7,6 +7,7 @@ import {
   endpointsMessage,
   grpcPeerOf,
   lacksStoreProbe,
+  leaseChecks,
   type PeerCredentials,
   parsePeerAddress,
   peerClient,
@@ -14,7 +15,7 @@ import {
 import type { Compactor } from "../../maintenance/index.ts";
 import type { BootstrapResponse } from "../../proto/gen/gitaly_gossip/v1/BootstrapResponse.ts";
 import type { RepositoryCheck } from "../../repository/index.ts";
-import { type ObjectStore, redactStoreUrl } from "../../storage/index.ts";
+import { type ObjectStore, type ReadLeases, redactStoreUrl } from "../../storage/index.ts";
 import { describeDatabase, urlsForPeers } from "../database/open-database.ts";
 import type { NodePresence } from "../node-presence.ts";
 import type { EnteredGossip } from "./enter-gossip.ts";
@@ -36,6 +37,9 @@ export interface ClusteredPresenceDeps extends Pick<EnteredGossip, "membership" 
   readonly catalog: Catalog;
   readonly background: readonly Promise<unknown>[];
   readonly revokedTokens: Pick<RevokedTokens, "checks">;
+  readonly leases: ReadLeases;
+  /** The newest record format that the node may write now. */
+  readonly writableFormat: () => number;
   readonly compactor: Pick<Compactor, "check">;
   readonly takeover: Pick<Takeover, "check" | "whenWarm" | "handOver">;
 }
@@ -77,7 +81,8 @@ export class ClusteredPresence implements NodePresence {
   }
 
   get checks(): readonly RepositoryCheck[] {
-    return [this.#deps.check.check, this.#deps.compactor.check, this.#deps.takeover.check, ...this.#deps.revokedTokens.checks];
+    const { check, compactor, takeover, revokedTokens, leases, writableFormat } = this.#deps;
+    return [check.check, compactor.check, takeover.check, ...revokedTokens.checks, ...leaseChecks(leases, writableFormat())];
   }
 
   placementOf(relativePath: string): Placement {
@@ -116,6 +121,7 @@ export class ClusteredPresence implements NodePresence {
 
   announce(state: NodeState): void {
     this.#deps.membership.setState(state);
+    if (state === "draining") void this.#deps.leases.release();
   }
 
   confirmDrain(signal: AbortSignal): Promise<readonly string[]> {
@@ -136,6 +142,8 @@ export class ClusteredPresence implements NodePresence {
   }
 
   async leave(signal: AbortSignal): Promise<void> {
+    // Members that see this node leave look for the marks at once.
+    await this.#deps.leases.release();
     await this.#deps.membership.leave(signal);
   }
 

@@ -6,14 +6,14 @@ import {
   createRepositoryStorage,
   type ObjectStore,
   type ProbedRepositoryStorage,
+  type ReadLeases,
   type RepositoryStorageDeps,
   type StoreIdentity,
 } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
-import type { NodeParts } from "../node-parts.ts";
+import { type OpenLeasesDeps, openLeases } from "./open-leases.ts";
 
-export interface OpenStorageDeps {
-  readonly node: NodeParts;
+export interface OpenStorageDeps extends OpenLeasesDeps {
   readonly onWaiting: (reason: string) => void;
   /** The newest record format that every member reads. */
   readonly recordFormat: () => number;
@@ -25,6 +25,7 @@ export interface OpenStorageDeps {
 export interface OpenedStorage extends StoreIdentity {
   readonly store: ObjectStore;
   readonly storage: ProbedRepositoryStorage;
+  readonly leases: ReadLeases;
 }
 
 /**
@@ -34,7 +35,7 @@ export interface OpenedStorage extends StoreIdentity {
 export async function openStorage(
   config: Config,
   location: ClusterLocation,
-  { node, onWaiting, recordFormat, lostRecords, onWritten }: OpenStorageDeps,
+  { node, onWaiting, recordFormat, lostRecords, onWritten, ...forLeases }: OpenStorageDeps,
   signal: AbortSignal,
 ): Promise<OpenedStorage> {
   const { clock, random, logger, metrics, tracer, closing, dataDir, name } = node;
@@ -43,6 +44,7 @@ export async function openStorage(
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
   const opened = await openClusterStore(location.storeUrl, storeOptions, deps, signal);
   const store = closing.use("object store", opened, disposeAsync);
+  const leases = await openLeases(config, { url: location.storeUrl, store }, { ...forLeases, node });
   const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
   const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
   const storage = closing.use(
@@ -50,6 +52,7 @@ export async function openStorage(
     createRepositoryStorage(options, {
       ...deps,
       store,
+      leases,
       sharedRecordFormat: recordFormat,
       lostRecords,
       onWritten,
@@ -62,7 +65,7 @@ export async function openStorage(
   signal.throwIfAborted();
   followMove(dataDir, identity);
   markDataDir(dataDir, identity.clusterId);
-  return { store, storage, ...identity };
+  return { store, storage, leases, ...identity };
 }
 
 function checkClusterId(found: string, named: string | undefined): void {

@@ -77,10 +77,10 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   let recordFormat = () => 1;
   const peers = () => copyHolders(node.views.current, storageName, credentials);
   const lostRecords = (path: string, limited: AbortSignal) => recordsLostToStore(path, peers(), clock, limited);
-  let standbys: StandbyNotifier | undefined;
-  const onWritten: OpenStorageDeps["onWritten"] = (generation, previous) => standbys && reportWrite(standbys, generation, previous);
-  const storageDeps = { node, onWaiting, recordFormat: () => recordFormat(), lostRecords, onWritten };
-  const { store, storage, clusterId, originId } = await openStorage(config, location, storageDeps, signal);
+  // The storage is opened first, and calls back into these parts once they exist.
+  const later: LaterParts = {};
+  const storageDeps = { ...storageCallbacks(later), node, onWaiting, recordFormat: () => recordFormat(), lostRecords, credentials };
+  const { store, storage, leases, clusterId, originId } = await openStorage(config, location, storageDeps, signal);
 
   const { maxBytes, minFreeBytes, maxAnswerBytes, dir: cacheDir = join(dataDir, "cache") } = config.cache;
   const cacheOptions = { dir: cacheDir, maxBytes, minFreeBytes };
@@ -107,6 +107,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   };
   const gossip = await enterGossip(entering, signal);
   const { membership } = gossip;
+  later.announceLease = () => membership.setLease(leases.lease);
+  if (leases.lease) later.announceLease();
   const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
   const revokedTokens = new RevokedTokens(
@@ -122,7 +124,8 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   const options = { storageName, clusterId: originId, cacheDir, onOutage: config.objectStorage.onOutage };
   const takeover = new Takeover({ ...config, storageName }, { node, cache, catalog, store, membership });
   const warmCalls = { ...credentials, storageName };
-  standbys = closing.use("standbys", openStandbyNotifier({ node, catalog, calls: warmCalls }), disposeAsync);
+  later.catalog = catalog;
+  later.standbys = closing.use("standbys", openStandbyNotifier({ node, catalog, calls: warmCalls }), disposeAsync);
   const linkedPacks = new LinkedPacks();
   const housekeeping = new ClusteredHousekeeping({ ...parts, storage, cache, git, linkedPacks });
   const fetches = new SharedFetches({ maxDiskBytes: maxAnswerBytes }, { ...parts, cache, git });
@@ -149,7 +152,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     ...purging,
     pushRestrictions: config.git.pushRestrictions,
   });
-  closing.use("repositories", repositories, disposeAsync);
+  later.repositories = closing.use("repositories", repositories, disposeAsync);
   node.repositories.set(node.audit ? new AuditedRepositories(repositories, node.audit) : repositories);
   const compactor = new Compactor(
     { maxRunning: config.storage.compactions ?? Math.max(1, Math.floor(availableParallelism() / 4)) },
@@ -199,7 +202,29 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     compactor,
     takeover,
     revokedTokens,
+    leases,
+    writableFormat: () => Math.min(recordFormat(), config.storage.maxRecordFormat ?? newestRecordFormat),
   });
+}
+
+/** The parts that are created after the storage. */
+interface LaterParts {
+  announceLease?: () => void;
+  catalog?: Catalog;
+  standbys?: StandbyNotifier;
+  repositories?: ClusteredRepositories;
+}
+
+/** The callbacks through which the storage reaches them. */
+function storageCallbacks(later: LaterParts): Pick<OpenStorageDeps, "onWritten" | "onNewLease" | "placementOf"> {
+  return {
+    onWritten: (generation, previous) => {
+      if (generation.sameAs !== undefined) later.repositories?.noteLeaseRecord(generation);
+      else if (later.standbys) reportWrite(later.standbys, generation, previous);
+    },
+    onNewLease: () => later.announceLease?.(),
+    placementOf: (path) => later.catalog?.placementOf(path),
+  };
 }
 
 /** Creates the watcher that takes the node out of the ring while it cannot use its cache, reach the store or be reached. */

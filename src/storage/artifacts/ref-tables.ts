@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
 import { onePerTurn } from "../../base/index.ts";
 import { checkTableSize, packedRefsHeader, parseRefTable, RefStack, resolveSymbolicRefs, type SortedRefs } from "../../refs/index.ts";
-import type { Artifact, Generation } from "../records/generation.ts";
+import { type Artifact, contentDigest, type Generation } from "../records/generation.ts";
 import { type ArtifactDeps, type UploadScope, uploadBytes, uploadFile } from "./artifacts.ts";
 import { ifDiskFailed, maxWholeTableBytes, OpenRefTables } from "./open-ref-tables.ts";
 import type { RefTableFiles } from "./ref-table-files.ts";
@@ -94,7 +94,8 @@ export class RefTables implements Disposable {
   }
 
   #refsOf(generation: Generation, tables: readonly SortedRefs[]): GenerationRefs {
-    const { repoId, n, digest, objectFormat } = generation;
+    const { repoId, n, objectFormat } = generation;
+    const digest = contentDigest(generation);
     const cached = this.#cache.get(repoId);
     const stored = stackOf(tables, cached?.stack.older, objectFormat);
     const isSame = cached?.generation.digest === digest;

@@ -1,4 +1,5 @@
 import { type Clock, CodedError, type Random, randomHex } from "../../base/index.ts";
+import type { ReadLeases } from "../leases/read-leases.ts";
 import type { ObjectStore } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
@@ -19,6 +20,7 @@ export interface ChangeOptions {
 export interface ChangeDeps {
   readonly store: ObjectStore;
   readonly reader: GenerationReader;
+  readonly leases: ReadLeases;
   readonly encode: RecordEncoder;
   readonly clock: Clock;
   readonly random: Random;
@@ -49,19 +51,24 @@ export async function changeRepository(
   signal: AbortSignal,
 ): Promise<{ readonly generation: Generation; readonly written: boolean }> {
   const limit = { clock: deps.clock, path: request.path, timeoutMs: options.commitTimeoutMs };
-  return await withCommitTimeout(limit, signal, (limited) => writeChange(request, options, deps, limited));
+  const { standIn, ...result } = await withCommitTimeout(limit, signal, (limited) => writeChange(request, options, deps, limited));
+  if (standIn) await deps.leases.outlastUnknownHolders(standIn, signal);
+  return result;
 }
 
+/** `standIn` is set if the change was written past a damaged record. */
 async function writeChange(
   request: ChangeRequest,
   options: ChangeOptions,
   deps: ChangeDeps,
   signal: AbortSignal,
-): Promise<{ readonly generation: Generation; readonly written: boolean }> {
+): Promise<{ readonly generation: Generation; readonly written: boolean; readonly standIn?: Generation }> {
   const { path, kind, actor = "" } = request;
   let repoId = request.incarnation?.repoId;
   for (;;) {
-    const base = request.pastDamage ? (await basePastDamage(path, deps, signal)).generation : await deps.reader.newest(path, signal);
+    const { generation: base, isStandIn } = request.pastDamage
+      ? await basePastDamage(path, deps, signal)
+      : { generation: await deps.reader.newest(path, signal), isStandIn: false };
     if (!base || (repoId === undefined && base.state === "deleted")) {
       throw new CodedError("repository_not_found", "repository not found", { relativePath: path });
     }
@@ -73,7 +80,7 @@ async function writeChange(
     if (!changed) return { generation: base, written: false };
     const record = deps.encode(successor(base, newTransaction({ kind, actor }, options, deps), changed));
     const won = settleSlot(await fillSlot(deps, record, signal), record.generation, deps);
-    if (won) return { generation: won, written: true };
+    if (won) return { generation: won, written: true, ...(isStandIn && { standIn: base }) };
   }
 }
 

@@ -9,7 +9,7 @@ import { damageError } from "../records/damage-error.ts";
 import type { Generation } from "../records/generation.ts";
 import type { GenerationReader } from "../records/generation-reader.ts";
 import { idByteCount } from "../records/keys.ts";
-import { fillSlot, type RecordEncoder, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
+import { fillSlot, type RecordEncoder, type SlotLeases, type SlotOutcome, type SlotRecord } from "../records/slot.ts";
 import { successor, type Transaction } from "../records/successor.ts";
 import type { StorageMetrics } from "../storage-metrics.ts";
 import { commitTimeoutError, withCommitTimeout } from "./commit-timeout.ts";
@@ -31,6 +31,7 @@ export interface GroupCommitOptions {
 export interface GroupCommitDeps {
   readonly store: ObjectStore;
   readonly reader: GenerationReader;
+  readonly leases: SlotLeases;
   readonly refTables: RefTables;
   readonly encode: RecordEncoder;
   readonly clock: Clock;

@@ -37,5 +37,6 @@ export function firstGeneration(incarnation: NewIncarnation, transaction: Transa
     expiresAtMs: 0,
     commitGraph: undefined,
     ancestors: [],
+    holders: [],
   };
 }

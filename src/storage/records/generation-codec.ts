@@ -31,9 +31,11 @@ const codec = messageCodec<Message, Generation__Output>("gitaly_gossip.v1.Genera
  * The newest record format that this version reads. Format 1 has exactly the fields up to `trash`; from format 2 on a record may hold
  * further fields, which a reader that does not know them ignores and a writer copies. A node of format 3 also knows `change`; no record
  * requires that of its readers. A record of format 4 may have symbolic refs. From format 5 on, every record begins with a checksum.
- * A record of format 6 may have protected branches.
+ * A record of format 6 may have protected branches, and one of format 7 the holders of read leases.
  */
-export const newestRecordFormat = 6;
+export const newestRecordFormat = 7;
+/** The first format with holders. The nodes that read it recall them before each write. */
+export const leaseFormat = 7;
 /** The first format with a checksum. */
 export const checksumFormat = 5;
 /** The first format with protected branches. The nodes that read it also enforce token revocations. */
@@ -48,6 +50,8 @@ export const generationLimits = {
   inlineRefTableBytes: 64 * 1024,
   trash: 20_000,
   ancestors: 64,
+  holders: 32,
+  leaseTermMs: 30_000,
   textLength: 256,
 } as const;
 
@@ -78,7 +82,20 @@ export function encodeGeneration(
 ): { bytes: Uint8Array; generation: Generation } {
   const limits = generationLimits;
   const writableFormat = Math.min(sharedFormat, pinnedFormat);
-  const { headChosen, later, change, lastDrop, expiresAtMs, commitGraph, ancestors, symbolicRefs, protectedBranches, ...known } = draft;
+  const {
+    headChosen,
+    later,
+    change,
+    lastDrop,
+    expiresAtMs,
+    commitGraph,
+    ancestors,
+    symbolicRefs,
+    protectedBranches,
+    holders,
+    sameAs,
+    ...known
+  } = draft;
   if (symbolicRefs.size > maxSymbolicRefs) {
     throw new CodedError("limit_exceeded", "the repository has too many symbolic refs", { limit: maxSymbolicRefs });
   }
@@ -91,6 +108,8 @@ export function encodeGeneration(
     ...(ancestors.length > 0 ? { ancestors: ancestors.map((id) => Buffer.from(id, "hex")) } : {}),
     ...(symbolicRefs.size > 0 ? { symbolicRefs: Array.from(symbolicRefs, symbolicRefMessage) } : {}),
     ...(protectedBranches.length > 0 ? { protectedBranches: protectedBranches.map((pattern) => Buffer.from(pattern, "latin1")) } : {}),
+    ...(holders.length > 0 ? { holders: holders.map(({ id, termMs }) => ({ leaseId: Buffer.from(id, "hex"), termMs })) } : {}),
+    ...(sameAs === undefined ? {} : { sameAs: Buffer.from(sameAs, "hex") }),
   };
   // Once a repository has a record of some format, all its readers support that format.
   const readableFormat = Math.max(draft.format, writableFormat);
@@ -130,7 +149,8 @@ export function encodeGeneration(
 }
 
 /** The lowest format that can hold the fields which must not be left out. */
-function formatNeededBy({ protectedBranches, symbolicRefs, expiresAtMs, ancestors }: GenerationDraft): number {
+function formatNeededBy({ holders, sameAs, protectedBranches, symbolicRefs, expiresAtMs, ancestors }: GenerationDraft): number {
+  if (holders.length > 0 || sameAs !== undefined) return leaseFormat;
   if (protectedBranches.length > 0) return protectionFormat;
   if (symbolicRefs.size > 0) return symbolicRefsFormat;
   return expiresAtMs > 0 || ancestors.length > 0 ? 2 : 1;
@@ -220,6 +240,7 @@ export function decodeGeneration(
     bumpGen: integer(message.bumpGen, "bumpGen"),
     trash: trash(message.trash),
     ...extension(message, state),
+    ...leaseFields(message, state),
     ...(later ? { later } : {}),
     digest: digestOfBytes(bytes),
   };
@@ -227,6 +248,7 @@ export function decodeGeneration(
 
 /** The lowest format that allows all fields of a record. */
 function lowestFormat(message: Generation__Output, later: UnknownFields | undefined): number {
+  if (message.holders.length > 0 || message.sameAs.length > 0) return leaseFormat;
   if (message.protectedBranches.length > 0) return protectionFormat;
   if (message.checksum.length > 0) return checksumFormat;
   if (message.symbolicRefs.length > 0) return symbolicRefsFormat;
@@ -251,6 +273,17 @@ function extension(
     // A node that does not know the field copies it even when it removes the repository.
     commitGraph: message.commitGraph && state === "live" ? artifact(message.commitGraph, "graph") : undefined,
     ancestors: ancestors.map((id) => id.toString("hex")),
+  };
+}
+
+function leaseFields({ holders, sameAs }: Generation__Output, state: Generation["state"]): Pick<Generation, "holders" | "sameAs"> {
+  const limits = generationLimits;
+  ensure(holders.length <= (state === "live" ? limits.holders : 0), "record has too many holders");
+  const areValid = holders.every(({ leaseId, termMs }) => leaseId.length === idByteCount && termMs > 0 && termMs <= limits.leaseTermMs);
+  ensure(areValid && (sameAs.length === 0 || sameAs.length === 32), "holders are malformed");
+  return {
+    holders: holders.map(({ leaseId, termMs }) => ({ id: leaseId.toString("hex"), termMs })),
+    ...(sameAs.length > 0 ? { sameAs: sameAs.toString("hex") } : {}),
   };
 }
 

@@ -7,8 +7,13 @@ import type { Generation } from "./generation.ts";
 import { decodeGeneration, generationLimits, newestRecordFormat } from "./generation-codec.ts";
 import { decodeRepositoryPath, encodeRepositoryPath, generationsPrefix, slotKey, slotOfKey } from "./keys.ts";
 
-/** A reader that is further behind lists the newest slot instead of reading slot by slot. */
-const maxSteps = 8;
+/**
+ * How many slots a probe reads at once, round by round. Most readers are current or one generation behind. One that is further behind than
+ * all rounds reach lists the newest slot.
+ */
+const slotsPerRound = [1, 1, 6];
+/** A call waits for another one's probe only beyond this many concurrent probes of one repository. */
+const maxConcurrentProbes = 16;
 
 export interface GenerationReaderOptions {
   /** Maximum number of repositories whose newest known generation is cached in memory. Default 10,000. */
@@ -43,7 +48,7 @@ export class GenerationReader {
   readonly #probes: Coalescer<Generation | undefined>;
 
   constructor(options: GenerationReaderOptions, deps: GenerationReaderDeps) {
-    this.#probes = new Coalescer(deps.gathered);
+    this.#probes = new Coalescer({ gathered: deps.gathered, maxRunning: maxConcurrentProbes });
     this.#store = deps.store;
     this.#clock = deps.clock;
     this.#confirmedMs = new LRUCache({ max: options.knownGenerations });
@@ -67,12 +72,17 @@ export class GenerationReader {
     return confirmedMs === undefined ? undefined : this.#clock.monotonic() - confirmedMs;
   }
 
+  /** Notes that the known generation is the newest now. */
+  confirm(path: string): void {
+    this.#confirmedMs.set(path, this.#clock.monotonic());
+  }
+
   /** Caches a stored generation, if it is newer than the known one. */
   adopt(generation: Generation): void {
     const known = this.#known.get(generation.path);
     if (known && known.n >= generation.n) return;
     this.#known.set(generation.path, generation);
-    this.#confirmedMs.set(generation.path, this.#clock.monotonic());
+    this.confirm(generation.path);
   }
 
   /** Drops a known generation that the store contradicts, once an operator has decided for the store. */
@@ -136,22 +146,33 @@ export class GenerationReader {
   }
 
   async #probe(path: string, signal: AbortSignal): Promise<Generation | undefined> {
-    let newest = this.#known.get(path);
-    for (let step = 0; newest && step < maxSteps; step++) {
-      const next: Generation | "damaged" | undefined = await this.slot(path, newest.n + 1, signal).catch(ifDamaged("damaged" as const));
-      // A damaged record matters only if it is the newest, which the listing shows.
-      if (next === "damaged") break;
-      if (!next) {
-        this.#confirmedMs.set(path, this.#clock.monotonic());
-        return newest;
-      }
-      if (next.parentDigest !== newest.digest && !replacesContent(next)) throw brokenChain(path, next.n);
-      this.adopt(next);
-      newest = next;
+    const known = this.#known.get(path);
+    const { newest, isCurrent } = known ? await this.#follow(known, signal) : { newest: undefined, isCurrent: false };
+    if (isCurrent) {
+      this.confirm(path);
+      return newest;
     }
     const found = await this.newestOfEncoded(encodeRepositoryPath(path), signal);
     if (newest && (found?.n ?? 0) < newest.n) throw lostGenerations(newest, found);
     return found;
+  }
+
+  /** Reads the slots after a known generation. Returns the last generation that it reaches, and whether the slot after that is empty. */
+  async #follow(known: Generation, signal: AbortSignal): Promise<{ readonly newest: Generation; readonly isCurrent: boolean }> {
+    const { path } = known;
+    let newest = known;
+    for (const count of slotsPerRound) {
+      const firstN = newest.n + 1;
+      const read = (_: unknown, at: number) => this.slot(path, firstN + at, signal).catch(ifDamaged("damaged" as const));
+      for (const next of await Promise.all(Array.from({ length: count }, read))) {
+        // A damaged record matters only if it is the newest, which the listing shows.
+        if (next === undefined || next === "damaged") return { newest, isCurrent: next === undefined };
+        if (next.parentDigest !== newest.digest && !replacesContent(next)) throw brokenChain(path, next.n);
+        this.adopt(next);
+        newest = next;
+      }
+    }
+    return { newest, isCurrent: false };
   }
 
   /** Decodes the bytes of the slot at `key`. Errors: `corrupt`, `failed_precondition`. */

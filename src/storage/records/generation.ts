@@ -36,6 +36,13 @@ export interface Change {
   readonly actor: string;
 }
 
+/** The read lease of one node process. */
+export interface Lease {
+  /** 32 hex digits. */
+  readonly id: string;
+  readonly termMs: number;
+}
+
 /** One generation of a repository, as its record describes it. Immutable. */
 export interface Generation {
   /** The lowest format that a reader of the record must support. */
@@ -85,7 +92,16 @@ export interface Generation {
   readonly commitGraph: Artifact | undefined;
   /** The ids of the repositories that this one was forked from, nearest first. */
   readonly ancestors: readonly string[];
+  /** The leases whose holders may serve this generation without a request to the store. */
+  readonly holders: readonly Lease[];
+  /** Set in a lease record, which changes only the holders: the digest of the last generation that changed anything else. */
+  readonly sameAs?: string | undefined;
   readonly later?: UnknownFields;
   /** SHA-256 over the stored bytes of this record, hex; not part of the record. */
   readonly digest: string;
+}
+
+/** Equal for generations that differ only in their holders. Caches are keyed by it. */
+export function contentDigest({ sameAs, digest }: Pick<Generation, "sameAs" | "digest">): string {
+  return sameAs ?? digest;
 }

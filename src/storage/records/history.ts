@@ -26,6 +26,8 @@ export interface HistoryRequest {
   /** The newest generation to read. Default: the repository's newest. */
   readonly from?: number;
   readonly limit: number;
+  /** Whether to leave out the records that change only the holders of read leases. Default false. */
+  readonly skipsLeaseRecords?: boolean;
 }
 
 /** Reads generations of a path, newest first. Errors: `corrupt` if one of them is damaged or lost. */
@@ -44,7 +46,7 @@ export async function readHistory(
 /** Like `readHistory`, but lists damaged and lost generations. The changes of the next one are relative to the last readable one. */
 export async function readHistoryPastDamage(
   path: string,
-  { from = Number.MAX_SAFE_INTEGER, limit }: HistoryRequest,
+  { from = Number.MAX_SAFE_INTEGER, limit, skipsLeaseRecords = false }: HistoryRequest,
   deps: HistoryDeps,
   signal: AbortSignal,
 ): Promise<readonly (HistoryEntry | UnreadableEntry)[]> {
@@ -58,7 +60,8 @@ export async function readHistoryPastDamage(
   for (let n = first; n >= 1 && entries.length < limit; n--) {
     if (generation?.n === n) {
       const before = await readableUpTo(path, n - 1, deps, signal);
-      entries.push({ generation, changes: await refChanges(before, generation, refTables, signal) });
+      const isSkipped = skipsLeaseRecords && generation.sameAs !== undefined;
+      if (!isSkipped) entries.push({ generation, changes: await refChanges(before, generation, refTables, signal) });
       generation = before;
     } else entries.push({ unreadable: n });
   }

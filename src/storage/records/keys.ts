@@ -39,6 +39,14 @@ export const copyStatePrefix = "copy/";
 /** The prefix of the hooks' outbox: pushes of which hooks have yet to be notified. */
 export const outboxPrefix = "notices/";
 
+/** The prefix of the marks of read leases. */
+export const leasesPrefix = "leases/";
+
+/** The key of an empty, permanent mark: a lease was `revoked`, or it has `ended`, so that its holder no longer serves reads under it. */
+export function leaseMarkKey(leaseId: string, mark: "revoked" | "ended"): string {
+  return `${leasesPrefix}${leaseId}/${mark}`;
+}
+
 /** The prefix of the revoked tokens. Each is an empty object, named `<expiry in seconds>.<SHA-256 of the token>`. */
 export const revokedTokensPrefix = "revoked-tokens/";
 

@@ -1,6 +1,6 @@
 import { backoffMs, type Clock, CodedError, type Random, withJitter } from "../../base/index.ts";
 import type { ObjectStore } from "../object-store.ts";
-import type { Generation } from "./generation.ts";
+import type { Generation, Lease } from "./generation.ts";
 import type { GenerationDraft } from "./generation-codec.ts";
 import { brokenChain, type GenerationReader } from "./generation-reader.ts";
 import { encodeRepositoryPath, slotKey } from "./keys.ts";
@@ -8,7 +8,16 @@ import { encodeRepositoryPath, slotKey } from "./keys.ts";
 const initialBackoffMs = 50;
 const maxBackoffMs = 1000;
 
+/** What a slot write owes to the holders of read leases. */
+export interface SlotLeases {
+  /** Resolves when none of `holders` serves generation `n` from memory. Errors: `store_unavailable`, the signal's reason. */
+  settle(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void>;
+  /** Call this before the record is sent, and the result once it has won its slot. */
+  expectGrant(generation: Generation): () => void;
+}
+
 export interface SlotDeps {
+  readonly leases: SlotLeases;
   readonly store: ObjectStore;
   readonly reader: GenerationReader;
   readonly clock: Clock;
@@ -21,6 +30,8 @@ export interface SlotDeps {
 export interface SlotRecord {
   readonly bytes: Uint8Array;
   readonly generation: Generation;
+  /** The holders that the previous generation names. */
+  readonly baseHolders: readonly Lease[];
 }
 
 /** Encodes a record that every live node can read. Errors: `limit_exceeded`. */
@@ -37,14 +48,23 @@ export type SlotOutcome =
   | { readonly outcome: "unresolved"; readonly error: unknown };
 
 /**
- * Tries to write a record to its slot until the slot's owner is known. After any outcome but "created" it reads the slot, which may hold
+ * Settles the holders of the previous generation, then tries to write a record to its slot until the slot's owner is known. After any outcome but "created" it reads the slot, which may hold
  * this very record: an earlier attempt may have written it although its response was lost. While the slot is empty or unreadable, it
  * retries with the same bytes and slot. Never rejects.
  */
 export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: AbortSignal): Promise<SlotOutcome> {
-  const previous = deps.reader.known(record.generation.path);
+  const { generation, baseHolders } = record;
+  const previous = deps.reader.known(generation.path);
+  try {
+    if (baseHolders.length > 0) await deps.leases.settle(generation.path, generation.n - 1, baseHolders, signal);
+  } catch (error) {
+    return { outcome: "refused", error };
+  }
+  const grant = deps.leases.expectGrant(generation);
   const result = await writeUntilResolved(deps, record, signal);
-  if (result.outcome === "won") deps.onWritten?.(record.generation, previous);
+  if (result.outcome !== "won") return result;
+  grant();
+  deps.onWritten?.(generation, previous);
   return result;
 }
 

@@ -12,15 +12,18 @@ export interface Transaction {
 }
 
 /** What a transaction may change. */
-export type Content = Omit<GenerationDraft, keyof Transaction | "n" | "parentDigest" | "repoId" | "poolId" | "path" | "lastDrop" | "later">;
+export type Content = Omit<
+  GenerationDraft,
+  keyof Transaction | "n" | "parentDigest" | "repoId" | "poolId" | "path" | "lastDrop" | "later" | "holders"
+>;
 
 /**
- * The generation after `base`, with the same content except for `changed`. Errors: `failed_precondition` if only a newer version can write
- * it.
+ * The generation after `base`, with the same content except for `changed`. It has the holders of `base`, which its writer must recall.
+ * Errors: `failed_precondition` if only a newer version can write it.
  */
 export function successor(base: Generation, by: Transaction, changed: Partial<Content> = {}): GenerationDraft {
   if (base.later?.copyable === false) throw needsUpgrade(base);
-  const { digest, ...content } = base;
+  const { digest, sameAs: _, ...content } = base;
   const draft = { ...content, ...changed, ...by, n: base.n + 1, parentDigest: digest };
   const retained = new Set(artifactsOf(draft).map(({ name }) => name));
   // Deletion always counts as dropping artifacts: what it replaced may still be read for some time.

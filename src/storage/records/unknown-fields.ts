@@ -10,13 +10,14 @@ const artifact: MessageFields = { 1: "value", 2: "value" };
 const pack: MessageFields = { 1: artifact, 2: artifact, 3: artifact, 4: artifact, 5: "value" };
 const pair: MessageFields = { 1: "value", 2: "value" };
 const generation: MessageFields = {
-  ...Object.fromEntries(Array.from({ length: 29 }, (_, i) => [i + 1, "value"])),
+  ...Object.fromEntries(Array.from({ length: 31 }, (_, i) => [i + 1, "value"])),
   14: artifact,
   16: pack,
   17: pair,
   21: pair,
   25: artifact,
   27: pair,
+  30: pair,
 };
 
 /** The fields of an encoded `Generation` that this version does not know. Throws the library's error on bytes that are not a message. */

@@ -22,5 +22,7 @@ export async function removePastDamage(
   const tombstone = { state: "deleted", inlineRefTable: new Uint8Array(), symbolicRefs: noSymbolicRefs, ancestors: [] } as const;
   const record = deps.encode(successor(base, newTransaction({ kind: "remove", actor }, options, deps), tombstone));
   const fill = async (limited: AbortSignal) => settleSlot(await fillSlot(deps, record, limited), record.generation, deps);
-  return await withCommitTimeout({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
+  const removed = await withCommitTimeout({ clock: deps.clock, path, timeoutMs: options.commitTimeoutMs }, signal, fill);
+  if (removed) await deps.leases.outlastUnknownHolders(base, signal);
+  return removed;
 }

@@ -15,7 +15,7 @@ async function advance(storage: ProbedRepositoryStorage, base: Generation, count
   return generation;
 }
 
-test("a lost race costs two requests, and a node that is far behind reads each generation once", async () => {
+test("a lost race costs two requests, and a node that is far behind probes for the newest generation", async () => {
   const store = new MemoryObjectStore();
   await using ahead = provenStorage(store);
   const base = await create(ahead);
@@ -31,7 +31,7 @@ test("a lost race costs two requests, and a node that is far behind reads each g
   expect(near.generation.parentDigest).toBe(second.digest);
   await advance(ahead, near.generation, 3);
   // After two lost slots, it looks for the newest generation first.
-  expect((await requestsOfPush()).requests).toBe("create get create get get get get get create");
+  expect((await requestsOfPush()).requests).toBe(`create get create get ${"get ".repeat(8)}create`);
 });
 
 test("a node that knows a removed repository accepts a push to the one that took its place", async () => {

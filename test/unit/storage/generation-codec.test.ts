@@ -42,6 +42,7 @@ const draft: GenerationDraft = {
   expiresAtMs: 0,
   commitGraph: undefined,
   ancestors: [],
+  holders: [],
   protectedBranches: [],
   symbolicRefs: new Map(),
 };
@@ -97,6 +98,7 @@ const damages: Readonly<Record<string, Message>> = {
   "too many ref tables": { refTables: Array.from({ length: 65 }, () => artifact("refs")) },
   "a large inline ref table": { inlineRefTable: Buffer.alloc(65 * 1024) },
   "artifacts though deleted": { state: "STATE_DELETED" },
+  "a holder before its format": { format: 4, holders: [{ leaseId: Buffer.alloc(16), termMs: 3000 }] },
   "a long writer": { writer: "w".repeat(257) },
   "trash that is no artifact": { trash: { x: 1 } },
   "a symbolic ref before its format": { format: 3, symbolicRefs: leads("old main") },
@@ -109,7 +111,7 @@ const damages: Readonly<Record<string, Message>> = {
 };
 
 test.each(Object.entries(damages))("a record with %s is corrupt", (_, damage) => {
-  const { change, lastDrop, commitGraph, symbolicRefs, protectedBranches, ...known } = draft;
+  const { change, lastDrop, commitGraph, symbolicRefs, protectedBranches, holders, sameAs, ...known } = draft;
   const message: Message = {
     ...known,
     ancestors: [],

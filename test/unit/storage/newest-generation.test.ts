@@ -6,6 +6,7 @@ import { slotKey } from "../../../src/storage/records/keys.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { provenStorage, push } from "../../support/scratch-storage.ts";
+import { SimClock } from "../../support/sim-clock.ts";
 
 const create = (storage: ProbedRepositoryStorage) =>
   storage.create("a/b.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
@@ -24,7 +25,21 @@ test("a reader that is far behind lists the newest slot instead of reading slot 
   expect(other.requests.map(({ op }) => op)).toEqual([...Array.from({ length: 8 }, () => "get"), "list", "get"]);
 });
 
-test("concurrent reads share a probe only if it is sent after they arrived", async () => {
+test("a reader that is seven generations behind needs three round trips", async () => {
+  const store = new MemoryObjectStore();
+  await using a = provenStorage(store);
+  const clock = new SimClock();
+  const slow = new MemoryObjectStore({ intercept: () => clock.sleep(20, neverAborted).then(() => undefined) }, store.objects);
+  await using b = provenStorage(slow);
+  let generation = await create(a);
+  await clock.until(newest(b));
+  for (let i = 0; i < 7; i++) generation = (await push(a, generation, [`b${i} 0 1`])).generation;
+  const startMs = clock.monotonic();
+  expect(await clock.until(newest(b))).toEqual(generation);
+  expect(clock.monotonic() - startMs).toBe(60);
+});
+
+test("a read sends its own probe at once; beyond 16 concurrent ones, reads share a probe that is sent after they arrived", async () => {
   const waiting: (() => void)[] = [];
   let hold = false;
   const store = new MemoryObjectStore({
@@ -37,16 +52,17 @@ test("concurrent reads share a probe only if it is sent after they arrived", asy
   await create(storage);
   hold = true;
   store.requests.splice(0);
-  const early = newest(storage);
+  const early = Array.from({ length: 16 }, () => newest(storage));
+  expect(store.requests).toHaveLength(16);
   const late = Array.from({ length: 5 }, () => newest(storage));
-  expect(store.requests).toHaveLength(1);
-  waiting.shift()?.();
-  await early;
-  await new Promise((resolve) => setImmediate(resolve));
-  expect(store.requests).toHaveLength(2);
+  expect(store.requests).toHaveLength(16);
+  for (const release of waiting.splice(0)) release();
+  await Promise.all(early);
+  await afterPollPhase();
+  expect(store.requests).toHaveLength(17);
   waiting.shift()?.();
   await Promise.all(late);
-  expect(store.requests).toHaveLength(2);
+  expect(store.requests).toHaveLength(17);
 });
 
 test("reads that arrive in one turn of the event loop share a probe if the storage gathers them", async () => {

@@ -19,6 +19,7 @@ import { previewRing } from "./preview-ring.ts";
 import { probe } from "./probe.ts";
 import { purgeCache } from "./purge-cache.ts";
 import { purgeObjects } from "./purge-objects.ts";
+import { recallLease } from "./recall-lease.ts";
 import { removeUnchangedRepository } from "./remove-unchanged-repository.ts";
 import { restoreRepository } from "./restore-repository.ts";
 import { revokeRepositoryToken } from "./revoke-repository-token.ts";
@@ -39,6 +40,7 @@ export function clusterService(deps: ServicesDeps): ServiceHandlers {
     Bootstrap: onlyInCluster(deps, bootstrap(deps)),
     Probe: onlyInCluster(deps, probe(deps)),
     DialBack: onlyInCluster(deps, dialBack(deps)),
+    RecallLease: onlyInCluster(deps, recallLease(deps)),
     ListMembers: onlyInCluster(deps, listMembers(deps)),
     Route: onlyInCluster(deps, route(deps)),
     Status: status(deps),

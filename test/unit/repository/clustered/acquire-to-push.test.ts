@@ -19,14 +19,19 @@ beforeEach(() => {
   seen = [];
 });
 
-function acquire(step: "advertise" | "receive" = "receive"): Promise<RepositoryPin> {
+function acquire(step: "advertise" | "receive" = "receive") {
   const lease = async () => {
     open++;
     const generation = fakeGeneration("a", { packs: Array.from({ length: packs }, () => pack) });
     return { generation, [Symbol.asyncDispose]: async () => void open-- } as unknown as RepositoryPin;
   };
   const onUsed = (generation: { readonly packs: readonly unknown[] }) => void seen.push(generation.packs.length);
-  return acquireToPush("a", step, { cache: { acquire: lease }, clock, onUsed }, neverAborted);
+  return acquireToPush(
+    "a",
+    step,
+    { cache: { acquire: lease, acquireGeneration: lease }, storage: { leased: () => undefined }, clock, onUsed },
+    neverAborted,
+  );
 }
 
 test.each([
@@ -52,7 +57,7 @@ test("a push goes on as soon as the packs are merged", async () => {
   const acquiring = acquire();
   await clock.advance(20_000);
   packs = 40;
-  expect((await clock.until(acquiring)).generation.packs).toHaveLength(40);
+  expect((await clock.until(acquiring)).pin.generation.packs).toHaveLength(40);
   expect([clock.monotonic(), open]).toEqual([20_250, 1]);
 });
 

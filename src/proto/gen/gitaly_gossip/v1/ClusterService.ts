@@ -38,6 +38,8 @@ import type { PurgeCacheRequest as _gitaly_gossip_v1_PurgeCacheRequest, PurgeCac
 import type { PurgeCacheResponse as _gitaly_gossip_v1_PurgeCacheResponse, PurgeCacheResponse__Output as _gitaly_gossip_v1_PurgeCacheResponse__Output } from '../../gitaly_gossip/v1/PurgeCacheResponse.ts';
 import type { PurgeObjectsRequest as _gitaly_gossip_v1_PurgeObjectsRequest, PurgeObjectsRequest__Output as _gitaly_gossip_v1_PurgeObjectsRequest__Output } from '../../gitaly_gossip/v1/PurgeObjectsRequest.ts';
 import type { PurgeObjectsResponse as _gitaly_gossip_v1_PurgeObjectsResponse, PurgeObjectsResponse__Output as _gitaly_gossip_v1_PurgeObjectsResponse__Output } from '../../gitaly_gossip/v1/PurgeObjectsResponse.ts';
+import type { RecallLeaseRequest as _gitaly_gossip_v1_RecallLeaseRequest, RecallLeaseRequest__Output as _gitaly_gossip_v1_RecallLeaseRequest__Output } from '../../gitaly_gossip/v1/RecallLeaseRequest.ts';
+import type { RecallLeaseResponse as _gitaly_gossip_v1_RecallLeaseResponse, RecallLeaseResponse__Output as _gitaly_gossip_v1_RecallLeaseResponse__Output } from '../../gitaly_gossip/v1/RecallLeaseResponse.ts';
 import type { RemoveUnchangedRepositoryRequest as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, RemoveUnchangedRepositoryRequest__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryRequest.ts';
 import type { RemoveUnchangedRepositoryResponse as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, RemoveUnchangedRepositoryResponse__Output as _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output } from '../../gitaly_gossip/v1/RemoveUnchangedRepositoryResponse.ts';
 import type { RestoreRepositoryRequest as _gitaly_gossip_v1_RestoreRepositoryRequest, RestoreRepositoryRequest__Output as _gitaly_gossip_v1_RestoreRepositoryRequest__Output } from '../../gitaly_gossip/v1/RestoreRepositoryRequest.ts';
@@ -212,6 +214,15 @@ export interface ClusterServiceClient extends grpc.Client {
   purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
   purgeObjects(argument: _gitaly_gossip_v1_PurgeObjectsRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_PurgeObjectsResponse__Output>): grpc.ClientUnaryCall;
   
+  RecallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  RecallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  RecallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  RecallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  recallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  recallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  recallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  recallLease(argument: _gitaly_gossip_v1_RecallLeaseRequest, callback: grpc.requestCallback<_gitaly_gossip_v1_RecallLeaseResponse__Output>): grpc.ClientUnaryCall;
+  
   RemoveUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RemoveUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
   RemoveUnchangedRepository(argument: _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>): grpc.ClientUnaryCall;
@@ -360,6 +371,8 @@ export interface ClusterServiceHandlers extends grpc.UntypedServiceImplementatio
   
   PurgeObjects: grpc.handleUnaryCall<_gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse>;
   
+  RecallLease: grpc.handleUnaryCall<_gitaly_gossip_v1_RecallLeaseRequest__Output, _gitaly_gossip_v1_RecallLeaseResponse>;
+  
   RemoveUnchangedRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse>;
   
   RestoreRepository: grpc.handleUnaryCall<_gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse>;
@@ -407,6 +420,7 @@ export interface ClusterServiceDefinition extends grpc.ServiceDefinition {
   Probe: MethodDefinition<_gitaly_gossip_v1_ProbeRequest, _gitaly_gossip_v1_ProbeResponse, _gitaly_gossip_v1_ProbeRequest__Output, _gitaly_gossip_v1_ProbeResponse__Output>
   PurgeCache: MethodDefinition<_gitaly_gossip_v1_PurgeCacheRequest, _gitaly_gossip_v1_PurgeCacheResponse, _gitaly_gossip_v1_PurgeCacheRequest__Output, _gitaly_gossip_v1_PurgeCacheResponse__Output>
   PurgeObjects: MethodDefinition<_gitaly_gossip_v1_PurgeObjectsRequest, _gitaly_gossip_v1_PurgeObjectsResponse, _gitaly_gossip_v1_PurgeObjectsRequest__Output, _gitaly_gossip_v1_PurgeObjectsResponse__Output>
+  RecallLease: MethodDefinition<_gitaly_gossip_v1_RecallLeaseRequest, _gitaly_gossip_v1_RecallLeaseResponse, _gitaly_gossip_v1_RecallLeaseRequest__Output, _gitaly_gossip_v1_RecallLeaseResponse__Output>
   RemoveUnchangedRepository: MethodDefinition<_gitaly_gossip_v1_RemoveUnchangedRepositoryRequest, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse, _gitaly_gossip_v1_RemoveUnchangedRepositoryRequest__Output, _gitaly_gossip_v1_RemoveUnchangedRepositoryResponse__Output>
   RestoreRepository: MethodDefinition<_gitaly_gossip_v1_RestoreRepositoryRequest, _gitaly_gossip_v1_RestoreRepositoryResponse, _gitaly_gossip_v1_RestoreRepositoryRequest__Output, _gitaly_gossip_v1_RestoreRepositoryResponse__Output>
   RevokeRepositoryToken: MethodDefinition<_gitaly_gossip_v1_RevokeRepositoryTokenRequest, _gitaly_gossip_v1_RevokeRepositoryTokenResponse, _gitaly_gossip_v1_RevokeRepositoryTokenRequest__Output, _gitaly_gossip_v1_RevokeRepositoryTokenResponse__Output>

@@ -6,6 +6,16 @@ import type { Settings as _gitaly_gossip_v1_Settings, Settings__Output as _gital
 import type { Change as _gitaly_gossip_v1_Change, Change__Output as _gitaly_gossip_v1_Change__Output } from '../../gitaly_gossip/v1/Change.ts';
 import type { Long } from '@grpc/proto-loader';
 
+export interface _gitaly_gossip_v1_Generation_Holder {
+  'leaseId'?: (Buffer | Uint8Array | string);
+  'termMs'?: (number);
+}
+
+export interface _gitaly_gossip_v1_Generation_Holder__Output {
+  'leaseId': (Buffer);
+  'termMs': (number);
+}
+
 // Original file: proto/gitaly_gossip/v1/generation.proto
 
 export const _gitaly_gossip_v1_Generation_ObjectFormat = {
@@ -82,6 +92,8 @@ export interface Generation {
   'symbolicRefs'?: (_gitaly_gossip_v1_Generation_SymbolicRef)[];
   'checksum'?: (Buffer | Uint8Array | string);
   'protectedBranches'?: (Buffer | Uint8Array | string)[];
+  'holders'?: (_gitaly_gossip_v1_Generation_Holder)[];
+  'sameAs'?: (Buffer | Uint8Array | string);
   '_headChosen'?: "headChosen";
 }
 
@@ -115,5 +127,7 @@ export interface Generation__Output {
   'symbolicRefs': (_gitaly_gossip_v1_Generation_SymbolicRef__Output)[];
   'checksum': (Buffer);
   'protectedBranches': (Buffer)[];
+  'holders': (_gitaly_gossip_v1_Generation_Holder__Output)[];
+  'sameAs': (Buffer);
   '_headChosen'?: "headChosen";
 }

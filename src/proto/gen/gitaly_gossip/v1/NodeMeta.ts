@@ -56,6 +56,8 @@ export interface NodeMeta {
   'loadPercent'?: (number);
   'settings'?: (_gitaly_gossip_v1_NodeMeta_Settings | null);
   'httpOnLoopback'?: (boolean);
+  'leaseId'?: (Buffer | Uint8Array | string);
+  'leaseTermMs'?: (number);
   '_loadPercent'?: "loadPercent";
 }
 
@@ -74,5 +76,7 @@ export interface NodeMeta__Output {
   'loadPercent'?: (number);
   'settings': (_gitaly_gossip_v1_NodeMeta_Settings__Output | null);
   'httpOnLoopback': (boolean);
+  'leaseId': (Buffer);
+  'leaseTermMs': (number);
   '_loadPercent'?: "loadPercent";
 }

@@ -1,0 +1,131 @@
+import { LRUCache } from "lru-cache";
+import { CodedError, startDeadline, TaskTracker } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
+import { contentDigest, type Generation, type Lease } from "../records/generation.ts";
+import { fillSlot } from "../records/slot.ts";
+import { successor } from "../records/successor.ts";
+import { maxUnconfirmedMs, type Standing } from "./grants.ts";
+
+/** A generation that a read lease proves to be the newest. */
+export interface LeasedGeneration {
+  readonly generation: Generation;
+  /**
+   * Has the store prove the same, for a write that ends without winning a slot: its result must not depend on clocks. Errors: `conflict`,
+   * `store_unavailable`.
+   */
+  verify(signal: AbortSignal): Promise<void>;
+}
+
+export interface LeasedReadsDeps extends ChangeDeps {
+  readonly logger: Logger;
+  /** Whether this node may write a record that names holders. */
+  readonly mayWrite: () => boolean;
+  readonly closing: AbortSignal;
+}
+
+/** A PUT costs about as much as this many GETs, so that many misses within the window pay for a lease record. */
+const missesPerRecord = 12;
+const missWindowMs = 60_000;
+/** A recall that no record has followed for this long probably came from a writer that failed. */
+const abandonedRecallMs = 5000;
+
+/** Serves the newest generations from memory, and keeps the grants of the repositories that are read. */
+export class LeasedReads {
+  readonly #options: ChangeOptions;
+  readonly #deps: LeasedReadsDeps;
+  readonly #misses = new LRUCache<string, { readonly sinceMs: number; count: number }>({ max: 10_000 });
+  /** The repositories with a background task. */
+  readonly #busy = new Set<string>();
+  readonly #tasks = new TaskTracker();
+
+  constructor(options: ChangeOptions, deps: LeasedReadsDeps) {
+    this.#options = options;
+    this.#deps = deps;
+  }
+
+  /** Undefined if the caller must probe the store. */
+  read(path: string): LeasedGeneration | undefined {
+    const { leases, reader } = this.#deps;
+    const { lease } = leases;
+    if (!lease) return undefined;
+    const generation = reader.known(path);
+    const standing = generation && leases.standingOf(generation);
+    if (!generation || standing?.state !== "granted") {
+      leases.counters.add("misses");
+      if (generation && standing && needsRecord(standing)) this.#noteMiss(generation);
+      return undefined;
+    }
+    leases.counters.add("hits");
+    reader.confirm(path);
+    if (standing.ageMs > maxUnconfirmedMs / 2) this.#inBackground(path, (signal) => this.probe(path, signal));
+    return { generation, verify: (signal) => this.#verify(generation, lease, signal) };
+  }
+
+  /** The newest generation, from the store. It can be served from memory afterwards, if it is granted. */
+  async probe(path: string, signal: AbortSignal): Promise<Generation | undefined> {
+    const confirm = this.#deps.leases.expectProbe();
+    const newest = await this.#deps.reader.newest(path, signal);
+    if (newest) confirm(newest);
+    return newest;
+  }
+
+  /** Resolves when the background tasks have ended. */
+  settled(): Promise<void> {
+    return this.#tasks.settled();
+  }
+
+  async #verify({ path, digest }: Generation, lease: Lease, signal: AbortSignal): Promise<void> {
+    if ((await this.probe(path, signal))?.digest === digest) return;
+    // Unless it revoked the lease, the writer of the next generation waited for a recall, which came after the read.
+    if (!(await this.#deps.leases.isRevoked(lease, signal))) return;
+    throw new CodedError("conflict", "the repository changed during the request; try again", { relativePath: path }, { retryAfterMs: 100 });
+  }
+
+  #noteMiss(generation: Generation): void {
+    const { path } = generation;
+    if (!this.#wouldHold(generation)) return;
+    const nowMs = this.#deps.clock.monotonic();
+    const earlier = this.#misses.get(path);
+    const misses = earlier && nowMs - earlier.sinceMs < missWindowMs ? earlier : { sinceMs: nowMs, count: 0 };
+    this.#misses.set(path, misses);
+    if (++misses.count < missesPerRecord) return;
+    this.#misses.delete(path);
+    this.#inBackground(path, (signal) => this.#writeLeaseRecord(path, signal));
+  }
+
+  /** Whether a record that this node writes after `base` would name it. */
+  #wouldHold(base: Generation): boolean {
+    const { leases, mayWrite } = this.#deps;
+    return leases.isUsable && mayWrite() && leases.holdersOf(base).some(({ id }) => id === leases.lease?.id);
+  }
+
+  /** Makes one attempt. After a lost race, further misses decide again. */
+  async #writeLeaseRecord(path: string, signal: AbortSignal): Promise<void> {
+    const base = await this.probe(path, signal);
+    if (!base || !this.#wouldHold(base) || !needsRecord(this.#deps.leases.standingOf(base))) return;
+    // The repository does not count as changed, so the record keeps the time of its base.
+    const transaction = { ...newTransaction({ kind: "lease", actor: "" }, this.#options, this.#deps), writtenAtMs: base.writtenAtMs };
+    const record = this.#deps.encode(successor(base, transaction, { sameAs: contentDigest(base) }));
+    settleSlot(await fillSlot(this.#deps, record, signal), record.generation, this.#deps);
+  }
+
+  #inBackground(path: string, task: (signal: AbortSignal) => Promise<unknown>): void {
+    if (this.#busy.has(path)) return;
+    const { clock, closing, logger } = this.#deps;
+    const run = async () => {
+      using deadline = startDeadline(clock, this.#options.commitTimeoutMs, closing);
+      // Reads go to the store meanwhile, and report its errors.
+      await task(deadline.signal).catch((error: unknown) =>
+        logger.debug("a read lease was not extended to a repository", { relativePath: path, error }),
+      );
+      this.#busy.delete(path);
+    };
+    this.#busy.add(path);
+    void this.#tasks.track(run());
+  }
+}
+
+function needsRecord(standing: Standing): boolean {
+  return standing.state === "ungranted" || (standing.state === "recalled" && standing.ageMs >= abandonedRecallMs);
+}

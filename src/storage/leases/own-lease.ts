@@ -1,0 +1,106 @@
+import { backgroundClock, backoffMs, randomHex, startDeadline, withJitter } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { Lease } from "../records/generation.ts";
+import { idByteCount } from "../records/keys.ts";
+import { elapsedSince, type Instant, instantOf } from "./instant.ts";
+import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
+
+export interface OwnLeaseDeps extends LeaseMarksDeps {
+  readonly logger: Logger;
+  /** Called when another node has revoked the lease, which now has a new id. */
+  readonly onRevoked: () => void;
+  /** Ends the renewals. */
+  readonly closing: AbortSignal;
+}
+
+/** Renewals stop this long after the last use, so that an idle node sends no requests. */
+const idleAfterMs = 60_000;
+/** A node that is revoked again and again, as one of two clusters on one store is, would delay a write each time. */
+const revokedBackoff = { firstMs: 10_000, maxMs: 600_000, resetAfterMs: 3_600_000 };
+const markTimeoutMs = 2000;
+
+/** The lease of this process. It is valid for one term from the moment it sent a request that found no revocation. */
+export class OwnLease {
+  readonly #deps: OwnLeaseDeps;
+  #lease: Lease;
+  #renewedAt: Instant | undefined;
+  #usedAtMs = 0;
+  #isRenewing = false;
+  #released: Promise<void> | undefined;
+  #revocations = { count: 0, lastMs: 0 };
+  #usableFromMs = Number.NEGATIVE_INFINITY;
+
+  constructor(termMs: number, deps: OwnLeaseDeps) {
+    this.#deps = deps;
+    this.#lease = { id: randomHex(deps.random, idByteCount), termMs };
+  }
+
+  /** The lease to announce. After a revocation it is announced before it is usable, so that every writer knows where to recall it. */
+  get lease(): Lease {
+    return this.#lease;
+  }
+
+  /** Whether records may name the lease. */
+  get isUsable(): boolean {
+    return !this.#released && !this.#deps.closing.aborted && this.#deps.clock.monotonic() >= this.#usableFromMs;
+  }
+
+  /** Whether the term is running. Keeps the lease renewed for a while. */
+  use(): boolean {
+    if (!this.isUsable) return false;
+    const { clock } = this.#deps;
+    this.#usedAtMs = clock.monotonic();
+    if (!this.#isRenewing) void this.#renewWhileUsed();
+    return this.#renewedAt !== undefined && elapsedSince(this.#renewedAt, clock) < this.#lease.termMs;
+  }
+
+  /** Stops using the lease for good, and marks it as ended, so that no writer waits for it. Never rejects. */
+  release(): Promise<void> {
+    this.#released ??= this.#mark(this.#lease, ["revoked", "ended"]);
+    return this.#released;
+  }
+
+  async #renewWhileUsed(): Promise<void> {
+    const { clock, closing } = this.#deps;
+    this.#isRenewing = true;
+    while (this.isUsable && clock.monotonic() - this.#usedAtMs < idleAfterMs) {
+      // Renewals overlap, so that one slow response does not let the lease lapse.
+      void this.#renew(this.#lease);
+      await backgroundClock(clock)
+        .sleep(this.#lease.termMs / 3, closing)
+        .catch(() => {});
+    }
+    this.#isRenewing = false;
+  }
+
+  async #renew(lease: Lease): Promise<void> {
+    const { clock, closing } = this.#deps;
+    const sentAt = instantOf(clock);
+    using deadline = startDeadline(clock, lease.termMs, closing);
+    // After a failure the lease lapses, and reads go to the store, which report its errors.
+    const isRevoked = await hasMark(this.#deps, lease.id, "revoked", deadline.signal).catch(() => undefined);
+    if (lease !== this.#lease || this.#released || isRevoked === undefined) return;
+    if (isRevoked) await this.#replace(lease);
+    else if (sentAt.monotonicMs >= (this.#renewedAt?.monotonicMs ?? sentAt.monotonicMs)) this.#renewedAt = sentAt;
+  }
+
+  async #replace(revoked: Lease): Promise<void> {
+    const { clock, random, logger, onRevoked } = this.#deps;
+    const nowMs = clock.monotonic();
+    const count = nowMs - this.#revocations.lastMs > revokedBackoff.resetAfterMs ? 1 : this.#revocations.count + 1;
+    const pauseMs = withJitter(backoffMs(count, revokedBackoff.firstMs, revokedBackoff.maxMs), "equal", random);
+    this.#revocations = { count, lastMs: nowMs };
+    this.#usableFromMs = nowMs + pauseMs;
+    this.#renewedAt = undefined;
+    this.#lease = { ...revoked, id: randomHex(random, idByteCount) };
+    logger.warn("another node could not reach this one and revoked its read lease", { lease: revoked.id, pauseMs: Math.round(pauseMs) });
+    onRevoked();
+    await this.#mark(revoked, ["ended"]);
+  }
+
+  /** Without the marks, a writer waits one term. */
+  async #mark({ id }: Lease, marks: readonly ("revoked" | "ended")[]): Promise<void> {
+    using deadline = startDeadline(this.#deps.clock, markTimeoutMs, this.#deps.closing);
+    await Promise.allSettled(marks.map((mark) => writeMark(this.#deps, id, mark, deadline.signal)));
+  }
+}

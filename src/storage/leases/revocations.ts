@@ -1,0 +1,60 @@
+import { LRUCache } from "lru-cache";
+import { CodedError, SingleFlight, startDeadline } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
+import type { Lease } from "../records/generation.ts";
+import { withDriftMargin } from "./instant.ts";
+import { hasMark, type LeaseMarksDeps, writeMark } from "./lease-marks.ts";
+
+export interface RevocationsDeps extends LeaseMarksDeps {
+  readonly logger: Logger;
+  /** Called for each lease that this node revokes. */
+  readonly onRevoking: () => void;
+  readonly closing: AbortSignal;
+}
+
+const markTimeoutMs = 30_000;
+
+/** Ends the leases of holders that do not confirm a recall. */
+export class Revocations {
+  readonly #deps: RevocationsDeps;
+  readonly #ended = new LRUCache<string, true>({ max: 10_000 });
+  /** A revocation outlives its callers, so that a client with a short deadline succeeds on a retry. */
+  readonly #running = new SingleFlight<void>({ maxDetached: 10_000 });
+
+  constructor(deps: RevocationsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether this node knows that the lease has ended. */
+  hasEnded({ id }: Lease): boolean {
+    return this.#ended.get(id) === true;
+  }
+
+  /** Resolves when the holder serves no repository under this lease, and never will. Errors: `store_unavailable`, the signal's reason. */
+  async end(lease: Lease, signal: AbortSignal): Promise<void> {
+    if (!this.hasEnded(lease)) await this.#running.run(lease.id, signal, () => this.#end(lease));
+  }
+
+  async #end({ id, termMs }: Lease): Promise<void> {
+    const { clock, closing, logger, onRevoking } = this.#deps;
+    if (!(await this.#bounded((signal) => hasMark(this.#deps, id, "ended", signal)))) {
+      await this.#bounded((signal) => writeMark(this.#deps, id, "revoked", signal));
+      logger.info("revoked the read lease of another node; writes to its repositories wait until the term is over", { lease: id, termMs });
+      onRevoking();
+      // No renewal that is sent from now on succeeds.
+      await clock.sleep(withDriftMargin(termMs), closing);
+      // The mark only spares other writers the wait.
+      this.#bounded((signal) => writeMark(this.#deps, id, "ended", signal)).catch(() => {});
+    }
+    this.#ended.set(id, true);
+  }
+
+  async #bounded<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { clock, closing } = this.#deps;
+    using deadline = startDeadline(clock, markTimeoutMs, closing);
+    return await request(deadline.signal).catch((cause: unknown) => {
+      if (!CodedError.is(cause, "deadline_exceeded")) throw cause;
+      throw new CodedError("store_unavailable", "the object store timed out while a read lease was revoked", {}, { cause });
+    });
+  }
+}
