@@ -227,6 +227,8 @@ export const wholeClusterFaults: readonly Fault[] = [partition, massRestart];
 
 /** Faults that only start and stop members. */
 export const churnFaults: readonly Fault[] = [crash, quickRestart, leave, killedInLeave, metaUpdates];
+/** Faults that keep the wall clocks within minutes of each other, as hook delivery assumes. */
+export const faultsWithoutJumps: readonly Fault[] = plainFaults.filter((fault) => fault !== clockJump);
 export const pauseFaults: readonly Fault[] = [pause, stalls];
 export const clockFaults: readonly Fault[] = [clockJump, clockDrift];
 export const cutFaults: readonly Fault[] = [cut, deaf];

@@ -1,5 +1,12 @@
 import { neverAborted } from "../../src/base/index.ts";
-import { type ClusterGuard, createMember, type GossipAddress, type MemberEvent, type MemberOptions } from "../../src/gossip/index.ts";
+import {
+  type ClusterGuard,
+  createMember,
+  type GossipAddress,
+  type LocalMember,
+  type MemberEvent,
+  type MemberOptions,
+} from "../../src/gossip/index.ts";
 import { SimClock } from "../support/sim-clock.ts";
 import { SimNetwork } from "../support/sim-network.ts";
 import { simRandom } from "../support/sim-random.ts";
@@ -23,6 +30,8 @@ export interface StartOptions extends Partial<MemberOptions> {
 export interface SimClusterOptions {
   /** Record events, warnings and counters of each node. Default true; long runs turn it off to save memory. */
   readonly records?: boolean;
+  /** Starts more than gossip in each process. Its timers would exceed the bounds of a member, so those are not checked. */
+  readonly onStart?: (node: SimNode, member: LocalMember) => void;
 }
 
 /** A cluster of real members on virtual time and a simulated network. Its checkers run for every event and once in each virtual second. */
@@ -37,6 +46,7 @@ export class SimCluster {
   /** Number of suspicions. */
   suspicions = 0;
   readonly #records: boolean;
+  readonly #onStart: SimClusterOptions["onStart"];
   readonly #checkers: Checker[];
   readonly #convergence = new ConvergenceChecker();
   readonly #byName = new Map<string, SimNode>();
@@ -49,6 +59,7 @@ export class SimCluster {
   constructor(seed: number, options: SimClusterOptions = {}) {
     this.seed = seed;
     this.#records = options.records ?? true;
+    this.#onStart = options.onStart;
     this.network = new SimNetwork(this.clock, simRandom(seed), this.trace);
     this.falseDeaths = new FalseDeathChecker({
       runningMember: (name) => this.runningMember(name),
@@ -62,7 +73,7 @@ export class SimCluster {
       timersOf: ({ host }) => this.network.clockOf(host).timers,
       streamsOf: ({ member }) => this.network.transport(member.address)?.openStreams ?? 0,
     });
-    this.#checkers = [this.falseDeaths, new IncarnationChecker(), limits];
+    this.#checkers = [this.falseDeaths, new IncarnationChecker(), ...(options.onStart ? [] : [limits])];
   }
 
   /** Returns the running process with this name that has not left. */
@@ -100,6 +111,7 @@ export class SimCluster {
     this.#byName.set(node.name, node);
     this.trace.addText(this.clock.monotonic(), `start ${node.name}@${host}`);
     for (const checker of this.#checkers) checker.started?.(node);
+    this.#onStart?.(node, member);
     return node;
   }
 

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { runAtScale } from "./cluster/run-at-scale.ts";
 import { HeapWatch } from "./heap-watch.ts";
 import { gossipWorker, runJob } from "./job.ts";
 import { runJobs } from "./job-pool.ts";
@@ -11,9 +12,11 @@ import { runHistories } from "./storage/run-histories.ts";
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    /** Histories of the storage, with `storage` before the options. */
+    /** With `cluster` before the options: one run with this many repositories. */
+    repositories: { type: "string" },
+    /** How many histories, with `storage` or `cluster` before the options. */
     histories: { type: "string" },
-    /** What the histories of the storage are about. Default: the seed chooses. */
+    /** What the histories are about. Default: the seed chooses. */
     theme: { type: "string" },
     scenario: { type: "string", default: "mixed" },
     seed: { type: "string", default: "1" },
@@ -35,13 +38,17 @@ const { scenario } = values;
 if (!isScenario(scenario)) throw new Error(`--scenario is one of ${Object.keys(scenarios).join(", ")}`);
 
 let failed = false;
-if (positionals[0] === "storage") {
+const [simulator] = positionals;
+if (simulator === "cluster" && values.repositories !== undefined) {
+  const run = { seed: Number(values.seed), nodes: Number(values.nodes), minutes: Number(values.minutes ?? 60) };
+  print(JSON.stringify(await runAtScale({ ...run, repositories: Number(values.repositories) }), undefined, 2));
+} else if (simulator === "storage" || simulator === "cluster") {
   const { histories, theme, seed } = values;
   failed = !(await runHistories(
-    { histories: Number(histories ?? 1), seed: Number(seed), theme, workers: Number(values.workers) || 2 },
+    { simulator, histories: Number(histories ?? 1), seed: Number(seed), theme, workers: Number(values.workers) || 2 },
     print,
   ));
-} else if (positionals[0] === "routing") {
+} else if (simulator === "routing") {
   const run = { seed: Number(values.seed), nodes: Number(values.nodes), minutes: Number(values.minutes ?? 4) };
   failed = !(await runRoutings({ ...run, seeds: Number(values.runs), workers: Number(values.workers) }, print));
 } else if (values.matrix) failed = !(await runMatrix(Number(values.workers) || 2, Number(values.seed), print));

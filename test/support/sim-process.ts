@@ -27,6 +27,7 @@ export class SimProcess implements Clock {
   #baseTrueMs = 0;
   #waiting: { fn: () => void; isTimer: boolean }[] | undefined;
   #timers = 0;
+  #isSuspended = false;
 
   constructor(clock: Clock, random: Random) {
     this.#clock = clock;
@@ -74,10 +75,25 @@ export class SimProcess implements Clock {
 
   /** Resumes the process. If `withInput` is false, discards the data that has arrived. */
   resume(withInput = true): void {
+    if (this.#isSuspended) return;
     const waiting = this.#waiting ?? [];
     this.#waiting = undefined;
     for (const { fn, isTimer } of waiting) if (isTimer) fn();
     if (withInput) for (const { fn, isTimer } of waiting) if (!isTimer) fn();
+  }
+
+  /** Suspends the machine until the result is called. Its monotonic clock stands still meanwhile, and with `stopsWallClock` the other one too. */
+  suspend(stopsWallClock: boolean): () => void {
+    const [monotonicMs, wallMs] = [this.monotonic(), this.now()];
+    this.pause();
+    this.#isSuspended = true;
+    return () => {
+      if (stopsWallClock) this.setFaults({ wallOffsetMs: wallMs - this.#clock.now() });
+      this.#baseMs = monotonicMs;
+      this.#baseTrueMs = this.#clock.monotonic();
+      this.#isSuspended = false;
+      this.resume();
+    };
   }
 
   /** Calls `fn` when the process runs, at once if it is not paused. */
@@ -93,7 +109,8 @@ export class SimProcess implements Clock {
 
   #trueMs(ms: number): number {
     const { rate, maxLateMs } = this.#faults;
-    return Math.max(ms, 0) / rate + (maxLateMs > 0 ? this.#random.float() * maxLateMs : 0);
+    // A shorter delay would be lost to rounding, and code that waits for the rest of a period would loop.
+    return (ms > 0 ? Math.max(ms / rate, 1e-3) : 0) + (maxLateMs > 0 ? this.#random.float() * maxLateMs : 0);
   }
 }
 

@@ -1,13 +1,13 @@
 import { CodedError, sharedAbortController } from "../../../src/base/index.ts";
-import type { Generation } from "../../../src/storage/index.ts";
+import { type Generation, newestForClient } from "../../../src/storage/index.ts";
 import { deeds } from "./deeds.ts";
 import type { Refs } from "./ledger.ts";
 import type { Deed } from "./plan.ts";
-import type { SimNode, World } from "./world.ts";
+import type { Scene, SimNode } from "./scene.ts";
 
 /** Does one thing after the other through one node. */
 export class Client {
-  readonly world: World;
+  readonly world: Scene;
   readonly node: SimNode;
   left: number;
   /** What it has seen, which may be long outdated. */
@@ -16,7 +16,7 @@ export class Client {
   /** Whether it waits for every answer. */
   readonly #isPatient: boolean;
 
-  constructor(world: World, node: SimNode, deedCount: number, isPatient = false) {
+  constructor(world: Scene, node: SimNode, deedCount: number, isPatient = false) {
     this.world = world;
     this.node = node;
     this.left = deedCount;
@@ -76,18 +76,27 @@ export class Client {
   }
 
   /** A generation of the repository: the newest, or one that the client saw earlier. Undefined if it finds none. */
-  async look(path: string): Promise<Generation | undefined> {
-    const { world, node } = this;
+  async look(path: string, source: "store" | "leased" = "store"): Promise<Generation | undefined> {
     const seen = this.#seen.get(path);
-    if (seen && world.random.int(2) === 0) return seen;
+    return seen && this.world.random.int(2) === 0 ? seen : await this.readNewest(path, source);
+  }
+
+  /** Reads the newest generation, and checks that it was the newest at some moment of the call. */
+  async readNewest(path: string, source: "store" | "leased"): Promise<Generation | undefined> {
+    const { world, node } = this;
     const chain = () => world.ledger.chains.get(path) ?? [];
     const fromN = chain().length;
-    const found = await world.attempt("look", [], () => node.storage.newest(path, world.signal));
+    const found = await world.attempt("look", [], () =>
+      source === "leased" ? newestForClient(node.storage, path, world.signal) : node.storage.newest(path, world.signal),
+    );
     if (!("value" in found)) return undefined;
     const generation = found.value;
     if (generation) {
       world.confirm(generation);
-      if (generation.n < fromN) world.ledger.break(`${path}: a read returned generation ${generation.n} after ${fromN} was written`);
+      if (generation.n < fromN) {
+        if (source === "leased" && world.plan.breaksClocks) world.coverage.add("read: stale, since a clock stood still");
+        else world.ledger.break(`${path}: a read returned generation ${generation.n} after ${fromN} was written`);
+      }
       this.learn(generation);
     } else if (
       fromN > 0 &&

@@ -6,7 +6,7 @@ import type { Entry, Refs } from "./ledger.ts";
 import { idOf, type Objects, walk } from "./objects.ts";
 import type { Deed } from "./plan.ts";
 import { push } from "./push-deed.ts";
-import { hourMs } from "./world.ts";
+import { hourMs } from "./scene.ts";
 
 type Do = (client: Client, path: string) => Promise<void>;
 
@@ -163,7 +163,7 @@ async function collect(client: Client): Promise<void> {
 async function read(client: Client, path: string): Promise<void> {
   const { world, node } = client;
   const { random, ledger, schedule, keepMs } = world;
-  const generation = await client.look(path);
+  const generation = await client.look(path, "leased");
   const entry = generation && ledger.entry(generation);
   if (!entry) return;
   const check = async (name: string, call: () => Promise<unknown>) => {

@@ -1,14 +1,12 @@
 import { Coverage } from "./coverage.ts";
-import { runHistory } from "./run-history.ts";
+import { type HistoryRun, runHistory } from "./run-history.ts";
 
 /** The program that runs the jobs of a job pool. */
 export const historyWorker: URL = new URL("./history-worker.main.ts", import.meta.url);
 
 /** Histories with the seeds from `seed` upwards. */
-export interface HistoryJob {
-  readonly seed: number;
+export interface HistoryJob extends HistoryRun {
   readonly count: number;
-  readonly theme?: string | undefined;
 }
 
 export interface HistoryJobResult {
@@ -19,11 +17,11 @@ export interface HistoryJobResult {
   readonly failure?: string;
 }
 
-export async function runHistoryJob({ seed, count, theme }: HistoryJob): Promise<HistoryJobResult> {
+export async function runHistoryJob({ seed, count, ...run }: HistoryJob): Promise<HistoryJobResult> {
   const coverage = new Coverage();
   for (let ran = 0; ran < count; ran++) {
     try {
-      coverage.addAll(await runHistory({ seed: seed + ran, theme }));
+      coverage.addAll(await runHistory({ ...run, seed: seed + ran }));
     } catch (error) {
       return { ran: ran + 1, counts: [...coverage.counts], failure: error instanceof Error ? error.message : String(error) };
     }

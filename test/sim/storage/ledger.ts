@@ -100,7 +100,7 @@ export class Ledger {
 
   /** An object is being deleted. */
   deleted(key: string): void {
-    if (!this.#deps.has(key)) return;
+    if (!key.startsWith("pools/") || !this.#deps.has(key)) return;
     const keptSinceMs = this.#deps.nowMs() - this.#deps.keepMs;
     for (const [path, chain] of this.chains) {
       for (let at = chain.length - 1; at >= 0; at--) {

@@ -102,7 +102,11 @@ export const mutants: readonly Mutant[] = [
     theme: "pushes",
     seed: 133,
     shows: /a read returned generation|the store lost generations/,
-    edits: [edit("coalescer.ts", "return this.#wait(lane.next, signal);", "return this.#wait(lane.running, signal);")],
+    edits: [
+      edit("coalescer.ts", "lane.next = undefined;", ""),
+      edit("coalescer.ts", "lane.running--;", "lane.running--;\n lane.next = undefined;"),
+      edit("coalescer.ts", "if (lane.next !== batch) return;", "if (lane.running > 0) return;"),
+    ],
   },
   {
     title: "uploads never grow too old",

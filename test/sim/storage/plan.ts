@@ -43,6 +43,8 @@ export interface Plan {
   readonly hasOldNodes: boolean;
   /** Whether the store loses one marker or end mark. */
   readonly losesMarker: boolean;
+  /** Whether clocks violate what read leases assume. Then a leased read may be stale, and nothing else. */
+  readonly breaksClocks?: boolean;
 }
 
 /** So long that keys hold only its digest. */

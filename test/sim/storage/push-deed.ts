@@ -13,7 +13,7 @@ interface Wish {
 export async function push(client: Client, path: string): Promise<void> {
   const { world, node } = client;
   const { ledger, random, schedule } = world;
-  const base = await client.look(path);
+  const base = await client.look(path, "leased");
   if (!base) return;
   const wanted = chooseUpdates(client, base);
   const own = wanted.fresh.size === 0 ? [] : [wanted.fresh];

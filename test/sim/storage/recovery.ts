@@ -1,7 +1,8 @@
 import { encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/records/keys.ts";
 import { markerKeys } from "../../../src/storage/records/markers.ts";
 import { Client } from "./client.ts";
-import { hourMs, type World } from "./world.ts";
+import { hourMs } from "./scene.ts";
+import type { World } from "./world.ts";
 
 const maxRounds = 8;
 

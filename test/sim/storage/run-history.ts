@@ -1,20 +1,24 @@
 import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/sim-random.ts";
+import { playCluster } from "../cluster/run-cluster-history.ts";
+import { checkResponses } from "./check-responses.ts";
 import { Client } from "./client.ts";
 import { choosePlan } from "./plan.ts";
-import { contradictionIn } from "./push-book.ts";
 import { recover } from "./recovery.ts";
-import { hourMs, type SimNode, World } from "./world.ts";
+import { hourMs, type Scene, type SimNode } from "./scene.ts";
+import { World } from "./world.ts";
 
 export interface HistoryRun {
   readonly seed: number;
   /** Default: one that the seed chooses. */
   readonly theme?: string | undefined;
+  /** What runs: the storage alone (default), or whole nodes. */
+  readonly simulator?: "storage" | "cluster" | undefined;
 }
 
 /** The command that runs one history again. */
-export function commandOf({ seed, theme }: HistoryRun): string {
-  return `npm run sim -- storage --seed ${seed}${theme === undefined ? "" : ` --theme "${theme}"`}`;
+export function commandOf({ seed, theme, simulator = "storage" }: HistoryRun): string {
+  return `npm run sim -- ${simulator} --seed ${seed}${theme === undefined ? "" : ` --theme "${theme}"`}`;
 }
 
 /** Runs one history. Returns how often what happened. Throws if a rule was broken, with the command that replays it and what happened. */
@@ -26,7 +30,11 @@ export async function runHistory(run: HistoryRun): Promise<ReadonlyMap<string, n
   throw new Error(`${problem}\nreplay it with: ${commandOf(run)}\n${JSON.stringify(world.plan)}\n${again.lines?.join("\n")}`);
 }
 
-async function play({ seed, theme }: HistoryRun, traced: boolean): Promise<World> {
+function play({ seed, theme, simulator }: HistoryRun, traced: boolean): Promise<Scene> {
+  return (simulator === "cluster" ? playCluster : playStorage)(seed, theme, traced);
+}
+
+async function playStorage(seed: number, theme: string | undefined, traced: boolean): Promise<Scene> {
   const random = simRandom(seed);
   const world = new World(seed, choosePlan(random, theme), random, traced);
   const { plan, ledger, schedule, coverage } = world;
@@ -45,7 +53,7 @@ async function play({ seed, theme }: HistoryRun, traced: boolean): Promise<World
   } catch (error) {
     ledger.break(error instanceof Error ? (error.stack ?? error.message) : String(error));
   }
-  if (ledger.violation === undefined) checkAnswers(world);
+  if (ledger.violation === undefined) checkResponses(world);
   note(world);
   return world;
 }
@@ -134,22 +142,6 @@ function replace(world: World, clients: Client[], node: SimNode): void {
     client.left = 0;
     clients[at] = successor;
     start(successor);
-  }
-}
-
-/** Compares what clients were answered with what is in the store. */
-function checkAnswers({ ledger, pushes, answers }: World): void {
-  for (const [path, chain] of ledger.chains) {
-    const own = pushes.filter(({ base }) => base.path === path);
-    const contradiction = contradictionIn(chain, own);
-    if (contradiction) ledger.break(`${path}: ${contradiction}`);
-    for (const { generation } of chain) {
-      const { kind, actor } = generation.change ?? { kind: "", actor: "" };
-      const answer = answers.get(actor);
-      if (kind === "push" || answer === undefined || answer === "open") continue;
-      if (answer === "failed") ledger.break(`${path}: ${actor} failed, but is generation ${generation.n}`);
-      else if (answer.digest !== generation.digest) ledger.break(`${path}: ${actor} is in two generations`);
-    }
   }
 }
 

@@ -18,6 +18,9 @@ interface Timer extends Task {
   readonly dueMs: number;
 }
 
+/** What clients and the store need of a schedule. */
+export type Timeline = Pick<Schedule, "steps" | "nowMs" | "add" | "turn" | "addLate">;
+
 const stepMs = 5;
 const maxSteps = 50_000;
 

@@ -3,7 +3,7 @@ import type { ByteRange, CreateResult, ListPage, ListRequest, ObjectStore, Objec
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Ledger } from "./ledger.ts";
-import type { Schedule, SimProcess } from "./schedule.ts";
+import type { SimProcess, Timeline } from "./schedule.ts";
 import type { VirtualFiles } from "./virtual-files.ts";
 
 /** What a request may suffer. Reads know only the first two, and "silent": no answer ever, which only a store with timeouts survives. */
@@ -20,13 +20,15 @@ export interface StoreFaults {
 }
 
 export interface SimStoreDeps {
-  readonly schedule: Schedule;
+  readonly schedule: Timeline;
   readonly random: Random;
   readonly ledger: Ledger;
   readonly files: VirtualFiles;
   readonly faults: StoreFaults;
   readonly coverage: Coverage;
   readonly trace: (line: () => string) => void;
+  /** The objects that a list of this prefix must look at. Default: all. */
+  readonly candidates?: (prefix: string) => MemoryObjectStore["objects"];
 }
 
 /** The store of one process. A request arrives in a step of its own, whatever becomes of its sender, and so does a delayed answer. */
@@ -55,7 +57,9 @@ export class SimStore implements ObjectStore {
   }
 
   list(request: ListRequest, signal: AbortSignal): Promise<ListPage> {
-    return this.#read("list", request.prefix, signal, () => this.#inner.list(request, neverAborted));
+    const { candidates } = this.#deps;
+    const list = () => (candidates ? new MemoryObjectStore({}, candidates(request.prefix)) : this.#inner).list(request, neverAborted);
+    return this.#read("list", request.prefix, signal, list);
   }
 
   async put(key: string, body: PutBody, signal: AbortSignal): Promise<void> {
@@ -125,7 +129,8 @@ export class SimStore implements ObjectStore {
 
   /** Lets a request arrive in the store, and then its answer at the process. */
   #send<T>(op: string, key: string, fault: Fault | undefined, arrive: () => Promise<T>): Promise<T> {
-    const { schedule, trace, random } = this.#deps;
+    const { schedule, trace, random, coverage } = this.#deps;
+    coverage.add(`store request: ${op}${key.startsWith("leases/") ? " of a lease mark" : ""}`);
     const answer = new Promise<T>((resolve, reject) => {
       const reply = (deliver: () => void) => {
         const hold = this.#delay();

@@ -1,0 +1,142 @@
+import { defaultPlacement, type Random } from "../../../src/base/index.ts";
+import {
+  endLeasesOfGoneMembers,
+  leasePeers,
+  livenessOf,
+  Membership,
+  MemberViews,
+  writableRecordFormat,
+} from "../../../src/cluster/index.ts";
+import type { SendRecall } from "../../../src/cluster/leases/lease-peers.ts";
+import type { LocalMember } from "../../../src/gossip/index.ts";
+import type { PushHooks } from "../../../src/hooks/index.ts";
+import { Compactor, GarbageSweep } from "../../../src/maintenance/index.ts";
+import { silentLogger as logger, noMetrics as metrics } from "../../../src/observability/index.ts";
+import type { NodeMeta, NodeMeta__Output } from "../../../src/proto/gen/gitaly_gossip/v1/NodeMeta.ts";
+import { messageCodec } from "../../../src/proto/index.ts";
+import { type Decision, decide, ownersOf } from "../../../src/routing/index.ts";
+import {
+  defaultManagedStoreOptions,
+  leaseFormat,
+  newestRecordFormat,
+  type ProbedRepositoryStorage,
+  ReadLeases,
+} from "../../../src/storage/index.ts";
+import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
+import { provenStorage } from "../../support/scratch-storage.ts";
+import { Client } from "../storage/client.ts";
+import { hourMs, type Scene } from "../storage/scene.ts";
+import { SimStore } from "../storage/sim-store.ts";
+import type { GossipProcess } from "./clock-timeline.ts";
+import type { ClusterPlan } from "./cluster-plan.ts";
+import type { IndexedObjects } from "./indexed-objects.ts";
+import { type HookReceiver, publishThroughHooks } from "./sim-hooks.ts";
+import { SimHousekeeping } from "./sim-housekeeping.ts";
+
+export interface ClusterNodeDeps {
+  readonly scene: Scene;
+  readonly objects: IndexedObjects;
+  readonly process: GossipProcess;
+  readonly member: LocalMember;
+  readonly random: Random;
+  readonly receiver: HookReceiver;
+  readonly sendRecall: SendRecall;
+}
+
+const storageName = "default";
+const oldFormat = leaseFormat - 1;
+const metaCodec = messageCodec<NodeMeta, NodeMeta__Output>("gitaly_gossip.v1.NodeMeta");
+
+/** The release before read leases knows nothing of holders. */
+class NoRecalls extends ReadLeases {
+  override async settle(): Promise<void> {}
+}
+
+/** One process with the real membership, routing, storage, leases, maintenance and hook delivery. Git and gRPC are left out. */
+export class ClusterNode {
+  readonly process: GossipProcess;
+  readonly isOld: boolean;
+  readonly views: MemberViews;
+  readonly membership: Membership;
+  readonly leases: ReadLeases;
+  readonly storage: ProbedRepositoryStorage;
+  readonly hooks: PushHooks;
+  /** Runs operations on this node, and checks their results. */
+  readonly client: Client;
+
+  constructor(plan: ClusterPlan, isOld: boolean, deps: ClusterNodeDeps) {
+    const { scene, process, random, receiver, sendRecall } = deps;
+    const { clock, name } = process;
+    const parts = { clock, random, logger, metrics };
+    this.process = process;
+    this.isOld = isOld;
+    const views = new MemberViews(name);
+    this.views = views;
+    const facts = { grpcAddress: `${process.node.host}:8075`, grpcTls: false, httpUrl: "", weight: 1, zone: "", version: "sim" };
+    this.membership = new Membership(
+      { ring: { replicas: plan.replicas, hashSeed: 0n }, facts: { ...facts, clusterId: "0".repeat(32) } },
+      { ...parts, views, member: this.#recordingMeta(deps.member), onInherited: () => {} },
+    );
+
+    const openStore = () => {
+      const driver = new SimStore(process, 1, deps.objects, { ...scene, candidates: deps.objects.candidates });
+      return new ManagedStore(driver, defaultManagedStoreOptions, parts);
+    };
+    const store = openStore();
+    const peers = leasePeers(storageName, { views, placementOf: () => undefined, sendRecall });
+    const onNewLease = () => this.membership.setLease(this.leases.lease);
+    const leaseOptions = { holdsLease: !isOld, maxGrants: plan.maxGrants };
+    this.leases = new (isOld ? NoRecalls : ReadLeases)(leaseOptions, { ...parts, store: openStore(), peers, onNewLease });
+    onNewLease();
+    if (!isOld) endLeasesOfGoneMembers(views, (lease) => this.leases.endInBackground(lease));
+
+    const timeless = plan.timeless ? { pendingMs: -hourMs, epochMs: -hourMs } : {};
+    const options = { writer: name, keepMs: scene.keepMs, recordFormat: isOld ? oldFormat : newestRecordFormat, ...timeless };
+    const sharedRecordFormat = writableRecordFormat(this.membership, oldFormat);
+    const storage = provenStorage(store, options, { ...parts, leases: this.leases, sharedRecordFormat });
+    this.storage = storage;
+
+    const cluster = { self: name, nodes: () => livenessOf(views.current), isMine: (path: string) => this.#rankOf(path) === 0 };
+    this.hooks = receiver.hooksOf({ ...parts, storage, store, cluster });
+    void this.hooks.run(scene.signal);
+
+    const housekeeping = new SimHousekeeping(scene, storage);
+    void new Compactor({ maxRunning: 1 }, { ...parts, housekeeping, rankOf: (path) => this.#rankOf(path), isBusy: () => false });
+    const isMine = (poolId: string) => views.current.ring.owners(poolId, 1)[0]?.name === name;
+    if (plan.gcIntervalMs) void new GarbageSweep({ intervalMs: plan.gcIntervalMs }, { ...parts, storage, isMine }).run(scene.signal);
+
+    const publish = storage.publish.bind(storage);
+    storage.publish = async (request, signal) => {
+      const published = await publishThroughHooks(request, { hooks: this.hooks, storage: { publish } }, signal);
+      housekeeping.used(published.generation);
+      return published;
+    };
+    this.client = new Client(scene, { process, storage }, 0);
+    this.membership.setState("ready");
+  }
+
+  /** Where this node sends a call. */
+  route(relativePath: string, intent: { readonly kind: "read" | "write"; readonly aware: boolean; readonly hops: number }): Decision {
+    return decide(
+      this.views.current,
+      { storageName, relativePath },
+      { ...intent, placement: defaultPlacement },
+      { unawareClients: "serve" },
+    );
+  }
+
+  #rankOf(relativePath: string): number | undefined {
+    const rank = ownersOf(this.views.current.ring, { storageName, relativePath }).findIndex(({ name }) => name === this.process.name);
+    return rank < 0 ? undefined : rank;
+  }
+
+  /** The gossip simulator compares each view with the metadata that it has recorded. An old node announces its own record format. */
+  #recordingMeta(member: LocalMember): LocalMember {
+    const setMeta = member.setMeta.bind(member);
+    member.setMeta = (meta) => {
+      this.process.node.meta = this.isOld ? metaCodec.encode({ ...metaCodec.decode(meta), recordFormat: oldFormat }) : meta;
+      setMeta(this.process.node.meta);
+    };
+    return member;
+  }
+}

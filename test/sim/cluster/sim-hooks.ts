@@ -1,0 +1,83 @@
+import { type Clock, type Random, unknownCaller } from "../../../src/base/index.ts";
+import type { CheckedPush } from "../../../src/git/index.ts";
+import { type Hooks, RepositoryHooks } from "../../../src/hooks/hooks.ts";
+import { PushHooks } from "../../../src/hooks/index.ts";
+import { silentLogger as logger } from "../../../src/observability/index.ts";
+import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
+import type { ObjectStore, ProbedRepositoryStorage, PublishRequest, PublishResult } from "../../../src/storage/index.ts";
+import type { Scene } from "../storage/scene.ts";
+
+export interface SimHooksDeps {
+  readonly storage: ProbedRepositoryStorage;
+  readonly store: ObjectStore;
+  readonly cluster: OutboxCluster;
+  readonly clock: Clock;
+  readonly random: Random;
+}
+
+/** A receiver of post-receive notifications outside the cluster, which is down at times. */
+export class HookReceiver {
+  /** The share of notifications that fail. */
+  failure = 0.1;
+  readonly #scene: Scene;
+  readonly #heard = new Set<string>();
+
+  constructor(scene: Scene) {
+    this.#scene = scene;
+  }
+
+  /** The real hook delivery of one node, with this receiver as its only listener. */
+  hooksOf(deps: SimHooksDeps): PushHooks {
+    const { clock, random, cluster } = deps;
+    const notify = async ({ caller }: { readonly caller: { readonly user: string } }) => {
+      await clock.sleep(20, this.#scene.signal);
+      if (random.float() < this.failure) return false;
+      this.#heard.add(caller.user);
+      this.#scene.coverage.add("hook: notified");
+      return true;
+    };
+    const hookDeps = { clock, logger, inspectors: [], listeners: [{ name: "receiver", notify }] };
+    const own = new RepositoryHooks({ timeoutMs: 5000, maxOutputBytes: 0 } as never, hookDeps as never);
+    const repositories = {
+      node: cluster.self,
+      outbox: new StoredOutbox({ ...deps, logger }),
+      hooksDirs: async () => [],
+      withDirectories: () => () => Promise.reject(new Error("the receiver reads no repository")),
+      showObjects: () => undefined,
+    };
+    return new PushHooks({ hooks: { of: async () => own } as unknown as Hooks, repositories, clock, random, logger });
+  }
+
+  /** Every push that has moved a ref must have reached the receiver, whatever its client was told. */
+  check(): void {
+    const { ledger, pushes } = this.#scene;
+    for (const { actor, base, updates } of pushes) {
+      if (this.#heard.has(actor)) continue;
+      const chain = ledger.chains.get(base.path) ?? [];
+      const at = chain.findIndex(({ generation }) => generation.change?.actor.split(", ").includes(actor));
+      const hasMoved = updates.some(({ ref, oldOid, newOid }) => {
+        return oldOid !== newOid && chain[at]?.refs.get(ref) === newOid && chain[at - 1]?.refs.get(ref) === oldOid;
+      });
+      if (hasMoved) ledger.break(`${base.path}: the hooks were not notified of ${actor} in generation ${at + 1}`);
+    }
+  }
+}
+
+/** Publishes a push as a node with hooks does. */
+export async function publishThroughHooks(
+  request: PublishRequest,
+  { hooks, storage }: { readonly hooks: PushHooks; readonly storage: Pick<ProbedRepositoryStorage, "publish"> },
+  signal: AbortSignal,
+): Promise<PublishResult> {
+  const { path: relativePath, base, actor = "", updates, atomic } = request;
+  const from = { repository: { storageName: "default", relativePath }, caller: { ...unknownCaller, user: actor } };
+  const inspection = await hooks.begin({ ...from, base: base.n, symbolicRefs: base.symbolicRefs });
+  let published: PublishResult | undefined;
+  const commit = async (_push: CheckedPush) => {
+    published = await storage.publish(request, signal);
+    return published.results;
+  };
+  await inspection?.through(commit)({ commands: updates, atomic, pack: undefined }, signal);
+  if (!published) throw new Error("the push did not pass through the hooks");
+  return published;
+}
