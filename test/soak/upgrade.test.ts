@@ -3,10 +3,13 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
+import { LeasedRepository, leaseStatus } from "../support/leased-repository.ts";
+import { MemoryObjectStore } from "../support/memory-object-store.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
 import { advertisedRefs } from "../support/releases/fixture.ts";
 import { commitFile, workTree } from "../support/releases/scenario.ts";
 import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
+import { startS3Front } from "../support/s3-front.ts";
 import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
 import { git } from "../support/stock-git.ts";
 import { until } from "../support/until.ts";
@@ -16,7 +19,7 @@ const previous = releases.at(-1) as (typeof releases)[number];
 async function startNodes(cluster: ScratchCluster, build: Build, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     const peers = cluster.nodes.slice(0, 1).flatMap(({ facts }) => ["--join-addr", `http://${facts.grpc}`]);
-    await cluster.adopt(build.serve(join(cluster.root, `n${i}`), ["--node-name", `n${i}`, ...peers]));
+    await cluster.adopt(build.serve(join(cluster.root, `n${i}`), ["--node-name", `n${i}`, ...peers], cluster.env));
   }
   await cluster.settled();
 }
@@ -25,7 +28,10 @@ async function startNodes(cluster: ScratchCluster, build: Build, count: number):
 async function replace(cluster: ScratchCluster, i: number, build: Build, env: Record<string, string> = {}): Promise<void> {
   const { facts, dataDir, stop } = cluster.nodes[i] as ClusterNode;
   expect(await stop()).toBe(0);
-  const node = build.serve(dataDir, ["--listen-addr", facts.grpc, "--http-addr", facts.http, "--gossip-addr", facts.gossip], env);
+  const node = build.serve(dataDir, ["--listen-addr", facts.grpc, "--http-addr", facts.http, "--gossip-addr", facts.gossip], {
+    ...cluster.env,
+    ...env,
+  });
   // Listed before it is ready, so that the cluster kills it if it never is.
   cluster.nodes[i] = { ...node, facts };
   await node.ready();
@@ -191,4 +197,28 @@ test(`beside ${previous.commit}, protection and revocation are refused, and afte
   const work = await workTree(join(cluster.root, "work"));
   const url = cluster.url(cluster.nodes[1] as ClusterNode, "a.git").replace("//", "//ci:password@");
   await expect(git("-C", work, "push", url, "main")).rejects.toThrow("upgrade this node");
+});
+
+test(`during a rolling upgrade from ${previous.commit} no read is stale, and read leases begin when it is complete`, async () => {
+  await using front = await startS3Front({ store: new MemoryObjectStore() });
+  await using cluster = new ScratchCluster({ GITALY_OBJECT_STORAGE_URL: front.url, GITALY_CLUSTER_REPLICAS: "3" });
+  await startNodes(cluster, await releaseBuild(previous.commit), 3);
+  const repository = new LeasedRepository("upgraded.git");
+  const withClients = async (work: (clients: GitalyClient[]) => Promise<void>) => {
+    const clients = cluster.nodes.map(({ facts }) => new GitalyClient({ addresses: facts.grpc }));
+    await work(clients).finally(() => Promise.all(clients.map((client) => client.close())));
+  };
+  await withClients(([first]) => repository.create(first as GitalyClient));
+  for (let i = 0; i < 3; i++) {
+    await replace(cluster, i, currentBuild);
+    await withClients(async (clients) => {
+      for (const writer of clients) {
+        await repository.write(writer);
+        // Often enough for a lease record.
+        for (const reader of clients) for (let n = 0; n < 20; n++) expect(await repository.read(reader)).toBe(repository.head);
+      }
+      const { state, hits } = await leaseStatus(clients[0] as GitalyClient);
+      expect([state, hits > 0]).toEqual(i < 2 ? [expect.stringContaining("waiting until all members"), false] : ["on", true]);
+    });
+  }
 });

@@ -91,7 +91,14 @@ export class ClusterNode {
     if (!isOld) endLeasesOfGoneMembers(views, (lease) => this.leases.endInBackground(lease));
 
     const timeless = plan.timeless ? { pendingMs: -hourMs, epochMs: -hourMs } : {};
-    const options = { writer: name, keepMs: scene.keepMs, recordFormat: isOld ? oldFormat : newestRecordFormat, ...timeless };
+    // A record has room for the names of only so many clients.
+    const options = {
+      writer: name,
+      maxGroupSize: 8,
+      keepMs: scene.keepMs,
+      recordFormat: isOld ? oldFormat : newestRecordFormat,
+      ...timeless,
+    };
     const sharedRecordFormat = writableRecordFormat(this.membership, oldFormat);
     const storage = provenStorage(store, options, { ...parts, leases: this.leases, sharedRecordFormat });
     this.storage = storage;

@@ -22,7 +22,8 @@ const wrongAnswer = /does not match its pushes|lacks what was acknowledged|was r
 /** A generation that may be read lacks something. */
 const missing = /which is not in the store|which was deleted|which a ref reaches/;
 
-const edit = (file: string, find: string, replace: string): Edit => ({ file: `src/storage/${file}`, find, replace });
+/** An edit of a file below `src/storage`. */
+export const edit = (file: string, find: string, replace: string): Edit => ({ file: `src/storage/${file}`, find, replace });
 const collector = "collect/collect-pool.ts";
 const members = "collect/pool-members.ts";
 

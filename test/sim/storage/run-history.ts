@@ -1,6 +1,5 @@
 import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/sim-random.ts";
-import { playCluster } from "../cluster/run-cluster-history.ts";
 import { checkResponses } from "./check-responses.ts";
 import { Client } from "./client.ts";
 import { choosePlan } from "./plan.ts";
@@ -30,8 +29,11 @@ export async function runHistory(run: HistoryRun): Promise<ReadonlyMap<string, n
   throw new Error(`${problem}\nreplay it with: ${commandOf(run)}\n${JSON.stringify(world.plan)}\n${again.lines?.join("\n")}`);
 }
 
-function play({ seed, theme, simulator }: HistoryRun, traced: boolean): Promise<Scene> {
-  return (simulator === "cluster" ? playCluster : playStorage)(seed, theme, traced);
+async function play({ seed, theme, simulator }: HistoryRun, traced: boolean): Promise<Scene> {
+  if (simulator !== "cluster") return await playStorage(seed, theme, traced);
+  // It loads most of the node, which would slow down each worker of the other simulator.
+  const { playCluster } = await import("../cluster/run-cluster-history.ts");
+  return await playCluster(seed, theme, traced);
 }
 
 async function playStorage(seed: number, theme: string | undefined, traced: boolean): Promise<Scene> {

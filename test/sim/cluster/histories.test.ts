@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { sized, testSeed } from "../../support/soak.ts";
+import { runHistoryJob } from "../storage/history-job.ts";
+import { commandOf, runHistory } from "../storage/run-history.ts";
+import { clusterThemes } from "./cluster-plan.ts";
+import { runAtScale } from "./run-at-scale.ts";
+
+/** Histories take seconds, and much longer on a busy machine. */
+const timeout = 900_000;
+
+test.each(clusterThemes)("no history of a cluster has a stale read, a lost push or a lost hook (%s)", { timeout }, async (theme) => {
+  const count = sized({ ci: 4, soak: 100 });
+  const { ran, counts, failure } = await runHistoryJob({ simulator: "cluster", seed: testSeed(), count, theme });
+  expect(failure).toBeUndefined();
+  expect(ran).toBe(count);
+  const seen = new Map(counts);
+  for (const event of ["leases: hits", "update ok", "hook: notified"]) expect.soft(seen.get(event), event).toBeGreaterThan(0);
+});
+
+test("a seed replays exactly", { timeout }, async () => {
+  const run = { simulator: "cluster", seed: 5, theme: "everything" } as const;
+  expect(await runHistory(run)).toEqual(await runHistory(run));
+  expect(commandOf(run)).toBe('npm run sim -- cluster --seed 5 --theme "everything"');
+});
+
+test("in a large cluster under churn, leases serve the popular repositories", { timeout }, async () => {
+  const size = sized({ ci: { nodes: 10, repositories: 1000, minutes: 5 }, soak: { nodes: 100, repositories: 100_000, minutes: 60 } });
+  const { cacheHitRate, leaseHitRate } = await runAtScale({ seed: 1, ...size });
+  expect(cacheHitRate).toBeGreaterThan(leaseHitRate);
+  expect(leaseHitRate).toBeGreaterThan(0.25);
+});
