@@ -59,7 +59,7 @@ const table: Record<string, Row> = {
   "an unfinished LFS upload": always("LFS upload", harmless),
 };
 /** Neither git nor git-lfs reads these. Each has a test of its own. */
-const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "copy state", "notice", "revoked token"];
+const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "copy state", "notice", "revoked token", "lease mark"];
 
 let scene: DamageScene;
 let intact: Reads;
@@ -105,7 +105,7 @@ test("the table covers every kind of key", () => {
   expect(builders.sort().join(" ")).toBe(
     "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix clusterIdKey contentsPrefix copyStatePrefix " +
       "endMarksPrefix forkMarkersPrefix forksPrefix " +
-      "generationsPrefix incarnationPrefix inheritanceKey lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
+      "generationsPrefix incarnationPrefix inheritanceKey leaseMarkKey leasesPrefix lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
       "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
   );
 });

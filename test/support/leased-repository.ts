@@ -22,7 +22,7 @@ export class LeasedRepository {
 
   async write(node: GitalyClient): Promise<void> {
     const branch = `b${++this.#writes}`;
-    await node.cluster.setDefaultBranch({ repository: this.repository, name: Buffer.from(branch) }, here);
+    await node.cluster.setDefaultBranch({ repository: this.repository, defaultBranch: Buffer.from(branch) }, here);
     this.head = `refs/heads/${branch}`;
   }
 

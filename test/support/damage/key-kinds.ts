@@ -30,6 +30,7 @@ export const keyKinds = {
   "cluster-id": /^cluster-id$/,
   "url-secret": /^url-secret$/,
   "copy state": /^copy\//,
+  "lease mark": /^leases\//,
   notice: /^notices\//,
   "revoked token": /^revoked-tokens\//,
 };
