@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
+import { abortable, CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
 import { isMarked } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
@@ -90,6 +90,9 @@ async function checkStore(config: Config): Promise<string> {
   using deadline = startDeadline(systemClock, checkTimeoutMs);
   // Refuses what a node refuses: an unfinished copy, or the wrong key layout.
   await readStoreIdentity({ ...parts, store }, deadline.signal);
+  // On Google and Azure, signing can need a role of its own.
+  const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;
+  if (signsUrls && store.direct) await abortable(store.direct.signDownload("cluster-id", checkTimeoutMs), deadline.signal);
   const storeTime = await readStoreTime({ ...parts, store }, deadline.signal);
   const skew = describeClockSkew(storeTime() - systemClock.now());
   return `${redactStoreUrl(url)} creates only once, reads what was written and lists in order${skew === undefined ? "" : `, but ${skew}`}`;

@@ -119,7 +119,7 @@ export interface ListPage {
  * **Signals.** Every call ends soon after its signal aborts, with the signal's reason, and holds no resource afterwards.
  *
  * **Errors.** `store_unavailable` (with `fields.transient` if a retry may succeed, `fields.refused` if the store denies this process the
- * request, `fields.overloaded` if it throttles its callers, with `fields.pauseMs` if it says for how long, and `fields.answer` for its
+ * request, `fields.unauthenticated` if it does not accept its credentials, `fields.overloaded` if it throttles its callers, with `fields.pauseMs` if it says for how long, and `fields.answer` for its
  * response), `limit_exceeded` (the store is full, or the object is larger than the caller allows), `invalid_argument`. If the cause is a
  * mistake in the setup, the message names it and the remedy.
  */

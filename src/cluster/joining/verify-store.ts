@@ -59,9 +59,6 @@ async function identityOf(deps: VerifyStoreDeps, readOnly: boolean, signal: Abor
   }
 }
 
-/** The store's errors for credentials that were never valid for it. The S3 client itself reports the first one if it finds none. */
-const wrongCredentials: ReadonlySet<unknown> = new Set(["CredentialsProviderError", "403 InvalidAccessKeyId", "403 SignatureDoesNotMatch"]);
-
 /** The members can read the cluster's id in this store. If this node cannot, its credentials are wrong. Errors: `failed_precondition`. */
 async function checkCredentials({ store }: VerifyStoreDeps, signal: AbortSignal): Promise<void> {
   try {
@@ -69,7 +66,7 @@ async function checkCredentials({ store }: VerifyStoreDeps, signal: AbortSignal)
   } catch (error) {
     if (signal.aborted || !CodedError.is(error)) throw error;
     const { answer, transient, unauthenticated } = error.fields;
-    if (transient !== false && unauthenticated !== true && !wrongCredentials.has(answer)) return;
+    if (transient !== false && unauthenticated !== true) return;
     throw new CodedError(
       "failed_precondition",
       "the cluster's object store refuses this node's credentials; give it its own, or object_storage.url",

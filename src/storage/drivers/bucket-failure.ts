@@ -12,6 +12,8 @@ export interface BucketFailure {
   readonly advice?: string | undefined;
   /** True if the credentials are missing or invalid. That may be transient: credentials are rotated, and clocks are corrected. */
   readonly isUnauthenticated?: boolean;
+  /** True if the failure says nothing about this request, whatever its status. */
+  readonly isTransient?: boolean;
   readonly retryAfter?: string | undefined;
   /** The response's Date header. */
   readonly date?: string | undefined;
@@ -20,12 +22,16 @@ export interface BucketFailure {
 /** The code of a failure to obtain credentials. */
 export const noCredentialsCode = "NoCredentials";
 
+/** The cause and the remedy if a store throttles requests. */
+export const throttlingAdvice = "the object store throttles requests; lower the load or raise its rate limit";
+
 /** The delay before a create-only write is retried, if an overloaded store specifies none. */
 const minPauseMs = 500;
 /** The retry delay for callers if the store does not specify one. */
 const defaultPauseMs = 1000;
 
-const unknownCaCodes = [
+/** The errors of a TLS handshake with a server whose CA is not trusted. */
+export const unknownCaCodes: readonly string[] = [
   "DEPTH_ZERO_SELF_SIGNED_CERT",
   "SELF_SIGNED_CERT_IN_CHAIN",
   "UNABLE_TO_GET_ISSUER_CERT",
@@ -58,7 +64,7 @@ export function bucketError(failure: BucketFailure, op: string, key: string): Co
   const pauseMs = overloadPauseMs(failure);
   const overload = pauseMs === undefined ? {} : { overloaded: true, pauseMs };
   const credentials = failure.isUnauthenticated ? { unauthenticated: true } : {};
-  const fields = { op, key, answer: describe(failure), transient: !isRefusal(failure), ...overload, ...credentials };
+  const fields = { op, key, answer: describe(failure), transient: !isRefusedFailure(failure), ...overload, ...credentials };
   const message = adviceFor(failure) ?? "the object store is unavailable";
   return new CodedError("store_unavailable", message, fields, { retryAfterMs: pauseMs || defaultPauseMs });
 }
@@ -71,7 +77,7 @@ export function unknownOutcome(failure: BucketFailure, signal: AbortSignal): Cre
   return {
     outcome: "unknown",
     detail: advice === undefined ? describe(failure) : `${advice} (${describe(failure)})`,
-    refused: isRefusal(failure),
+    refused: isRefusedFailure(failure),
     ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
   };
 }
@@ -83,7 +89,7 @@ export function invalidResponse(op: string, key: string): CodedError {
 
 function adviceFor({ status, advice }: BucketFailure): string | undefined {
   if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
-  return status === 429 ? "the object store throttles requests; lower the load or raise its rate limit" : advice;
+  return status === 429 ? throttlingAdvice : advice;
 }
 
 function describe({ status, code }: BucketFailure): string {
@@ -91,8 +97,8 @@ function describe({ status, code }: BucketFailure): string {
 }
 
 /** True if the store understood the request and refuses it. */
-function isRefusal({ status, isUnauthenticated }: BucketFailure): boolean {
-  if (status === undefined || isUnauthenticated) return false;
+export function isRefusedFailure({ status, isUnauthenticated, isTransient }: BucketFailure): boolean {
+  if (status === undefined || isUnauthenticated || isTransient) return false;
   return status === 501 || (status >= 400 && status < 500 && ![404, 407, 408, 409, 410, 412, 425, 429, 499].includes(status));
 }
 

@@ -1,4 +1,5 @@
 import { CodedError, errnoOf } from "../../base/index.ts";
+import { type BucketFailure, bucketError, isRefusedFailure } from "./bucket-failure.ts";
 import { explain, isCredentialMistake, type S3Failure, setupMistake } from "./s3-explanations.ts";
 
 /** The parts of an SDK error that are used. */
@@ -10,8 +11,8 @@ interface SdkError {
   readonly $response?: { readonly headers?: Readonly<Record<string, string>> };
 }
 
-/** The retry delay if the store does not specify one. */
-const defaultPauseMs = 1000;
+/** The errors for credentials that were never valid for the store. The SDK itself reports the first one if it finds none. */
+const wrongCredentials = ["CredentialsProviderError", "InvalidAccessKeyId", "SignatureDoesNotMatch"];
 
 /** True if the store refused the request because of its credentials, which may have been rotated since they were loaded. */
 export function isCredentialsError(error: unknown): boolean {
@@ -56,55 +57,35 @@ export function isBadDigest(error: unknown): boolean {
   return status === 400 && (name === "BadDigest" || name === "XAmzContentChecksumMismatch");
 }
 
-/** The failure in human-readable form, for example `412 PreconditionFailed` or `ECONNRESET`. */
-function describeS3Error(error: unknown): string {
-  const { status, name } = failureOf(error);
-  return status === undefined ? name : `${status} ${name}`;
-}
-
-/** Why a write failed: the cause and remedy if they are known, and the store's response. */
-export function describeFailedWrite(error: unknown): string {
-  const explanation = explain(failureOf(error), "put");
-  return explanation === undefined ? describeS3Error(error) : `${explanation} (${describeS3Error(error)})`;
-}
-
 /** True if a create-only write found an existing object. Some stores respond with 304 instead of 412. */
 export function isOccupied(error: unknown): boolean {
   const { status } = failureOf(error);
   return status === 412 || status === 304;
 }
 
-/**
- * True if the store understood the request and refuses it. A mistake in the setup does not count: it says nothing about this request, and
- * may be transient, since credentials are rotated and clocks are corrected.
- */
-export function isRefusal(error: unknown): boolean {
+/** An error of the SDK, without its secrets. */
+export function s3BucketFailure(error: unknown, op: string): BucketFailure {
   const failure = failureOf(error);
   const { status, name } = failure;
-  // S3 responds with 400 RequestTimeout if a body arrives too slowly.
-  if (status === undefined || name === "RequestTimeout" || setupMistake(failure) !== undefined) return false;
-  return status === 501 || (status >= 400 && status < 500 && ![404, 408, 409, 412, 425, 429].includes(status));
-}
-
-/**
- * The retry delay that an overloaded store requests; 0 if it specifies none, undefined if it is not overloaded. Retry-After holds seconds
- * or a date. A date is compared with the store's own clock.
- */
-export function overloadPauseMs(error: unknown): number | undefined {
-  const { status } = failureOf(error);
-  if (status !== 429 && status !== 503) return undefined;
   const headers = (error as SdkError).$response?.headers ?? {};
-  const retryAfter = headers["retry-after"] ?? "";
-  const pauseMs = /^\d{1,9}$/.test(retryAfter) ? Number(retryAfter) * 1000 : Date.parse(retryAfter) - Date.parse(headers["date"] ?? "");
-  return Number.isFinite(pauseMs) ? Math.max(0, pauseMs) : 0;
+  return {
+    status,
+    code: name,
+    advice: explain(failure, op),
+    isUnauthenticated: wrongCredentials.includes(name),
+    // S3 responds with 400 RequestTimeout if a body arrives too slowly. A mistake in the setup ends when someone corrects it.
+    isTransient: name === "RequestTimeout" || setupMistake(failure) !== undefined,
+    retryAfter: headers["retry-after"],
+    date: headers["date"],
+  };
 }
 
-/** Maps an error of the SDK to one of ours, without its secrets. */
+/** True if the store understood the request and refuses it. */
+export function isRefusal(error: unknown): boolean {
+  return isRefusedFailure(s3BucketFailure(error, ""));
+}
+
+/** Maps an error of the SDK to one of ours. */
 export function translateS3Error(error: unknown, op: string, key: string): CodedError {
-  if (CodedError.is(error)) return error;
-  const answer = describeS3Error(error);
-  const pauseMs = overloadPauseMs(error);
-  const fields = { op, key, answer, transient: !isRefusal(error), ...(pauseMs === undefined ? {} : { overloaded: true, pauseMs }) };
-  const problem = explain(failureOf(error), op) ?? "the object store is unavailable";
-  return new CodedError("store_unavailable", problem, fields, { retryAfterMs: pauseMs || defaultPauseMs });
+  return CodedError.is(error) ? error : bucketError(s3BucketFailure(error, op), op, key);
 }

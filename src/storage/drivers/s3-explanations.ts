@@ -1,3 +1,5 @@
+import { throttlingAdvice, unknownCaCodes } from "./bucket-failure.ts";
+
 /** What is known about a failed request. */
 export interface S3Failure {
   readonly status: number | undefined;
@@ -29,11 +31,7 @@ const credentialMistakes: Readonly<Record<string, string>> = {
 const otherMistakes: Readonly<Record<string, string>> = {
   NoSuchBucket: "the object store's bucket does not exist; create it, or correct its name in the URL",
   RequestTimeTooSkewed: "this machine's clock differs too much from the object store's; synchronize both with NTP",
-  DEPTH_ZERO_SELF_SIGNED_CERT: unknownCa,
-  SELF_SIGNED_CERT_IN_CHAIN: unknownCa,
-  UNABLE_TO_GET_ISSUER_CERT: unknownCa,
-  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownCa,
-  UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownCa,
+  ...Object.fromEntries(unknownCaCodes.map((code) => [code, unknownCa])),
   CERT_HAS_EXPIRED: "the object store's certificate has expired; renew it, or correct this machine's clock",
   CERT_NOT_YET_VALID: "the object store's certificate is not valid yet; correct this machine's clock",
   ERR_TLS_CERT_ALTNAME_INVALID: "the object store's certificate is for another host name; check the endpoint and forcePathStyle",
@@ -70,7 +68,6 @@ export function setupMistake(failure: S3Failure): string | undefined {
   if (status === 301 || wrongRegionCodes.includes(name)) {
     return `the object store's bucket is in another region; set region=${region ?? "REGION"} in its URL`;
   }
-  if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
   return status === undefined && message === "Region is missing" ? noRegion : undefined;
 }
 
@@ -85,7 +82,7 @@ export function explain(failure: S3Failure, op: string): string | undefined {
     return `the object store denies access; ${remedy}`;
   }
   if (/^kms[.:]/i.test(name)) return "the object store cannot use the KMS key; check kmsKeyId in the URL, and that the key is enabled";
-  if (status === 429 || name === "SlowDown") return "the object store throttles requests; lower the load or raise its rate limit";
+  if (name === "SlowDown") return throttlingAdvice;
   if (name === "Error" && status !== undefined && status < 500)
     return "the response is not from an S3 API; check the endpoint and the proxy";
   return status === 501 ? "the object store does not implement this request" : undefined;

@@ -1,4 +1,4 @@
-import { CodedError } from "../../base/index.ts";
+import { badUrl, checkParameters, parsePrefix } from "./bucket-url.ts";
 import type { S3Encryption } from "./s3-encryption.ts";
 
 /** A parsed `s3://` url. */
@@ -27,14 +27,8 @@ export function parseS3Url(url: URL): S3Location {
   const bucket = url.hostname;
   if (!/^[a-z0-9][a-z0-9.-]{1,62}$/.test(bucket))
     throw badUrl("object_storage.url names no bucket (s3://BUCKET/PREFIX; a name has 2 to 63 lowercase letters, digits, dots and hyphens)");
-  const path = url.pathname.replace(/^\/+|\/+$/g, "");
-  if (!/^(?:[A-Za-z0-9_-][A-Za-z0-9._-]*(?:\/[A-Za-z0-9_-][A-Za-z0-9._-]*)*)?$/.test(path) || path.length > 100) {
-    throw badUrl("object_storage.url has a prefix with characters other than A-Z a-z 0-9 . _ - /, or one longer than 100");
-  }
-  for (const name of url.searchParams.keys()) {
-    if (!["endpoint", "region", "forcePathStyle", "sse", "kmsKeyId"].includes(name))
-      throw badUrl("object_storage.url has an unknown parameter", { name });
-  }
+  const prefix = parsePrefix(url);
+  checkParameters(url, ["endpoint", "region", "forcePathStyle", "sse", "kmsKeyId"]);
   const endpoint = url.searchParams.get("endpoint") ?? undefined;
   if (endpoint !== undefined && !isEndpoint(endpoint)) throw badUrl("object_storage.url has an endpoint that is no http or https url");
   const style = url.searchParams.get("forcePathStyle") ?? String(endpoint !== undefined);
@@ -42,7 +36,7 @@ export function parseS3Url(url: URL): S3Location {
   if ((url.username === "") !== (url.password === "")) throw badUrl("object_storage.url has only half of its credentials");
   return {
     bucket,
-    prefix: path === "" ? "" : `${path}/`,
+    prefix,
     endpoint,
     region: url.searchParams.get("region") ?? undefined,
     forcePathStyle: style === "true",
@@ -76,8 +70,4 @@ function isEndpoint(text: string): boolean {
   if (!URL.canParse(text)) return false;
   const { protocol, username, password } = new URL(text);
   return (protocol === "http:" || protocol === "https:") && username === "" && password === "";
-}
-
-function badUrl(message: string, fields: Record<string, unknown> = {}): CodedError {
-  return new CodedError("bad_config", message, { key: "object_storage.url", ...fields });
 }

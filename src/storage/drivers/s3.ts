@@ -1,4 +1,3 @@
-import type { Readable } from "node:stream";
 import type { S3Client } from "@aws-sdk/client-s3";
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
@@ -16,21 +15,15 @@ import {
   type ObjectStream,
   type PutBody,
 } from "../object-store.ts";
+import { unknownOutcome } from "./bucket-failure.ts";
+import { getByOpening, isWholeObject, toObjectStream, withoutPrefix } from "./bucket-reads.ts";
 import { createS3Agents } from "./s3-agents.ts";
 import { createS3Client, createS3Signer, refreshRefusedCredentials } from "./s3-client.ts";
 import { S3Clock } from "./s3-clock.ts";
 import { contentMd5 } from "./s3-content-md5.ts";
 import { S3DirectAccess } from "./s3-direct-access.ts";
 import { encryptionHeaders } from "./s3-encryption.ts";
-import {
-  describeFailedWrite,
-  isNoSuchKey,
-  isOccupied,
-  isRangeNotSatisfiable,
-  isRefusal,
-  overloadPauseMs,
-  translateS3Error,
-} from "./s3-errors.ts";
+import { isNoSuchKey, isOccupied, isRangeNotSatisfiable, s3BucketFailure, translateS3Error } from "./s3-errors.ts";
 import { noRegion } from "./s3-explanations.ts";
 import { S3Multipart } from "./s3-multipart.ts";
 import { S3Requests } from "./s3-requests.ts";
@@ -41,8 +34,6 @@ import type { MultipartUploads, StoreDriver } from "./store-driver.ts";
 type Sdk = typeof import("@aws-sdk/client-s3");
 type Presigner = typeof import("@aws-sdk/s3-request-presigner");
 
-/** The delay before a create-only write is retried, if an overloaded store specifies none. */
-const minPauseMs = 500;
 /** The maximum size of a single PUT on Cloudflare R2. AWS takes 5 MiB more. */
 const maxPutBytes = 5 * 1024 ** 3 - 5 * 1024 ** 2;
 
@@ -95,59 +86,18 @@ export class S3Store implements StoreDriver {
     this.direct = new S3DirectAccess({ maxBytes: maxPutBytes }, { ...shared, signer, exists: (key, signal) => this.#exists(key, signal) });
   }
 
-  async get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
-    await using stream = await this.open(key, signal);
-    if (!stream) return undefined;
-    const tooLarge = () => new CodedError("limit_exceeded", "the object is larger than the caller allows", { key, maxBytes });
-    if (stream.sizeBytes > maxBytes) throw tooLarge();
-    const chunks: Uint8Array[] = [];
-    let length = 0;
-    for await (const chunk of stream.body) {
-      length += chunk.length;
-      if (length > maxBytes) throw tooLarge();
-      chunks.push(chunk);
-    }
-    if (length !== stream.sizeBytes) {
-      const fields = { op: "get", key, expected: stream.sizeBytes, received: length, transient: true };
-      throw new CodedError("store_unavailable", "the object store's response ended early", fields);
-    }
-    return Buffer.concat(chunks);
+  get(key: string, maxBytes: number, signal: AbortSignal): Promise<Uint8Array | undefined> {
+    return getByOpening(this, key, maxBytes, signal);
   }
 
   async open(key: string, signal: AbortSignal, range: ByteRange = { from: 0 }): Promise<ObjectStream | undefined> {
     checkRange(range);
-    const whole = range.from === 0 && range.to === undefined;
-    const headers = whole ? {} : { range: `bytes=${range.from}-${range.to === undefined ? "" : range.to - 1}` };
+    const headers = isWholeObject(range) ? {} : { range: `bytes=${range.from}-${range.to === undefined ? "" : range.to - 1}` };
     this.#checkKey(key);
     try {
       const { headers: responseHeaders, body } = await this.#requests.get(key, headers, signal);
-      const onAbort = () => void body.destroy();
-      // Without a listener, destroying an unread body would be an uncaught error.
-      body.on("error", () => {});
-      if (signal.aborted) onAbort();
-      signal.addEventListener("abort", onAbort, { once: true });
-      const close = async () => {
-        signal.removeEventListener("abort", onAbort);
-        body.destroy();
-      };
-      const length = responseHeaders["content-length"];
-      if (length === undefined) {
-        await close();
-        throw new CodedError("store_unavailable", "the object store did not say how long the object is", {
-          op: "get",
-          key,
-          transient: true,
-        });
-      }
-      const chunks = withTranslatedErrors(body, key, signal);
-      const totalSize = /^bytes \d+-\d+\/(\d+)$/.exec(responseHeaders["content-range"] ?? "")?.[1];
-      const ignoredRange = !whole && totalSize === undefined;
-      return {
-        sizeBytes: Number(totalSize ?? length),
-        ignoredRange,
-        body: ignoredRange ? sliceRange(chunks, range) : chunks,
-        [Symbol.asyncDispose]: close,
-      };
+      const { "content-length": length, "content-range": contentRange } = responseHeaders;
+      return toObjectStream({ body, contentLength: length === undefined ? undefined : Number(length), contentRange }, key, range, signal);
     } catch (error) {
       signal.throwIfAborted();
       if (isNoSuchKey(error)) return undefined;
@@ -177,15 +127,7 @@ export class S3Store implements StoreDriver {
       await this.#requests.put(key, body, { ...(await this.#uploadHeaders(body, signal)), "if-none-match": "*" }, signal);
       return { outcome: "created" };
     } catch (error) {
-      if (isOccupied(error)) return { outcome: "occupied" };
-      const detail = signal.aborted ? "timed out" : describeFailedWrite(error);
-      const pauseMs = overloadPauseMs(error);
-      return {
-        outcome: "unknown",
-        detail,
-        refused: isRefusal(error),
-        ...(pauseMs === undefined ? {} : { pauseMs: pauseMs || minPauseMs }),
-      };
+      return isOccupied(error) ? { outcome: "occupied" } : unknownOutcome(s3BucketFailure(error, "put"), signal);
     }
   }
 
@@ -203,11 +145,11 @@ export class S3Store implements StoreDriver {
         { abortSignal: signal },
       );
       const objects: ListedObject[] = (response.Contents ?? []).map((found) => ({
-        key: this.#relative(found.Key),
+        key: withoutPrefix(found.Key ?? "", this.#prefix),
         sizeBytes: found.Size ?? 0,
         lastModifiedMs: found.LastModified?.getTime() ?? 0,
       }));
-      const prefixes = (response.CommonPrefixes ?? []).map((found) => this.#relative(found.Prefix));
+      const prefixes = (response.CommonPrefixes ?? []).map((found) => withoutPrefix(found.Prefix ?? "", this.#prefix));
       const next = response.IsTruncated ? response.NextContinuationToken : undefined;
       if (response.IsTruncated && !next) {
         throw new CodedError("store_unavailable", "the object store truncated a list without a continuation token", {
@@ -264,34 +206,5 @@ export class S3Store implements StoreDriver {
   #at(key: string): { Bucket: string; Key: string } {
     this.#checkKey(key);
     return { Bucket: this.#bucket, Key: this.#prefix + key };
-  }
-
-  #relative(key: string | undefined): string {
-    if (key?.startsWith(this.#prefix)) return key.slice(this.#prefix.length);
-    throw new CodedError("store_unavailable", "the object store listed a key outside of what was asked", { op: "list" });
-  }
-}
-
-async function* withTranslatedErrors(body: Readable, key: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
-  try {
-    yield* body as AsyncIterable<Uint8Array>;
-  } catch (error) {
-    if (signal.aborted) throw signal.reason;
-    throw translateS3Error(error, "get", key);
-  }
-  // A destroyed stream may end without an error.
-  signal.throwIfAborted();
-}
-
-async function* sliceRange(
-  chunks: AsyncIterable<Uint8Array>,
-  { from, to = Number.POSITIVE_INFINITY }: ByteRange,
-): AsyncGenerator<Uint8Array> {
-  let at = 0;
-  for await (const chunk of chunks) {
-    const part = chunk.subarray(Math.max(0, from - at), Math.max(0, Math.min(chunk.length, to - at)));
-    if (part.length > 0) yield part;
-    at += chunk.length;
-    if (at >= to) return;
   }
 }
