@@ -2,6 +2,7 @@ export { copyHolders } from "./copy-holders.ts";
 export { CacheWatch } from "./health/cache-watch.ts";
 export { StoreWatch } from "./health/store-watch.ts";
 export { Withdrawal } from "./health/withdrawal.ts";
+export { checkSourceStopped } from "./joining/check-source-stopped.ts";
 export type { DatabaseLocation } from "./joining/database-location.ts";
 export { JoinLoop } from "./joining/join-loop.ts";
 export { type BoundSchemes, checkNotOnLoopback, isMember, isMemberAddress, isOwnAddress, joinSeed } from "./joining/join-seed.ts";
@@ -53,7 +54,7 @@ export { endpointsMessage } from "./reachability/probe-messages.ts";
 export { ProbeResponder } from "./reachability/probe-responder.ts";
 export { testPaths } from "./reachability/test-paths.ts";
 export { RevokedTokens } from "./revoked-tokens.ts";
-export { belongsToCluster, followMove, isMarked, markDataDir } from "./state/cluster-id-file.ts";
+export { belongsToCluster, checkNotMovedFrom, followMove, isMarked, markDataDir } from "./state/cluster-id-file.ts";
 export {
   forgetPort,
   type PersistedPorts,

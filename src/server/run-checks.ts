@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { abortable, CodedError, errnoOf, neverAborted, ProcessKeepAlive, startDeadline, systemClock, systemRandom } from "../base/index.ts";
 import { locateBinaries } from "../catalog/index.ts";
-import { isMarked } from "../cluster/index.ts";
+import { checkNotMovedFrom, isMarked } from "../cluster/index.ts";
 import type { Config, StorageDirectory } from "../config/index.ts";
 import { createLoadBalancer, serverNames } from "../db/index.ts";
 import { createGit } from "../git/index.ts";
@@ -88,8 +88,9 @@ async function checkStore(config: Config): Promise<string> {
     throw new CodedError(health.code ?? "failed_precondition", `${redactStoreUrl(url)} is ${health.state}: ${health.message}`);
   }
   using deadline = startDeadline(systemClock, checkTimeoutMs);
-  // Refuses what a node refuses: an unfinished copy, or the wrong key layout.
-  await readStoreIdentity({ ...parts, store }, deadline.signal);
+  // Refuses what a node refuses: an unfinished copy, the wrong key layout, or the store that it has moved from.
+  const identity = await readStoreIdentity({ ...parts, store }, deadline.signal);
+  if (identity) checkNotMovedFrom(dataDir, identity.clusterId);
   // On Google and Azure, signing can need a role of its own.
   const signsUrls = config.lfs.signedUrls || config.objectStorage.publicUrl !== undefined;
   if (signsUrls && store.direct) await abortable(store.direct.signDownload("cluster-id", checkTimeoutMs), deadline.signal);

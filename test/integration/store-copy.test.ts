@@ -1,10 +1,10 @@
-import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
-import { copyStore } from "../../src/server/index.ts";
+import { copyStore, runChecks } from "../../src/server/index.ts";
 import { runFakeCli } from "../support/fake-cli.ts";
 import { ServerFixture, type ServerNode, until } from "../support/server-fixture.ts";
 
@@ -50,9 +50,33 @@ test("nodes on a store and on its copy refuse each other, and the served copy is
   const original = await start("n1", "a");
   expect(await copy(dir("a"), dir("b"))).toMatchObject({ code: 0 });
   await expect(start("n2", "b", via(original))).rejects.toMatchObject({ code: "cluster_mismatch" });
+  // The refused node has not opened the copy.
+  expect(await copy(dir("a"), dir("b"))).toMatchObject({ code: 0 });
   const first = await start("n3", "b");
   await start("n4", undefined, via(first));
   expect(await copy(dir("a"), dir("b"))).toMatchObject({ code: 1, stderr: expect.stringContaining("nodes serve the target") });
+});
+
+test("a node that moves before its peers have stopped leaves the copy unopened, and can go back", async () => {
+  const founder = await start("n1", "a");
+  const joiner = await start("n2", "a", via(founder));
+  await until(() => existsSync(join(joiner.dataDir, "peers.json")));
+  await joiner.server.drain();
+  // The root of a volume.
+  mkdirSync(dir("b/lost+found/x"), { recursive: true });
+  writeFileSync(dir("b/lost+found/x/y"), "");
+  expect(await copy(dir("a"), dir("b"))).toMatchObject({ code: 0 });
+  await expect(start("n2", "b")).rejects.toThrow("a peer still serves another store");
+  writeFileSync(dir("b/copy/.DS_Store"), "");
+  expect(await copy(dir("a"), dir("b"))).toMatchObject({ code: 0 });
+  expect((await start("n2", "a")).server.info.clusterId).toBe(founder.server.info.clusterId);
+});
+
+test("Azure containers of one name in two accounts are different stores", async () => {
+  const from = "azblob://git/prod?storage_account=live&unknown=1";
+  expect((await copy(from, from)).stderr).toContain("the same store");
+  // The unknown parameter ends the command before its first request.
+  expect((await copy(from, from.replace("live", "backup"))).stderr).toContain("unknown parameter");
 });
 
 test("a node on a file-by-file copy is refused, through a join address and through the members that it knew", async () => {
@@ -77,6 +101,9 @@ test("after a move, nodes find each other without a join address, and none retur
   await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2);
   await Promise.all(moved.map(({ server }) => server.destroy()));
   for (const name of ["n1", "n2"]) await expect(start(name, undefined)).rejects.toThrow("has moved to a copy");
+  const checks: string[] = [];
+  for await (const { message } of runChecks({ dataDir: dir("n1") })) checks.push(message);
+  expect(checks).toContainEqual(expect.stringContaining("has moved to a copy"));
   rmSync(dir("n1/moved-from"));
   expect((await start("n1", undefined)).server.info.clusterId).toBe(founder.server.info.clusterId);
 });

@@ -18,6 +18,8 @@ interface VerifyStoreDeps {
   readonly onWaiting: (reason: string) => void;
   /** A member reported the store. This node needs its own credentials for it, and waiting does not help if they are missing. */
   readonly namedByMember: boolean;
+  /** May refuse to be the first node on a copy. */
+  readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void>;
 }
 
 /**

@@ -11,17 +11,24 @@ export function markDataDir(dataDir: string, clusterId: string): void {
   writeFileAtomic(join(dataDir, "cluster-id"), `${clusterId}\n`);
 }
 
+const movedFromFile = (dataDir: string) => join(dataDir, "moved-from");
+
+/** Refuses a store that the node has left for a copy, as a node would use whose configuration lost the new URL. Errors: `cluster_mismatch`. */
+export function checkNotMovedFrom(dataDir: string, clusterId: string): void {
+  const file = movedFromFile(dataDir);
+  if (!readFileIfExists(file)?.includes(clusterId)) return;
+  const message = "this node has moved to a copy of this object store; set object_storage.url to the copy, or remove the file to go back";
+  throw new CodedError("cluster_mismatch", message, { file });
+}
+
 /**
- * Remembers that the node now serves a copy of the store that it served before, and refuses to go back to that store, as a node would whose
- * configuration lost the new URL. Call it before `markDataDir`. Errors: `cluster_mismatch`.
+ * Remembers that the node now serves a copy of the store that it served before. Call it before `markDataDir`. Errors: those of
+ * `checkNotMovedFrom`.
  */
 export function followMove(dataDir: string, { clusterId, originId, sourceId }: StoreIdentity): void {
-  const file = join(dataDir, "moved-from");
+  checkNotMovedFrom(dataDir, clusterId);
+  const file = movedFromFile(dataDir);
   const left = readFileIfExists(file) ?? "";
-  if (left.includes(clusterId)) {
-    const message = "this node has moved to a copy of this object store; set object_storage.url to the copy, or remove the file to go back";
-    throw new CodedError("cluster_mismatch", message, { file });
-  }
   const previous = [originId, sourceId].find((id) => id !== undefined && id !== clusterId && belongsToCluster(dataDir, id));
   if (previous !== undefined && !left.includes(previous)) writeFileAtomic(file, `${left}${previous}\n`);
 }

@@ -1,6 +1,6 @@
 import { afterPollPhase, CodedError } from "../../base/index.ts";
 import type { ClusterLocation } from "../../cluster/index.ts";
-import { followMove, isMarked, markDataDir, openClusterStore, verifyStore } from "../../cluster/index.ts";
+import { checkSourceStopped, followMove, isMarked, markDataDir, openClusterStore, peerCalls, verifyStore } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import {
   createRepositoryStorage,
@@ -60,7 +60,9 @@ export async function openStorage(
     }),
     disposeAsync,
   );
-  const identity = await verifyStore({ ...deps, store, storage, namedByMember: location.clusterId !== undefined }, signal);
+  const calls = peerCalls({ ...forLeases.credentials, self: name, cluster: config.cluster }, deps);
+  const checkCopy = (copy: StoreIdentity, limited: AbortSignal) => checkSourceStopped(copy, node, calls, limited);
+  const identity = await verifyStore({ ...deps, store, storage, checkCopy, namedByMember: location.clusterId !== undefined }, signal);
   checkClusterId(identity.clusterId, location.clusterId);
   signal.throwIfAborted();
   followMove(dataDir, identity);

@@ -37,14 +37,15 @@ async function openSource(url: string, deps: OpenObjectStoreDeps): Promise<Objec
   return await openFilesystemStore({ directory, readsFlatSlots: true }, deps);
 }
 
-/** The store's endpoint, bucket and prefix, ending in a slash. */
+/** The store's endpoint, account, bucket and prefix, ending in a slash. */
 function locationOf(url: string, argument: string): string {
   if (!URL.canParse(url)) throw new CodedError("bad_config", `${argument} is neither a store URL nor a path that starts with /, ./ or ~`);
   const directory = directoryOf(url);
   if (directory !== undefined) return join(withLinksResolved(directory), "/");
-  const { protocol, host, pathname, searchParams } = new URL(url);
+  const { protocol, host, username, pathname, searchParams } = new URL(url);
   const endpoint = searchParams.get("endpoint")?.replace(/\/+$/, "") ?? "";
-  return [protocol, endpoint, host, ...pathname.split("/").filter((segment) => segment !== ""), ""].join("/");
+  const account = protocol === "azblob:" ? [searchParams.get("storage_account") ?? username, searchParams.get("domain") ?? ""] : [];
+  return [protocol, endpoint, ...account, host, ...pathname.split("/").filter((segment) => segment !== ""), ""].join("/");
 }
 
 function directoryOf(url: string): string | undefined {

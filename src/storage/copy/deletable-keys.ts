@@ -2,18 +2,23 @@ import { attachmentsPrefix, forksOfAcceptedKey, parseLfsKey } from "../lfs/lfs-k
 import type { Generation } from "../records/generation.ts";
 import { artifactsOf } from "../records/generation-artifacts.ts";
 import { artifactKey, endMarksPrefix, forkMarkersPrefix, markersPrefix, parseMarkerName, purgeMarksPrefix } from "../records/keys.ts";
+import { findObject } from "../scan/find-object.ts";
+import { listAll } from "../scan/list-all.ts";
 import { listNewestSlot, readSlot } from "./copied-slot.ts";
 import { contentKeyOf } from "./copy-lfs.ts";
-import { forEachParallel, hasPrefix, type Listing, type Listings } from "./listing.ts";
+import { forEachParallel, type Listing, type Listings } from "./listing.ts";
 import type { Pass } from "./pass.ts";
 import { surplus } from "./transfer.ts";
+
+/** A purge renews its mark before it deletes anything, so an older mark does not explain what has vanished since the last pass. */
+const maxPurgeMs = 6 * 3_600_000;
 
 /** What the newest generations of a pool's live repositories need in the target. */
 interface Needs {
   readonly artifactKeys: Set<string>;
   readonly repoIds: Set<string>;
   readonly ancestors: Set<string>;
-  /** False if a newest record is damaged, or has fields of a newer version. */
+  /** False if a newest record is damaged, has fields of a newer version, or lacks a file. An earlier generation may then be the last intact one. */
   isKnown: boolean;
 }
 
@@ -30,7 +35,8 @@ export async function deletableKeys(
 ): Promise<readonly (readonly string[])[]> {
   const needs = await readNeeds(poolId, listings, pass, signal);
   if (!needs.isKnown) return [];
-  const wasPurged = await hasPrefix(pass.deps.source, purgeMarksPrefix(poolId), signal);
+  const purgeMarks = await listAll(pass.deps.source, purgeMarksPrefix(poolId), signal);
+  const wasPurged = purgeMarks.some(({ lastModifiedMs }) => lastModifiedMs >= pass.options.currentAtMs - maxPurgeMs);
   const sourceContents = new Set([...listings.source.keys()].map(contentKeyOf));
   const isDeletable = (key: string) => {
     const marker = markerOf(poolId, key);
@@ -57,12 +63,22 @@ async function readNeeds(poolId: string, listings: Listings, pass: Pass, signal:
     for (const ancestor of generation.ancestors) needs.ancestors.add(ancestor);
     for (const { name } of artifactsOf(generation)) needs.artifactKeys.add(artifactKey(poolId, name));
   };
+  const isComplete = async (generation: Generation, limited: AbortSignal) => {
+    for (const { name, sizeBytes } of artifactsOf(generation)) {
+      const key = artifactKey(poolId, name);
+      if ((listings.target.get(key) ?? (await findObject(target, key, limited)))?.sizeBytes !== sizeBytes) return false;
+    }
+    return true;
+  };
   const read = async (encodedPath: string, limited: AbortSignal) => {
     const newest = await listNewestSlot(target, encodedPath, limited);
     if (!newest) return;
     const generation = (await readSlot(target, encodedPath, newest.n, limited))?.generation;
     if (!generation || generation.later) needs.isKnown = false;
-    else if (generation.state === "live" && generation.poolId === poolId) add(generation);
+    else if (generation.state === "live" && generation.poolId === poolId) {
+      add(generation);
+      if (!(await isComplete(generation, limited))) needs.isKnown = false;
+    }
   };
   await forEachParallel([...encodedPaths], read, signal);
   return needs;

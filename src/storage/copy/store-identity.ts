@@ -28,14 +28,18 @@ export async function readStoreIdentity(deps: RecordChainDeps, signal: AbortSign
 
 /**
  * Prepares a store for a node: founds a cluster in a new store, and marks a copy as served, which ends its use as a target.
- * Errors: as `readStoreIdentity`; `outcome_unknown`.
+ * `checkCopy` may refuse that first. Errors: as `readStoreIdentity`; `outcome_unknown`; those of `checkCopy`.
  */
-export async function claimStore(deps: RecordChainDeps, signal: AbortSignal): Promise<StoreIdentity> {
+export async function claimStore(
+  deps: RecordChainDeps & { readonly checkCopy?: (identity: StoreIdentity, signal: AbortSignal) => Promise<void> },
+  signal: AbortSignal,
+): Promise<StoreIdentity> {
   const { store, random } = deps;
   await checkLayout(store, signal);
   const id = await readOrCreateClusterId(store, random, signal);
   if (id !== unopenedCopy) return await identityOfServed(id, deps, signal);
   let state = await readFinishedCopy(deps, signal);
+  if (state.phase !== "served") await deps.checkCopy?.(identityOf(state), signal);
   while (state.phase !== "served") {
     state = (await writeCopyState(state, { ...state, phase: "served" }, deps, signal)) ?? (await readFinishedCopy(deps, signal));
   }

@@ -38,7 +38,8 @@ export interface DirEntry {
 
 /** Interprets a directory entry; undefined if it does not belong to the store. */
 export function readDirEntry(name: string, isDirectory: boolean, atRoot: boolean): DirEntry | undefined {
-  if (atRoot && name === tempDirName) return undefined;
+  // The root of a volume has the file system's own directory, which only root may read.
+  if (atRoot && (name === tempDirName || name === "lost+found")) return undefined;
   if (!isDirectory) return { keyPart: name, name, kind: "object" };
   if (name.endsWith(fanOutMark)) return { keyPart: name.slice(0, -1), name, kind: "fanOut" };
   return { keyPart: `${name}/`, name, kind: "directory" };

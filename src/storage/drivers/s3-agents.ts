@@ -3,6 +3,7 @@ import { type ClientRequest, Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { createSecureContext, rootCertificates, type SecureContext } from "node:tls";
 import { CodedError, errnoOf } from "../../base/index.ts";
+import type { Logger } from "../../observability/index.ts";
 import { bypassesProxy, type Destination, type Environment, proxyOf } from "./store-proxy.ts";
 
 /** What `http.request` needs of an agent. */
@@ -20,14 +21,24 @@ export interface S3Agents {
 const pool = { keepAlive: true, maxSockets: 128 };
 
 /** Creates agents that obey the proxy variables and `AWS_CA_BUNDLE`. Errors: `bad_config`. */
-export async function createS3Agents(endpoint: string | undefined, env: Environment): Promise<S3Agents> {
+export async function createS3Agents(endpoint: string | undefined, env: Environment, logger: Logger): Promise<S3Agents> {
   const tls = endpoint?.startsWith("http:") ? {} : await trustedCas(env);
   const httpAgent = new HttpAgent(pool);
   const httpsAgent = new HttpsAgent({ ...pool, ...tls });
-  const [httpProxy, httpsProxy] = [proxyOf("http", env), proxyOf("https", env)];
+  const [httpProxy, httpsProxy] = [usableProxy("http", env, logger), usableProxy("https", env, logger)];
   if (httpProxy) route(httpAgent, new (await import("http-proxy-agent")).HttpProxyAgent(httpProxy, { ...pool, ...tls }), tls, env);
   if (httpsProxy) route(httpsAgent, new (await import("https-proxy-agent")).HttpsProxyAgent(httpsProxy, { ...pool, ...tls }), tls, env);
   return { httpAgent, httpsAgent };
+}
+
+/** Earlier releases ignored the variables, which may name a SOCKS proxy for git. Such a node keeps connecting directly. */
+function usableProxy(scheme: "http" | "https", env: Environment, logger: Logger): URL | undefined {
+  try {
+    return proxyOf(scheme, env);
+  } catch (error) {
+    logger.warn("the S3 client ignores a proxy variable", { error });
+    return undefined;
+  }
 }
 
 /** Decides for each request, since the SDK's credential providers use the same agents to reach other hosts, such as STS. */

@@ -48,7 +48,7 @@ export async function openS3Store(location: S3Location, deps: S3StoreDeps): Prom
   // The SDK warns about older versions of Node as a raw line on stderr; the version of Node that it needs is pinned with its own.
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
   const [sdk, presigner] = await Promise.all([import("@aws-sdk/client-s3"), import("@aws-sdk/s3-request-presigner")]);
-  const client = createS3Client(sdk, location, { ...deps, agents: await createS3Agents(location.endpoint, process.env) });
+  const client = createS3Client(sdk, location, { ...deps, agents: await createS3Agents(location.endpoint, process.env, deps.logger) });
   // A node can serve without a foreign bucket, so only requests to that one fail.
   if (!location.isForeign && (await client.config.region().catch(() => "")) === "") {
     throw new CodedError("bad_config", noRegion, { key: "object_storage.url" });

@@ -1,6 +1,7 @@
 import { Backoff, type Clock, CodedError, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import { digestOfBytes } from "../artifacts/digest-of-bytes.ts";
-import type { ObjectStore } from "../object-store.ts";
+import type { ListedObject, ObjectStore } from "../object-store.ts";
+import { listAll } from "../scan/list-all.ts";
 import { damageError } from "./damage-error.ts";
 
 export interface RecordChainDeps {
@@ -40,8 +41,13 @@ export class RecordChain {
 
   /** The number of the newest record, even a damaged one; 0 if there is none. Errors: `store_unavailable`. */
   async newestNumber(signal: AbortSignal): Promise<number> {
-    const [found] = (await this.#deps.store.list({ prefix: this.#prefix, maxKeys: 1 }, signal)).objects;
-    return found ? Number.MAX_SAFE_INTEGER - Number.parseInt(found.key.slice(this.#prefix.length), 16) : 0;
+    const { store } = this.#deps;
+    const digitsOf = ({ key }: ListedObject) => key.slice(this.#prefix.length);
+    const isRecord = (object: ListedObject) => /^[0-9a-f]{14}$/.test(digitsOf(object));
+    const [first] = (await store.list({ prefix: this.#prefix, maxKeys: 1 }, signal)).objects;
+    // Other programs leave files such as .DS_Store, or an object for the folder itself.
+    const found = !first || isRecord(first) ? first : (await listAll(store, this.#prefix, signal)).find(isRecord);
+    return found ? Number.MAX_SAFE_INTEGER - Number.parseInt(digitsOf(found), 16) : 0;
   }
 
   /** The newest record, read after the call; undefined if there is none. Errors: `store_unavailable`, `corrupt`. */

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { silentLogger } from "../../../src/observability/index.ts";
+import { createS3Agents } from "../../../src/storage/drivers/s3-agents.ts";
 import { bypassesProxy, proxyOf } from "../../../src/storage/drivers/store-proxy.ts";
 
 test.each<[string, string, boolean]>([
@@ -31,4 +33,12 @@ test("a SOCKS proxy is refused, without its password", () => {
   expect(() => proxyOf("https", { HTTPS_PROXY: "socks5://user:secret@proxy" })).toThrow(
     /^HTTPS_PROXY is not an http:\/\/ or https:\/\/ URL$/,
   );
+});
+
+test("the S3 client connects directly if the variable names a SOCKS proxy, as earlier releases did", async () => {
+  const warnings: string[] = [];
+  const logger = { ...silentLogger, warn: (message: string) => void warnings.push(message) };
+  const { httpsAgent } = await createS3Agents(undefined, { https_proxy: "socks5h://proxy" }, logger);
+  expect(Object.hasOwn(httpsAgent, "addRequest")).toBe(false);
+  expect(warnings).toEqual(["the S3 client ignores a proxy variable"]);
 });

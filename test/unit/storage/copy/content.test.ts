@@ -187,6 +187,25 @@ test("keeps the only copy of what the source lost or damaged", async () => {
   expect(contentOf(scene.target)).toEqual(intact);
 });
 
+test("keeps the last intact generation while the newest one lacks a file", async () => {
+  await scene.copy();
+  const repacked = scene.repack(app);
+  scene.put(packKey(repacked), Buffer.alloc(20));
+  await scene.copy();
+  collect(app);
+  expect(await scene.copy()).toMatchObject({ deleted: 0, damaged: 1 });
+  expect(scene.target.objects.has(packKey(app))).toBe(true);
+});
+
+test("does not take an LFS object that the source lost for purged because of an old purge", async () => {
+  const lfsKey = await scene.addLfsObject(app, "large");
+  scene.put(`purged/${app.poolId}/${app.repoId}`, "");
+  scene.nowMs += 24 * 3_600_000;
+  await scene.copy();
+  for (const key of scene.source.objects.keys()) if (key.startsWith(lfsKey)) scene.source.objects.delete(key);
+  expect(await scene.copy()).toMatchObject({ deleted: 0 });
+});
+
 test("reports damage in every pass until the source is repaired, and copies everything else", async () => {
   const lfsKey = await scene.addLfsObject(app, "large");
   const other = await scene.create("other.git");
