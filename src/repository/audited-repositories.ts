@@ -79,8 +79,8 @@ export class AuditedRepositories implements Repositories {
     return this.#auditedWrite(name, caller, this.#repositories.draft(name, options, signal, caller));
   }
 
-  exists(name: RepositoryName, signal: AbortSignal): Promise<boolean> {
-    return this.#repositories.exists(name, signal);
+  exists(name: RepositoryName, signal: AbortSignal, options?: Pick<OpenOptions, "toWrite">): Promise<boolean> {
+    return this.#repositories.exists(name, signal, options);
   }
 
   async create(name: RepositoryName, options: CreateOptions, signal: AbortSignal, caller?: Caller): Promise<void> {

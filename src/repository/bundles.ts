@@ -44,7 +44,7 @@ export async function createFromBundle(
   signal: AbortSignal,
   caller: Caller,
 ): Promise<void> {
-  if (await repositories.exists(name, signal)) {
+  if (await repositories.exists(name, signal, { toWrite: true })) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
   const open = await openBundle(bundle, memory);

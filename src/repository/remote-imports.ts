@@ -36,7 +36,7 @@ export async function createFromRemote(
   signal: AbortSignal,
 ): Promise<void> {
   const { repositories, openRemote, name, caller } = target;
-  if (await repositories.exists(name, signal)) {
+  if (await repositories.exists(name, signal, { toWrite: true })) {
     throw new CodedError("repository_exists", "repository exists already", { relativePath: name.relativePath });
   }
   await using listing = await openRemote(remote, { objectFormat: "sha1" }, signal);

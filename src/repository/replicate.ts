@@ -33,7 +33,7 @@ export function contentOf(bundle: OpenBundle | undefined): Pick<Replica, "withCo
  */
 export async function replicate(target: ReplicaTarget, replica: Replica, signal: AbortSignal): Promise<void> {
   const { repositories, name, caller } = target;
-  if (!(await repositories.exists(name, signal))) return await createReplica(target, replica, signal);
+  if (!(await repositories.exists(name, signal, { toWrite: true }))) return await createReplica(target, replica, signal);
   await copyRefs(target, replica, signal);
   await repositories.setHead(name, headOf(replica), signal, caller);
   if (replica.hooks) await repositories.customHooks.set(name, replica.hooks, signal, caller);

@@ -240,7 +240,8 @@ export interface Repositories {
   /** Begins a write on the newest version. Throws the errors of `open`. */
   write(name: RepositoryName, signal: AbortSignal, caller?: Caller): Promise<RepositoryWrite>;
 
-  exists(name: RepositoryName, signal: AbortSignal): Promise<boolean>;
+  /** With `toWrite`, the result does not rely on a read lease. */
+  exists(name: RepositoryName, signal: AbortSignal, options?: Pick<OpenOptions, "toWrite">): Promise<boolean>;
 
   /** Errors: `repository_exists`, `store_refuses_writes`, `outcome_unknown`. */
   create(name: RepositoryName, options: CreateOptions, signal: AbortSignal, caller?: Caller): Promise<void>;

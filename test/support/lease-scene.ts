@@ -47,7 +47,7 @@ export class LeaseScene {
     const peers = {
       recall: (recall: Recall, signal: AbortSignal) => this.#recall(recall, signal),
       leasesOfOwners: () => this.#nodes.flatMap(({ isOwner, leases: { lease } }) => (isOwner && lease ? [lease.id] : [])),
-      haveLeases: () => this.#nodes.some(({ leases: { lease } }) => lease),
+      leases: () => this.#nodes.flatMap(({ leases: { lease } }) => lease ?? []),
     };
     const leases = new ReadLeases({ holdsLease, maxGrants }, { store, clock, random, logger: silentLogger, metrics, peers });
     const storage = provenStorage(store, options, {

@@ -1,7 +1,8 @@
+import type { CliClient } from "../client.ts";
 import type { CliContext } from "../context.ts";
 import { formatJson, plain } from "../output.ts";
 import { checkRepositoryPath } from "../repository-argument.ts";
-import { withClient } from "../with-client.ts";
+import { longCommandTimeoutMs, withClient } from "../with-client.ts";
 import { confirm } from "./confirm.ts";
 import { type RepoOptions, resolveStorage } from "./storage.ts";
 
@@ -18,10 +19,12 @@ export async function runRepoRemove(path: string, options: RemoveOptions, contex
     io.stderr("gitaly: nothing removed\n");
     return 1;
   }
-  await withClient(options, context, async (client, signal) => {
+  const remove = async (client: CliClient, signal: AbortSignal) => {
     const { name: storageName } = await resolveStorage(options, client, signal);
     await client.repository.removeRepository({ repository: { storageName, relativePath } }, { signal });
-  });
+  };
+  // A removal past a damaged record waits for the read leases to end.
+  await withClient(options, context, remove, longCommandTimeoutMs);
   io.stdout(options.json ? formatJson({ relative_path: path, removed: true }) : `removed ${plain(path)}\n`);
   return 0;
 }

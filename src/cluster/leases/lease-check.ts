@@ -2,7 +2,7 @@ import { leaseFormat, type ReadLeases } from "../../storage/index.ts";
 
 /** The line of `gitaly status` about read leases. It is always ok: without a lease, reads are only slower. Empty if there is nothing to say. */
 export function leaseChecks(
-  { lease, isUsable, counters: { counts } }: Pick<ReadLeases, "lease" | "isUsable" | "counters">,
+  { lease, isUsable, renewalError, counters: { counts } }: Pick<ReadLeases, "lease" | "isUsable" | "renewalError" | "counters">,
   writableFormat: number,
 ): readonly { readonly name: string; readonly ok: true; readonly message: string }[] {
   const recallsSent = counts.recallsConfirmed + counts.recallsUnconfirmed;
@@ -10,7 +10,8 @@ export function leaseChecks(
   const stateOf = () => {
     if (!lease) return "off";
     if (writableFormat < leaseFormat) return `waiting until all members and storage.max_record_format allow record format ${leaseFormat}`;
-    return isUsable ? "on" : "paused after a revocation or for a drain";
+    if (!isUsable) return "paused after a revocation or for a drain";
+    return renewalError === "" ? "on" : `the last renewal failed (${renewalError})`;
   };
   const message = [
     stateOf(),

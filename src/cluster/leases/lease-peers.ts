@@ -24,6 +24,6 @@ export function leasePeers(storageName: string, { views, placementOf, sendRecall
       const owners = new Set(ownersOf(ring, { storageName, relativePath }, placementOf(relativePath)).map(({ name }) => name));
       return members.flatMap(({ name, lease }) => (lease && owners.has(name) ? [lease.id] : []));
     },
-    haveLeases: () => views.current.members.some(({ lease }) => lease !== undefined),
+    leases: () => views.current.members.flatMap(({ lease, status }) => (lease && !isGone(status) ? [lease] : [])),
   };
 }

@@ -201,7 +201,8 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   }
 
   async #acquireToRead(path: string, { maxStaleMs }: OpenOptions, signal: AbortSignal): Promise<ReadPin> {
-    const leased = await acquireLeased(path, this.#deps, signal);
+    // A caller that accepts no staleness at all, such as a backup, does not rely on clocks either.
+    const leased = maxStaleMs === 0 ? undefined : await acquireLeased(path, this.#deps, signal);
     if (!leased && this.#staleReads) return await this.#staleReads.acquire(path, signal, maxStaleMs);
     return { pin: leased?.pin ?? (await this.#deps.cache.acquire(path, signal)), staleMs: undefined };
   }
@@ -234,8 +235,9 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
     };
   }
 
-  async exists({ relativePath }: RepositoryName, signal: AbortSignal): Promise<boolean> {
-    return (await newestForClient(this.#deps.storage, relativePath, signal)) !== undefined;
+  async exists({ relativePath }: RepositoryName, signal: AbortSignal, { toWrite }: Pick<OpenOptions, "toWrite"> = {}): Promise<boolean> {
+    const { storage } = this.#deps;
+    return (await (toWrite ? storage.newest(relativePath, signal) : newestForClient(storage, relativePath, signal))) !== undefined;
   }
 
   async create({ relativePath }: RepositoryName, options: CreateOptions, signal: AbortSignal): Promise<void> {

@@ -1,5 +1,6 @@
 import { endLeasesOfGoneMembers, leasePeers, type PeerCredentials, RecallClients } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
+import { noMetrics } from "../../observability/index.ts";
 import { type ObjectStore, openObjectStore, ReadLeases } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import type { NodeParts } from "../node-parts.ts";
@@ -18,8 +19,9 @@ export async function openLeases(
 ): Promise<ReadLeases> {
   const { closing, views } = node;
   const holdsLease = config.storage.readLeases !== false && !url.startsWith("file:");
-  // Its own request queue and connections: renewals must not wait behind transfers.
-  const marks = holdsLease ? closing.use("lease store", await openObjectStore(url, node), disposeAsync) : store;
+  // Its own request queue and connections: renewals must not wait behind transfers. The gauges describe the main store.
+  const metrics = { ...node.metrics, gauge: noMetrics.gauge };
+  const marks = holdsLease ? closing.use("lease store", await openObjectStore(url, { ...node, metrics }), disposeAsync) : store;
   const dispose = (part: Disposable) => part[Symbol.dispose]();
   const clients = closing.use("recalls", new RecallClients(credentials), dispose);
   const peers = leasePeers(config.cluster.storageName, { views, placementOf, sendRecall: clients.send });

@@ -29,7 +29,7 @@ export class Grants {
 
   constructor(maxRepositories: number, clock: Clock) {
     this.#clock = clock;
-    this.#entries = new LRUCache({ max: maxRepositories });
+    this.#entries = new LRUCache({ maxSize: maxRepositories, sizeCalculation: () => 1 });
   }
 
   /** Starts to note the recalls of a repository. The result grants it, unless the entry was evicted since and may have missed one. */

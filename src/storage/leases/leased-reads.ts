@@ -1,4 +1,3 @@
-import { LRUCache } from "lru-cache";
 import { CodedError, startDeadline, TaskTracker } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
@@ -6,6 +5,7 @@ import { contentDigest, type Generation, type Lease } from "../records/generatio
 import { fillSlot } from "../records/slot.ts";
 import { successor } from "../records/successor.ts";
 import { maxUnconfirmedMs, type Standing } from "./grants.ts";
+import { LeaseRecordPolicy } from "./lease-record-policy.ts";
 
 /** A generation that a read lease proves to be the newest. */
 export interface LeasedGeneration {
@@ -24,9 +24,6 @@ export interface LeasedReadsDeps extends ChangeDeps {
   readonly closing: AbortSignal;
 }
 
-/** A PUT costs about as much as this many GETs, so that many misses within the window pay for a lease record. */
-const missesPerRecord = 12;
-const missWindowMs = 60_000;
 /** A recall that no record has followed for this long probably came from a writer that failed. */
 const abandonedRecallMs = 5000;
 
@@ -34,7 +31,7 @@ const abandonedRecallMs = 5000;
 export class LeasedReads {
   readonly #options: ChangeOptions;
   readonly #deps: LeasedReadsDeps;
-  readonly #misses = new LRUCache<string, { readonly sinceMs: number; count: number }>({ max: 10_000 });
+  readonly #policy: LeaseRecordPolicy;
   /** The repositories with a background task. */
   readonly #busy = new Set<string>();
   readonly #tasks = new TaskTracker();
@@ -42,6 +39,7 @@ export class LeasedReads {
   constructor(options: ChangeOptions, deps: LeasedReadsDeps) {
     this.#options = options;
     this.#deps = deps;
+    this.#policy = new LeaseRecordPolicy(deps.clock);
   }
 
   /** Undefined if the caller must probe the store. */
@@ -84,13 +82,7 @@ export class LeasedReads {
 
   #noteMiss(generation: Generation): void {
     const { path } = generation;
-    if (!this.#wouldHold(generation)) return;
-    const nowMs = this.#deps.clock.monotonic();
-    const earlier = this.#misses.get(path);
-    const misses = earlier && nowMs - earlier.sinceMs < missWindowMs ? earlier : { sinceMs: nowMs, count: 0 };
-    this.#misses.set(path, misses);
-    if (++misses.count < missesPerRecord) return;
-    this.#misses.delete(path);
+    if (!this.#wouldHold(generation) || !this.#policy.noteMiss(path)) return;
     this.#inBackground(path, (signal) => this.#writeLeaseRecord(path, signal));
   }
 

@@ -21,6 +21,8 @@ const markTimeoutMs = 2000;
 
 /** The lease of this process. It is valid for one term from the moment it sent a request that found no revocation. */
 export class OwnLease {
+  /** Why the last renewal failed; "" if it succeeded. */
+  renewalError = "";
   readonly #deps: OwnLeaseDeps;
   #lease: Lease;
   #renewedAt: Instant | undefined;
@@ -77,11 +79,18 @@ export class OwnLease {
     const { clock, closing } = this.#deps;
     const sentAt = instantOf(clock);
     using deadline = startDeadline(clock, lease.termMs, closing);
-    // After a failure the lease lapses, and reads go to the store, which report its errors.
-    const isRevoked = await hasMark(this.#deps, lease.id, "revoked", deadline.signal).catch(() => undefined);
+    const isRevoked = await hasMark(this.#deps, lease.id, "revoked", deadline.signal).catch((error: unknown) => this.#noteFailure(error));
     if (lease !== this.#lease || this.#released || isRevoked === undefined) return;
+    this.renewalError = "";
     if (isRevoked) await this.#replace(lease);
     else if (sentAt.monotonicMs >= (this.#renewedAt?.monotonicMs ?? sentAt.monotonicMs)) this.#renewedAt = sentAt;
+  }
+
+  /** The lease then lapses, and reads probe the store. */
+  #noteFailure(error: unknown): undefined {
+    const { closing, logger } = this.#deps;
+    if (this.renewalError === "" && !closing.aborted) logger.warn("the read lease cannot be renewed", { error });
+    this.renewalError = error instanceof Error ? error.message : String(error);
   }
 
   async #replace(revoked: Lease): Promise<void> {

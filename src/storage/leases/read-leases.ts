@@ -32,8 +32,8 @@ export interface LeasePeers {
   recall(recall: Recall, signal: AbortSignal): Promise<boolean>;
   /** The ids of the leases that the owners of a repository announce, including this node's if it is one. */
   leasesOfOwners(path: string): readonly string[];
-  /** Whether any member announces a lease. */
-  haveLeases(): boolean;
+  /** The leases that the live members announce, including this node's. */
+  leases(): readonly Lease[];
 }
 
 export interface ReadLeasesDeps extends LeaseMarksDeps {
@@ -45,7 +45,7 @@ export interface ReadLeasesDeps extends LeaseMarksDeps {
   readonly onNewLease?: () => void;
 }
 
-const noPeers: LeasePeers = { recall: async () => false, leasesOfOwners: () => [], haveLeases: () => false };
+const noPeers: LeasePeers = { recall: async () => false, leasesOfOwners: () => [], leases: () => [] };
 
 /** A node's part in the protocol of read leases, as a holder and as a writer. docs/design/read-leases.md has the rules. */
 export class ReadLeases implements SlotLeases, Disposable {
@@ -79,6 +79,11 @@ export class ReadLeases implements SlotLeases, Disposable {
   /** False without a lease, for a while after a revocation, and after `release`. */
   get isUsable(): boolean {
     return this.#own?.isUsable === true;
+  }
+
+  /** Why the last renewal failed; "" if it succeeded. */
+  get renewalError(): string {
+    return this.#own?.renewalError ?? "";
   }
 
   /** Whether this node may serve a generation from memory right now. Only `granted` says so. */
@@ -136,9 +141,15 @@ export class ReadLeases implements SlotLeases, Disposable {
     this.#revocations.end(lease, this.#closing.signal).catch(() => {});
   }
 
-  /** Waits until no holder serves the generation of a damaged record, whose holders could not be recalled. `last` is the last readable one. */
+  /** The stand-in for a damaged record, with every known lease as a holder, so that its writer recalls them. */
+  withPossibleHolders(standIn: Generation): Generation {
+    const holders = new Map([...standIn.holders, ...this.#peers.leases()].map((lease) => [lease.id, lease]));
+    return { ...standIn, holders: [...holders.values()] };
+  }
+
+  /** Waits until no holder serves the generation of a damaged record, even one that gossip does not know. `last` is the last readable one. */
   async outlastUnknownHolders(last: Generation, signal: AbortSignal): Promise<void> {
-    if (last.format < leaseFormat && !this.#peers.haveLeases()) return;
+    if (last.format < leaseFormat && this.#peers.leases().length === 0) return;
     const waitMs = withDriftMargin(maxUnconfirmedMs);
     this.#deps.logger.info("waiting until no node serves a damaged generation under its read lease", { relativePath: last.path, waitMs });
     await this.#deps.clock.sleep(waitMs, signal);

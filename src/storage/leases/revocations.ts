@@ -17,7 +17,7 @@ const markTimeoutMs = 30_000;
 /** Ends the leases of holders that do not confirm a recall. */
 export class Revocations {
   readonly #deps: RevocationsDeps;
-  readonly #ended = new LRUCache<string, true>({ max: 10_000 });
+  readonly #ended = new LRUCache<string, true>({ maxSize: 10_000, sizeCalculation: () => 1 });
   /** A revocation outlives its callers, so that a client with a short deadline succeeds on a retry. */
   readonly #running = new SingleFlight<void>({ maxDetached: 10_000 });
 

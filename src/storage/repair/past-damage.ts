@@ -1,4 +1,5 @@
 import { CodedError, type Random, randomHex } from "../../base/index.ts";
+import type { ReadLeases } from "../leases/read-leases.ts";
 import { firstGeneration } from "../records/first-generation.ts";
 import type { Generation } from "../records/generation.ts";
 import { encodeRepositoryPath, endMarksPrefix, idByteCount } from "../records/keys.ts";
@@ -17,7 +18,11 @@ export interface Base {
  * The newest generation for an operator's change that replaces all content, and so does not need to read it. Errors: `store_unavailable`,
  * `failed_precondition`.
  */
-export async function basePastDamage(path: string, deps: SlotReadDeps & { readonly random: Random }, signal: AbortSignal): Promise<Base> {
+export async function basePastDamage(
+  path: string,
+  deps: SlotReadDeps & { readonly random: Random; readonly leases: Pick<ReadLeases, "withPossibleHolders"> },
+  signal: AbortSignal,
+): Promise<Base> {
   const { reader } = deps;
   try {
     return { generation: await reader.newest(path, signal), isStandIn: false };
@@ -34,7 +39,8 @@ export async function basePastDamage(path: string, deps: SlotReadDeps & { readon
     const last = (await readableUpTo(path, n - 1, deps, signal)) ?? unknownIncarnation(path, deps.random);
     // The damaged record may be a removal. An incarnation with an end mark must not continue, since collectors delete its files.
     const hasEnded = await findMarker(deps.store, endMarksPrefix(last.poolId), last.repoId, signal);
-    return { generation: standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest), isStandIn: true };
+    const generation = standIn(hasEnded ? { ...last, state: "deleted" } : last, n, slot.digest);
+    return { generation: deps.leases.withPossibleHolders(generation), isStandIn: true };
   }
 }
 

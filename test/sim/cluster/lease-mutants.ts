@@ -22,7 +22,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L2: a generation is served that does not name the lease",
     theme: "upgrades",
-    seed: 1,
+    seed: 5,
     shows: staleRead,
     edits: [edit(grants, "!holders.some(({ id }) => id === leaseId)", "false")],
   },
@@ -50,7 +50,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L4: a writer does not wait after a revocation",
     theme: "leases",
-    seed: 1,
+    seed: 4,
     shows: staleRead,
     edits: [edit("leases/revocations.ts", "await clock.sleep(withDriftMargin(termMs), closing);", "")],
   },
@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 1,
+    seed: 5,
     shows: staleRead,
     edits: [
       edit(
@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 1,
+    seed: 9,
     shows: /a write was refused on generation/,
     edits: [edit("leases/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },

@@ -4,3 +4,5 @@ import { type HistoryJob, runHistoryJob } from "./history-job.ts";
 process.on("message", (job: HistoryJob) => {
   void runHistoryJob(job).then((result) => process.send?.(result));
 });
+// After a dynamic import, the TypeScript loader can keep the process alive.
+process.on("disconnect", () => process.exit());

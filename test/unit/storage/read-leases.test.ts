@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { neverAborted, sharedAbortController } from "../../../src/base/index.ts";
+import { leaseChecks } from "../../../src/cluster/index.ts";
 import { contentDigest, type Generation, leaseFormat } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
@@ -69,6 +70,7 @@ describe("a holder", () => {
     await scene.clock.advance(3000);
     wake();
     expect(await scene.read(holder)).toBe("1 from the store");
+    expect(leaseChecks(holder.leases, leaseFormat)[0]?.message).toMatch(/^the last renewal failed/);
   });
 
   test("confirms a generation in the background, and stops serving it a minute after the last confirmation", async () => {
@@ -207,17 +209,24 @@ describe("a writer", () => {
     expect(await scene.read(holder)).toBe("2 from the store");
   });
 
-  test.each(["restore", "remove"])("waits 75 s after a %s past a damaged record, whose holders it cannot know", async (kind) => {
-    await scene.push(holder, first);
-    scene.objects.set(slotKey("p.a", 2), { bytes: Buffer.from("damaged"), lastModifiedMs: 0 });
-    const { storage } = writer;
-    const change = () =>
-      kind === "remove"
-        ? storage.remove("a", neverAborted)
-        : storage.restore({ path: "a", earlier: first, copies: async () => [] }, neverAborted);
-    expect(await msOf(() => scene.run(change()))).toBe(75_000);
-    expect(holder.storage.leased("a")).toBeUndefined();
-  });
+  test.each(["restore", "remove"])(
+    "recalls every member before a %s past a damaged record, and waits 75 s for unknown holders",
+    async (kind) => {
+      // Only the damaged record names this node.
+      const latest = scene.start();
+      await scene.push(latest, first);
+      scene.objects.set(slotKey("p.a", 2), { bytes: Buffer.from("damaged"), lastModifiedMs: 0 });
+      const { storage } = writer;
+      const change = () =>
+        kind === "remove"
+          ? storage.remove("a", neverAborted)
+          : storage.restore({ path: "a", earlier: first, copies: async () => [] }, neverAborted);
+      const changing = change();
+      await scene.clock.advance(0);
+      expect([holder, latest].map((node) => node.storage.leased("a"))).toEqual([undefined, undefined]);
+      expect(await msOf(() => scene.run(changing))).toBe(75_000);
+    },
+  );
 });
 
 test("a node that was revoked while alive takes a new id, after a pause that grows", async () => {
@@ -270,6 +279,20 @@ describe("a lease record", () => {
     }
     expect(await scene.read(writer)).toBe("1 from the store");
     expect((await scene.create(early, "b")).format).toBeLessThan(leaseFormat);
+  });
+
+  test("is rare even if another node drops this one from each", async () => {
+    let records = 0;
+    for (let second = 0; second < 3600; second += 2) {
+      await readOften(holder, 2);
+      const known = holder.storage.lastKnown("a")?.generation as Generation;
+      if (known.sameAs !== undefined) records++;
+      holder.isOwner = false;
+      if (known.holders.length > 0) await scene.push(writer, known);
+      holder.isOwner = true;
+      await scene.clock.advance(2000);
+    }
+    expect(records).toSatisfy((count) => count >= 5 && count <= 12);
   });
 
   test("ends a recall whose writer died", async () => {
