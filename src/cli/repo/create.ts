@@ -33,12 +33,20 @@ export async function runRepoCreate(path: string, options: CreateOptions, contex
   const url = repositoryUrl(storage, path);
   const { stdout } = context.io;
   if (options.json) stdout(formatJson({ relative_path: path, object_format: options.objectFormat, url }));
-  else if (url !== null) {
-    stdout(
-      `created ${plain(path)}\n  clone  git clone ${plain(url)}\n  push   git push ${plain(url)} ${plain(options.defaultBranch ?? "main")}\n`,
-    );
-  } else stdout(`created ${plain(path)}; the node did not report its URL\n`);
+  else if (url !== null) stdout(formatUsage(path, url, options));
+  else stdout(`created ${plain(path)}; the node did not report its URL\n`);
   return 0;
+}
+
+/** Names the object format too: git cannot push between formats, and Git 3.0 is to make SHA-256 its default. */
+function formatUsage(path: string, url: string, { objectFormat, defaultBranch = "main" }: CreateOptions): string {
+  const hint = objectFormat === "sha1" ? " (to push a SHA-256 repository, create one with --object-format sha256)" : "";
+  return [
+    `created ${plain(path)}\n`,
+    `  format ${objectFormat}${hint}\n`,
+    `  clone  git clone ${plain(url)}\n`,
+    `  push   git push ${plain(url)} ${plain(defaultBranch)}\n`,
+  ].join("");
 }
 
 /** Git LFS appends `.git` to a URL, so it cannot tell `a` from `a.git`. */

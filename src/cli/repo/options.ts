@@ -31,7 +31,11 @@ export function addRepoCommand(parent: Command, submit: Submit): void {
   addRepoOptions(repo.command("create"))
     .description("Create an empty repository and print its URL")
     .argument("<repo>", repoHelp)
-    .addOption(new Option("--object-format <format>", "hash algorithm").choices(["sha1", "sha256"]).default("sha1"))
+    .addOption(
+      new Option("--object-format <format>", "hash algorithm, which must match that of the repository you push from")
+        .choices(["sha1", "sha256"])
+        .default("sha1"),
+    )
     .option("--default-branch <name>", "default branch (default: main, else the first branch pushed)")
     .option("--expires <time>", expiresHelp)
     .action((path: string, options: CreateOptions) => submit((context) => runRepoCreate(path, options, context)));

@@ -55,7 +55,12 @@ test("repo create names the URL on the asked node", async () => {
   });
   const first = await runFakeCli("repo create demo/app.git", { deps: { connect } });
   expect(first.stdout).toBe(
-    "created demo/app.git\n  clone  git clone http://127.0.0.1:8076/demo/app.git\n  push   git push http://127.0.0.1:8076/demo/app.git main\n",
+    [
+      "created demo/app.git\n",
+      "  format sha1 (to push a SHA-256 repository, create one with --object-format sha256)\n",
+      "  clone  git clone http://127.0.0.1:8076/demo/app.git\n",
+      "  push   git push http://127.0.0.1:8076/demo/app.git main\n",
+    ].join(""),
   );
   const asked = ["repo", "create", "ä ?#%.git", "--object-format", "sha256", "--default-branch", "trunk", "--addr", "http://b", "--json"];
   const second = await runFakeCli(asked, { deps: { connect } });
