@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import { connectErrorClass, errorClass, poisonsConnection } from "../../../../src/db/hosts/error-class.ts";
+import {
+  connectErrorClass,
+  errorClass,
+  isRefusedFunction,
+  NotConnectedError,
+  poisonsConnection,
+} from "../../../../src/db/hosts/error-class.ts";
 
 const error = (fields: { code?: string; message?: string; severity?: string; syscall?: string }) =>
   Object.assign(new Error(fields.message ?? ""), fields);
@@ -87,4 +93,21 @@ test("a statement's own error leaves the connection usable, and a client-side ti
   expect(poisonsConnection(error({ code: "40001", severity: "ERROR" }))).toBe(false);
   expect(poisonsConnection(error({ message: "Query read timeout" }))).toBe(true);
   expect(poisonsConnection(error({ code: "57P01", severity: "FATAL" }))).toBe(true);
+});
+
+test.each([
+  [{ code: "0A000", message: "Function pg_last_wal_replay_lsn() is currently not supported for Aurora" }, true],
+  [{ code: "55000", message: "wal_level must be set to 'logical'" }, true],
+  [{ code: "42501", message: "permission denied for function pg_current_wal_lsn" }, true],
+  [{ code: "0A000", message: "cannot set transaction read-write mode during recovery" }, false],
+  [{ code: "57014", message: "canceling statement due to statement timeout" }, false],
+])("%o means that the server rejects the WAL functions: %s", (fields, expected) => {
+  expect(isRefusedFunction(error(fields))).toBe(expected);
+});
+
+test.each([
+  [{ code: "ERR_TLS_CERT_ALTNAME_INVALID" }, "sslmode=verify-ca with uselibpqcompat=true"],
+  [{ message: "The server does not support SSL connections" }, "does not fall back to plain text for sslmode=prefer"],
+])("a connect that fails with %o names the remedy", (fields, remedy) => {
+  expect(new NotConnectedError("db:5432", "config", error(fields)).message).toContain(remedy);
 });
