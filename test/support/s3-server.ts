@@ -30,7 +30,7 @@ export function installedProgram(name: string, program: string): { readonly path
 }
 
 /** A client for a server on this machine, with the credentials that all servers of the tests accept. */
-export function s3ClientOf(endpoint: string): S3Client {
+function s3ClientOf(endpoint: string): S3Client {
   process.env["AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED"] = "true";
   return new S3Client({
     endpoint,

@@ -1,7 +1,7 @@
 import type { Metrics } from "../../observability/index.ts";
 
 /** What read leases did on this node since it started. */
-export interface LeaseCounts {
+interface LeaseCounts {
   readonly hits: number;
   readonly misses: number;
   readonly recallsConfirmed: number;
