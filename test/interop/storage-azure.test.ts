@@ -1,5 +1,9 @@
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { writeFile } from "node:fs/promises";
+import type { IncomingMessage } from "node:http";
+import { createServer, request as httpsRequest } from "node:https";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { ContainerSASPermissions } from "@azure/storage-blob";
@@ -85,7 +89,7 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     });
   });
 
-  test("a managed identity signs URLs with a user delegation key, once the private CA is trusted", async () => {
+  test("a managed identity signs URLs with a user delegation key, once the private CA is trusted; check fails if it may not", async () => {
     await using dir = await tempDir();
     const pem = createCertificate();
     const tls = { certificate: join(dir.path, "cert.pem"), key: join(dir.path, "key.pem") };
@@ -104,6 +108,21 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     const program = ["--import", "tsx", join(packageRoot, "test/support/signed-transfer.main.ts")];
     const { stdout } = await promisify(execFile)(process.execPath, program, { env: { ...env, NODE_EXTRA_CA_CERTS: tls.certificate } });
     expect(JSON.parse(stdout)).toEqual({ url: expect.stringContaining("skoid="), content: "hello" });
+
+    const front = createServer({ cert: pem.certificate, key: pem.key }, (request, response) => {
+      const { url = "", method, headers } = request;
+      if (url.includes("userdelegationkey"))
+        return void response.writeHead(403, { "x-ms-error-code": "AuthorizationPermissionMismatch" }).end();
+      const relay = (from: IncomingMessage) => void from.pipe(response.writeHead(from.statusCode ?? 502, from.headers));
+      request.pipe(httpsRequest(`https://${secure.domain}${url}`, { method, headers, ca: pem.certificate }, relay));
+    });
+    await once(front.listen(0, "127.0.0.1"), "listening");
+    using _closing = { [Symbol.dispose]: () => void front.close() };
+    const url = env.GITALY_OBJECT_STORAGE_URL.replace(secure.domain, `127.0.0.1:${(front.address() as AddressInfo).port}`);
+    const withoutRole = { ...withoutDatabase, ...env, GITALY_OBJECT_STORAGE_URL: url, NODE_EXTRA_CA_CERTS: tls.certificate };
+    expect((await gitaly(["check", "--data-dir", dir.path], { env: withoutRole })).stdout).toMatch(
+      /^FAIL +object_storage: .*Storage Blob/m,
+    );
   });
 });
 
