@@ -94,8 +94,8 @@ export type WriteToClient = (text: Uint8Array, stream?: "stdout" | "stderr") => 
 
 /** A checked push whose objects are in a quarantine. */
 export interface QuarantinedPush extends CheckedPush {
-  /** Prepares the directories where its objects can be read beside those of the repository, and the refs as they still are. */
-  open(): Promise<GitDirectories>;
+  /** Prepares the directories where its objects can be read beside those of the repository, and optionally the refs as they still are. */
+  open(options: { readonly withRefs: boolean }): Promise<GitDirectories>;
 }
 
 /** Lets hooks inspect and reject a push. */

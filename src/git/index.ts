@@ -55,6 +55,7 @@ export { untilAborted } from "./protocol/until-aborted.ts";
 export { type BundleHeader, type OpenBundle, openBundle } from "./push/bundle.ts";
 export type { Severity } from "./push/fsck-flags.ts";
 export { type LargeObject, makePack, type NewObject, objectIdOf } from "./push/make-pack.ts";
+export { maxBatchedCommands } from "./push/push.ts";
 export { outcomeUnknownError, reportOf } from "./push/push-report.ts";
 export { maxChanges as maxPushChanges } from "./push/push-request.ts";
 export type { RefTransaction } from "./refs/ref-transaction.ts";

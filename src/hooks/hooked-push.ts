@@ -50,6 +50,8 @@ export function undecidedRefusal(reason: string, message = reason): Refusal {
 /** A hook that may refuse a push before its refs are updated. */
 export interface Inspector {
   readonly moment: "pre-receive" | "update";
+  /** Whether it reads the refs in the git directory, which are costly to write there. Default false. */
+  readonly readsRefs?: boolean;
   /**
    * Returns why the push is refused; undefined if it is allowed. In the "update" phase, the push has one command. Errors: the signal's
    * reason; anything else refuses the push as well.

@@ -128,6 +128,11 @@ export class RepositoryHooks {
     return this.#deps.inspectors.length > 0;
   }
 
+  /** Whether any of those reads the refs in the git directory. */
+  get readRefs(): boolean {
+    return this.#deps.inspectors.some(({ readsRefs }) => readsRefs);
+  }
+
   /**
    * Runs all hooks that may refuse the push. Returns for each command why it is refused; undefined if it is not. Errors: the signal's
    * reason.

@@ -10,20 +10,21 @@ import {
   sharedAbortController,
   shuffle,
   startDeadline,
+  TaskTracker,
 } from "../base/index.ts";
 import type { WriteToClient } from "../git/index.ts";
 import type { Logger } from "../observability/index.ts";
 import type { ExposedObjects, HookedPush, WithDirectories } from "./hooked-push.ts";
 import type { Hooks, RepositoryHooks } from "./hooks.ts";
 import type { Outbox, OutboxEntry, ReadOutboxEntry } from "./outbox.ts";
-import { type PushNotifier, type PushOrigin, PushThroughHooks } from "./push-through-hooks.ts";
+import { type PushNotifier, type PushOrigin, PushThroughHooks, type RepositoryIncarnation } from "./push-through-hooks.ts";
 
 /** What hooks need of the repositories of a node. */
 export interface HookedRepositories {
   /** The name of this node; "" on a standalone node. */
   readonly node: string;
-  /** The directories with one repository's own hooks. They need not exist. */
-  hooksDirs(repository: RepositoryName): Promise<readonly string[]>;
+  /** The directories with one repository's own hooks. They need not exist. Default incarnation: the newest. */
+  hooksDirs(repository: RepositoryName, incarnation?: RepositoryIncarnation): Promise<readonly string[]>;
   /** Runs `work` on the directories of a repository as it is now. Errors: `repository_not_found`, and those of `work`. */
   withDirectories(repository: RepositoryName): WithDirectories;
   readonly outbox: Outbox;
@@ -51,12 +52,20 @@ const maxAgeMs = 7 * 24 * 3_600_000;
 /** The outcome for an outbox entry in one round. */
 type DeliveryOutcome = "heard" | "later" | "failed";
 
+/** The steps of one delivery. Neither rejects. */
+interface Delivery {
+  /** Resolves when each listener was called. */
+  readonly notified: Promise<unknown>;
+  /** Resolves when the outbox entry is removed, or updated for a retry. */
+  readonly recorded: Promise<DeliveryOutcome>;
+}
+
 /** Runs the hooks of pushes, and delivers each push to its listeners at least once. */
 export class PushHooks implements PushNotifier, AsyncDisposable {
   readonly #deps: PushHooksDeps;
   /** The ids of the outbox entries whose pushes are being committed or delivered. */
   readonly #inFlight = new Set<string>();
-  readonly #deliveries = new Set<Promise<unknown>>();
+  readonly #deliveries = new TaskTracker();
   readonly #closing = sharedAbortController();
 
   constructor(deps: PushHooksDeps) {
@@ -65,7 +74,7 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
 
   /** Undefined if the repository has no hooks. Errors: `failed_precondition` if that is not known. */
   async begin(from: PushOrigin): Promise<PushThroughHooks | undefined> {
-    const hooks = await this.#hooksOf(from.repository);
+    const hooks = await this.#hooksOf(from.repository, from.incarnation);
     const showObjects = (objectDir: string) => this.#deps.repositories.showObjects(from.repository, objectDir);
     return hooks && new PushThroughHooks(from, { hooks, notifier: this, showObjects });
   }
@@ -88,14 +97,8 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     this.#inFlight.delete(id);
   }
 
-  notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<boolean> {
-    this.#inFlight.add(entry.id);
-    const delivery = this.#deliver(entry, hooks, writeToClient).finally(() => {
-      this.#deliveries.delete(delivery);
-      this.#inFlight.delete(entry.id);
-    });
-    this.#deliveries.add(delivery);
-    return delivery;
+  async notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<void> {
+    await this.#deliver(entry, hooks, writeToClient).notified;
   }
 
   /** Periodically delivers pending outbox entries until `signal` aborts. Never rejects. */
@@ -123,14 +126,14 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     }
   }
 
-  /** Aborts running deliveries. The next process that scans the outbox retries them. */
+  /** Aborts running deliveries, which the next process that scans the outbox retries. Waits for the removal of delivered entries. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
-    await Promise.all(this.#deliveries);
+    await this.#deliveries.settled();
   }
 
-  async #hooksOf(repository: RepositoryName): Promise<RepositoryHooks | undefined> {
-    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository));
+  async #hooksOf(repository: RepositoryName, incarnation?: RepositoryIncarnation): Promise<RepositoryHooks | undefined> {
+    return await this.#deps.hooks.of(await this.#deps.repositories.hooksDirs(repository, incarnation));
   }
 
   /** An entry that cannot be delivered, for example because its repository is damaged, must not block the others. */
@@ -161,27 +164,38 @@ export class PushHooks implements PushNotifier, AsyncDisposable {
     // The push may still be in flight.
     if (!commands) return "later";
     const hooks = commands.length > 0 ? await this.#hooksOf(entry.repository) : undefined;
-    if (hooks) return (await this.notify({ ...entry, commands, moved: true }, hooks, () => {})) ? "heard" : "failed";
+    if (hooks) return await this.#deliver({ ...entry, commands, moved: true }, hooks, () => {}).recorded;
     await outbox.remove(entry, signal);
     return "heard";
   }
 
-  async #deliver(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<boolean> {
+  #deliver(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Delivery {
+    this.#inFlight.add(entry.id);
+    const notified = this.#callListeners(entry, hooks, writeToClient);
+    const recorded = notified.then((failed) => this.#record(entry, failed)).finally(() => this.#inFlight.delete(entry.id));
+    return { notified, recorded: this.#deliveries.track(recorded) };
+  }
+
+  /** Returns the names of the listeners that failed. */
+  async #callListeners(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<readonly string[]> {
+    const { commands, listeners, repository } = entry;
+    if (commands.length === 0) return [];
+    using own = linkSignals(this.#closing.signal);
+    attribute(own.signal, newRequester(entry.caller, repository));
+    return await hooks.notify(entry, listeners, this.#deps.repositories.withDirectories(repository), writeToClient, own.signal);
+  }
+
+  async #record(entry: OutboxEntry, failed: readonly string[]): Promise<DeliveryOutcome> {
     const { clock, logger, repositories } = this.#deps;
     const { outbox } = repositories;
-    const { commands, listeners, repository } = entry;
-    using own = linkSignals(this.#closing.signal);
-    const { signal } = own;
-    attribute(signal, newRequester(entry.caller, repository));
-    const failed =
-      commands.length === 0 ? [] : await hooks.notify(entry, listeners, repositories.withDirectories(repository), writeToClient, signal);
+    const attempt = this.#closing.signal.aborted ? {} : { toldAtMs: clock.now() };
     using deadline = startDeadline(clock, outboxWriteTimeoutMs);
     try {
       if (failed.length === 0) await outbox.remove(entry, deadline.signal);
-      else await outbox.put({ ...entry, listeners: failed, ...(signal.aborted ? {} : { toldAtMs: clock.now() }) }, deadline.signal);
+      else await outbox.put({ ...entry, listeners: failed, ...attempt }, deadline.signal);
     } catch (error) {
-      logger.warn("hooks may be notified of a push again", { ...repository, error });
+      logger.warn("hooks may be notified of a push again", { ...entry.repository, error });
     }
-    return failed.length === 0;
+    return failed.length === 0 ? "heard" : "failed";
   }
 }

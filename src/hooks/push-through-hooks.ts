@@ -13,7 +13,18 @@ export interface PushOrigin {
   /** The generation that the push builds on; 0 on a standalone node. */
   readonly base: number;
   readonly symbolicRefs: SymbolicRefs;
+  /** The only incarnation of the repository that the push can commit to. Undefined on a standalone node. */
+  readonly incarnation?: RepositoryIncarnation;
 }
+
+/** A repository in an object store, from its creation to its removal. */
+export interface RepositoryIncarnation {
+  readonly poolId: string;
+  readonly repoId: string;
+}
+
+/** Commits a push. It may upload objects at once, but must not move a ref before `enqueued` has resolved. */
+export type WriteAfterOutbox<P, R> = (push: P, signal: AbortSignal, enqueued: Promise<unknown> | undefined) => Promise<R>;
 
 /** Ensures that hooks are notified of a push. */
 export interface PushNotifier {
@@ -21,8 +32,8 @@ export interface PushNotifier {
   enqueue(push: HookedPush, base: number, hooks: RepositoryHooks, signal: AbortSignal): Promise<OutboxEntry>;
   /** Leaves it to the next round to determine the outcome of an enqueued push. */
   defer(entry: OutboxEntry): void;
-  /** Notifies an entry's listeners that its refs were updated. Resolves with whether all were notified. Never rejects. */
-  notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<boolean>;
+  /** Notifies an entry's listeners that its refs were updated. Does not wait for the removal of the entry. Never rejects. */
+  notify(entry: OutboxEntry, hooks: RepositoryHooks, writeToClient: WriteToClient): Promise<void>;
 }
 
 export interface PushThroughHooksDeps {
@@ -53,9 +64,9 @@ export class PushThroughHooks implements PushInspection {
     this.#deps = deps;
   }
 
-  /** Whether the push may be batched with others, because no hook may refuse it. */
-  get mayJoin(): boolean {
-    return !this.#deps.hooks.mayRefuse;
+  /** Whether a hook may refuse the push. Then it needs a quarantine of its own. */
+  get mayRefuse(): boolean {
+    return this.#deps.hooks.mayRefuse;
   }
 
   begin(writeToClient: WriteToClient): void {
@@ -65,7 +76,7 @@ export class PushThroughHooks implements PushInspection {
   async inspect(push: QuarantinedPush, signal: AbortSignal): Promise<readonly (Rejection | undefined)[]> {
     const { hooks, showObjects } = this.#deps;
     if (!hooks.mayRefuse) return [];
-    const directories = await push.open();
+    const directories = await push.open({ withRefs: hooks.readRefs });
     using exposed = showObjects(directories.objectDir);
     const captured = { stdout: [] as Uint8Array[], stderr: [] as Uint8Array[] };
     const writeToClient: WriteToClient = (text, stream = "stdout") => {
@@ -91,21 +102,27 @@ export class PushThroughHooks implements PushInspection {
    * nothing.
    */
   through<P extends CheckedPush | SmallPush, R extends readonly RefResult[] | undefined>(
-    write: (push: P, signal: AbortSignal) => Promise<R>,
+    write: WriteAfterOutbox<P, R>,
   ): (push: P, signal: AbortSignal) => Promise<R> {
     return async (push, signal) => {
       const { hooks, notifier } = this.#deps;
-      if (hooks.listeners.length === 0) return await write(push, signal);
+      if (hooks.listeners.length === 0) return await write(push, signal, undefined);
       const { facts, positions } = await this.#expand(push);
       const notices: OutboxEntry[] = [];
-      let written: { readonly results: R } | undefined;
-      try {
+      const enqueue = async () => {
         for (const commands of splitForNotices(facts.commands)) {
           notices.push(await notifier.enqueue({ ...facts, commands }, this.#from.base, hooks, signal));
         }
-        written = { results: await write(push, signal) };
+      };
+      const enqueued = enqueue();
+      // `write` reports a failure, if it gets that far.
+      const enqueueEnded = enqueued.catch(() => {});
+      let written: { readonly results: R } | undefined;
+      try {
+        written = { results: await write(push, signal, enqueued) };
         return written.results;
       } finally {
+        await enqueueEnded;
         const results = written?.results ?? [];
         const moved = new Set(
           positions.flatMap((own, index) => (results[index]?.status === "ok" ? own.map((at) => facts.commands[at]) : [])),

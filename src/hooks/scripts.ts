@@ -33,6 +33,7 @@ export function scriptInspectors(files: ScriptFiles, deps: ScriptsDeps): readonl
   if (files["pre-receive"].length > 0) {
     inspectors.push({
       moment: "pre-receive",
+      readsRefs: true,
       ask: async (push, directories, writeToClient, signal) => {
         const run = { moment: "pre-receive", args: [], input: commandLines(push), variables: optionVariables(push) } as const;
         return refusalOf(await runScripts(files, run, push, directories, writeToClient, deps, signal), "pre-receive hook");
@@ -42,6 +43,7 @@ export function scriptInspectors(files: ScriptFiles, deps: ScriptsDeps): readonl
   if (files.update.length > 0) {
     inspectors.push({
       moment: "update",
+      readsRefs: true,
       ask: async (push, directories, writeToClient, signal) => {
         const [{ ref, oldOid, newOid }] = push.commands as [HookedPush["commands"][number]];
         // The platform passes only text as arguments.

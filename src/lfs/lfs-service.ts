@@ -6,7 +6,7 @@ import { digestOfBytes } from "../storage/index.ts";
 import { BackgroundJobs } from "./background-jobs.ts";
 import { downloadOf, type NodeLinks, objectError, uploadOf } from "./batch.ts";
 import { DirectUploads, jobName } from "./direct-uploads.ts";
-import type { LfsStore, OpenLfsStore } from "./lfs-store.ts";
+import type { LfsStore, OpenLfsOptions, OpenLfsStore } from "./lfs-store.ts";
 import { createLock, type LockPage, type LockQuery, type LockResult, listLocks, removeLock } from "./locks.ts";
 import {
   type BatchObject,
@@ -174,7 +174,7 @@ export class LfsService implements AsyncDisposable {
   /** Copies those of the objects that `source` has and `target` lacks. Errors: `corrupt` if one is damaged. */
   async copy(source: KnownRepository, target: KnownRepository, pointers: AsyncIterable<Pointer>, signal: AbortSignal): Promise<void> {
     if (source.storageName === target.storageName && source.relativePath === target.relativePath) return;
-    const from = await this.#open(source, false, signal);
+    const from = await this.#open(source, false, signal, { decidesWrite: true });
     if (await from.isEmpty(signal)) return;
     const to = await this.#open(target, true, signal);
     if (from.id === to.id) return;
@@ -208,8 +208,8 @@ export class LfsService implements AsyncDisposable {
     await this.#jobs[Symbol.asyncDispose]();
   }
 
-  async #open(name: KnownRepository, toWrite: boolean, signal: AbortSignal): Promise<LfsStore> {
-    const lfsStore = await this.#deps.openLfsStore(name, toWrite, signal);
+  async #open(name: KnownRepository, toWrite: boolean, signal: AbortSignal, options?: OpenLfsOptions): Promise<LfsStore> {
+    const lfsStore = await this.#deps.openLfsStore(name, toWrite, signal, options);
     if (!lfsStore) throw new CodedError("repository_not_found", "repository not found", { relativePath: name.relativePath });
     checkRepositoryId(name, lfsStore.id);
     return lfsStore;

@@ -42,6 +42,15 @@ export interface DirectLfsStore extends Pick<DirectAccess, "maxBytes" | "signDow
 
 /**
  * Opens the LFS store of a repository; undefined if there is no such repository. Errors: `store_unavailable`; with `toWrite` also
- * `store_refuses_writes`.
+ * `store_refuses_writes`. `decidesWrite` is for a store that is only read, but for a write to another one, so no read lease may locate it.
  */
-export type OpenLfsStore = (name: RepositoryName, toWrite: boolean, signal: AbortSignal) => Promise<LfsStore | undefined>;
+export type OpenLfsStore = (
+  name: RepositoryName,
+  toWrite: boolean,
+  signal: AbortSignal,
+  options?: OpenLfsOptions,
+) => Promise<LfsStore | undefined>;
+
+export interface OpenLfsOptions {
+  readonly decidesWrite?: boolean;
+}

@@ -5,6 +5,7 @@ import {
   lfsLocksPrefix,
   lfsObjectKey,
   lfsUploadsPrefix,
+  newestForClient,
   type ObjectStore,
   RecordChain,
   type RepositoryStorage,
@@ -26,9 +27,11 @@ export interface PoolLfsStoresDeps {
 /** The LFS stores of repositories in an object store. Each is in the pool that the repository shares with its forks. */
 export function poolLfsStores(options: PoolLfsStoresOptions, deps: PoolLfsStoresDeps): OpenLfsStore {
   const lfsObjects = new LfsObjects(deps);
-  return async ({ relativePath }, toWrite, signal) => {
+  return async ({ relativePath }, toWrite, signal, { decidesWrite = toWrite } = {}) => {
     if (toWrite) checkWritable(deps.storage);
-    const incarnation = await deps.storage.newest(relativePath, signal);
+    const incarnation = await (decidesWrite
+      ? deps.storage.newest(relativePath, signal)
+      : newestForClient(deps.storage, relativePath, signal));
     if (!incarnation) return undefined;
     const { store } = deps;
     const lfsStore: LfsStore = {

@@ -36,6 +36,8 @@ export interface PublishRequest {
   /** All or none. */
   readonly atomic: boolean;
   readonly packs: readonly LocalPack[];
+  /** Other writes that run beside the uploads, and must be durable before the record is sent. If it rejects, nothing is committed. */
+  readonly prerequisite?: Promise<unknown> | undefined;
   /** The pushing user, if known. */
   readonly actor?: string;
   /** Whether HEAD is left unchanged even if this creates the first branch. Default false. */

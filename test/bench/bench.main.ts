@@ -21,6 +21,7 @@ import { benchHot } from "./hot.ts";
 import { benchImport } from "./import.ts";
 import { benchJoin } from "./join.ts";
 import { benchLargeClones } from "./large-clones.ts";
+import { benchLatency } from "./latency/latency.ts";
 import { type LoadOptions, runLoad, scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
@@ -37,7 +38,7 @@ import { benchManyRepositories } from "./storage-sizes.ts";
 import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
-// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks and cold --repo PATH, forge --repo PATH, --peer HOST:PORT and --method CommitDiff.
+// npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks and cold --repo PATH, forge and latency --repo PATH, --peer HOST:PORT and --method CommitDiff (latency: forge, small or holder).
 // clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
@@ -69,10 +70,8 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
     return onStore((env) => benchCalls({ ...options, packs: Number(values.packs), before: values.before }, env));
   },
   creates: () => onStore((env) => benchCreates({ repositories: 1000, callers: [1, 16], before: values.before }, env)),
-  forge: () => {
-    const peer = values.peer === undefined ? undefined : { address: values.peer, token: process.env["GITALY_PEER_TOKEN"] ?? "" };
-    return benchForge({ repo: values.repo, peer, only: values.method });
-  },
+  forge: () => benchForge({ repo: values.repo, peer: peer(), only: values.method }),
+  latency: () => benchLatency({ repo: values.repo, peer: peer(), only: values.method, ...latencyOptions }),
   reads: () => benchReads({ commits: 1000, calls: 300, rounds: 7 }),
   cold: () => benchCold({ repo: values.repo, mb: 300, rounds: 5 }),
   commits: () => benchCommits({ directories: 500, rounds: 9 }),
@@ -82,6 +81,8 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   gossip,
 };
 
+const peer = () => (values.peer === undefined ? undefined : { address: values.peer, token: process.env["GITALY_PEER_TOKEN"] ?? "" });
+const latencyOptions = { trials: 9, warmUpPages: 50, pushesPerRound: 64, rounds: 3, clients: 128, seconds: 8 };
 const dbOptions = {
   rounds: 5,
   pairs: 6,

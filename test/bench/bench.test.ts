@@ -17,6 +17,7 @@ import { soakGossip } from "./gossip-soak.ts";
 import { benchStalls } from "./gossip-stall.ts";
 import { benchImport } from "./import.ts";
 import { benchLargeClones } from "./large-clones.ts";
+import { benchLatency } from "./latency/latency.ts";
 import { scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
@@ -65,6 +66,11 @@ test("the benchmark forge runs, agrees with git, and prints figures", async () =
   const figures = await readAll(benchForge({ maxTrials: 2 }));
   expect(figures).toHaveLength(27);
   for (const { name, ours } of figures) expect(ours, name).toBeGreaterThan(0);
+});
+
+test("the benchmark latency runs and prints figures", async () => {
+  const figures = await readAll(benchLatency({ trials: 1, warmUpPages: 1, rounds: 1, pushesPerRound: 2, clients: 2, seconds: 0.2 }));
+  expect(figures.map(({ unit }) => unit).join()).toBe("ms,round trips,round trips,round trips,/s,round trips,/s,ms,ms,ms");
 });
 
 test("the benchmark clones runs and prints figures", async () => {

@@ -1,9 +1,6 @@
-import { spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { packedFiles } from "../../src/git/packing/packed-files.ts";
@@ -15,6 +12,7 @@ import { provenStorage } from "../support/scratch-storage.ts";
 import { git } from "../support/stock-git.ts";
 import { type Figure, median, timed } from "./figures.ts";
 import { makeLargeRepository } from "./large-clones.ts";
+import { startSlowStore } from "./slow-store.ts";
 
 export interface ColdOptions {
   /** A packed repository on this machine. Default: one of `mb` MB of random files. */
@@ -24,8 +22,6 @@ export interface ColdOptions {
 }
 
 const repository = { storageName: "default", relativePath: "bench/app.git" };
-const latencyMs = 20;
-const bytesPerSecond = 80_000_000;
 const storeDeps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 const peerName = "one sequential download";
 
@@ -152,25 +148,4 @@ async function downloadSequentially(storeUrl: string): Promise<{ readonly ms: nu
     }
   });
   return { ms, bytes };
-}
-
-async function startSlowStore(): Promise<{ readonly url: string; sentBytes(): Promise<number> } & AsyncDisposable> {
-  const main = fileURLToPath(new URL("slow-store.main.ts", import.meta.url));
-  const child = spawn(process.execPath, ["--import", import.meta.resolve("tsx"), main, `${latencyMs}`, `${bytesPerSecond}`], {
-    stdio: ["pipe", "pipe", "inherit"],
-  });
-  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  const nextLine = async (): Promise<string> => {
-    const { done, value } = await lines.next();
-    if (done) throw new Error("the store has ended");
-    return value;
-  };
-  return {
-    url: await nextLine(),
-    async sentBytes() {
-      child.stdin.write("\n");
-      return Number(await nextLine());
-    },
-    [Symbol.asyncDispose]: async () => void child.stdin.end(),
-  };
 }

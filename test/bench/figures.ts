@@ -55,3 +55,8 @@ export async function printFigures(
     row([name.trim(), `${number(ours)} ${unit}`, peerText, ratio === undefined ? "" : number(ratio)], aim);
   }
 }
+
+/** A figure that has no peer. */
+export function figureAlone(name: string, unit: string, ours: number, aim: string): Figure {
+  return { name, unit, ours, peer: 0, peerName: "none", ratio: undefined, aim };
+}

@@ -1,5 +1,7 @@
+import { createInterface } from "node:readline";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
 import { startS3Front } from "../support/s3-front.ts";
+import { CloudLatency, cloudBytesPerSecond } from "../support/s3-front-latency.ts";
 
 /** The front reads the whole object for each range, so a copy would take most of the benchmark's CPU time. */
 class UncopiedStore extends MemoryObjectStore {
@@ -8,9 +10,11 @@ class UncopiedStore extends MemoryObjectStore {
   }
 }
 
-// Serves an S3 bucket from memory, with the given latency (ms) and speed per connection (bytes per second), in a process of its own.
-// Prints the URL, and for each line of its stdin the bytes of objects that it has sent. Ends when its stdin does.
-const [latencyMs = 0, bytesPerSecond = 0] = process.argv.slice(2).map(Number);
-await using front = await startS3Front({ store: new UncopiedStore(), throttle: { latencyMs, bytesPerSecond } });
+// Serves an S3 bucket from memory, with a cloud's latency. Prints the URL, then responds to each line of its stdin, "bytes" or "requests",
+// with a line of JSON. Ends when its stdin does.
+const latency = new CloudLatency();
+await using front = await startS3Front({ store: new UncopiedStore(), hold: latency.hold, bytesPerSecond: cloudBytesPerSecond });
 process.stdout.write(`${front.url}\n`);
-for await (const _ of process.stdin) process.stdout.write(`${front.sentBytes()}\n`);
+for await (const line of createInterface({ input: process.stdin })) {
+  process.stdout.write(`${JSON.stringify(line === "bytes" ? front.sentBytes() : latency.takeCounts())}\n`);
+}

@@ -3,10 +3,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { emptyRefTable, zeroOid } from "../../src/refs/index.ts";
+import { deferred } from "../support/deferred.ts";
 import { packOf, writeObject } from "../support/git-fixture-push.ts";
 import { type ClientPush, JointScene } from "../support/joint-scene.ts";
 import type { MemoryFault, StoreOp } from "../support/memory-object-store.ts";
 import { overtake, provenStorage } from "../support/scratch-storage.ts";
+import { until } from "../support/until.ts";
 
 /** Pushes at the same moment. Returns the status of each ref, "alone" for a push that is to be served alone, or its error. */
 async function push(scene: JointScene, ...pushes: ClientPush[]): Promise<string[]> {
@@ -258,4 +260,83 @@ test("pushes are served alone where they would need too much memory or time toge
   expect(await push(scene, both[1])).toEqual(["ok"]);
   await scene.limit({ checkTimeoutMs: 0 });
   expect(await push(scene, { refs: { "refs/heads/a": b } })).toEqual(["alone"]);
+});
+
+test("approved pushes share one pack and record, without the objects of a stale or an unchecked push", async () => {
+  await using scene = await JointScene.create();
+  const base = await scene.newest();
+  const [b, c, stale, moved, unchecked] = [
+    await commitOn(scene, "b.txt", "same\n"),
+    await commitOn(scene, "c.txt", "same\n"),
+    await commitOn(scene, "a.txt", "stale\n"),
+    await commitOn(scene, "a.txt", "moved\n"),
+    await commitOn(scene, "d.txt", "d\n"),
+  ];
+  await push(scene, { refs: { "refs/heads/main": moved } });
+  const results = await scene.push(
+    base,
+    { refs: { "refs/heads/b": b }, isApproved: true, actor: "ann" },
+    { refs: { "refs/heads/main": stale }, isApproved: true, actor: "eve" },
+    { refs: { "refs/heads/d": unchecked } },
+    { refs: { "refs/heads/c": c }, isApproved: true, actor: "bob" },
+  );
+  expect(results).toMatchObject(["ok", "rejected", "ok", "ok"].map((status) => ({ value: [{ status }] })));
+  const { n, packs } = await scene.newest();
+  // Two commits, their trees and one blob.
+  expect(
+    packs
+      .slice(2)
+      .map(({ objectCount }) => objectCount)
+      .sort(),
+  ).toEqual([3, 5]);
+  expect(scene.stores(stale)).toBe(false);
+  await expectSound(scene, n);
+});
+
+test("an approved push is served alone after a prune, or if its ref has become an alias", async () => {
+  await using scene = await JointScene.create();
+  const base = await scene.newest();
+  const tip = await commitOn(scene, "b.txt", "b\n");
+  const approved = (ref: string) => ({ refs: { [ref]: tip }, isApproved: true });
+  await scene.storage.setSymbolicRef(base.path, "refs/heads/alias", "refs/heads/target", neverAborted);
+  const results = await scene.push(base, approved("refs/heads/alias"), approved("refs/heads/b"));
+  expect(results).toMatchObject([{ value: undefined }, { value: [{ status: "ok" }] }]);
+  overtake(scene.store, await scene.newest(), { symbolicRefs: new Map(), pruneEpoch: base.pruneEpoch + 1 });
+  await scene.newest();
+  expect(await scene.push(base, approved("refs/heads/c"))).toEqual([{ status: "fulfilled", value: undefined }]);
+});
+
+test("no record is sent before the prerequisites of a batch, and one that fails does not fail the other pushes", async () => {
+  await using scene = await JointScene.create();
+  const { n } = await scene.newest();
+  const [b, c] = [await commitOn(scene, "b.txt", "b\n"), await commitOn(scene, "c.txt", "c\n")];
+  const prerequisite = until("the pack is stored", () => scene.stores(b)).then(() => Promise.reject(new Error("no outbox")));
+  expect(await push(scene, { refs: { "refs/heads/b": b } }, { refs: { "refs/heads/c": c }, prerequisite })).toEqual(["alone", "alone"]);
+  expect(await push(scene, { refs: { "refs/heads/c": c }, prerequisite })).toEqual(["Error: no outbox"]);
+  await expectSound(scene, n);
+});
+
+test("a batch is checked and uploaded while the one before commits, unless they move the same ref", async () => {
+  let commit: Promise<undefined> | undefined;
+  await using scene = await JointScene.create({ intercept: (op) => (op === "create" ? commit : undefined) });
+  const [b, c, rival] = [
+    await commitOn(scene, "b.txt", "b\n"),
+    await commitOn(scene, "c.txt", "c\n"),
+    await commitOn(scene, "d.txt", "d\n"),
+  ];
+  const base = await scene.newest();
+  const gate = deferred<undefined>();
+  commit = gate.promise;
+  const first = scene.push(base, { refs: { "refs/heads/b": b } });
+  await until("the first batch is uploaded", () => scene.stores(b));
+  const second = scene.push(base, { refs: { "refs/heads/c": c } });
+  await until("the second batch is uploaded", () => scene.stores(c));
+  const third = scene.push(base, { refs: { "refs/heads/b": rival } });
+  await scene.read();
+  gate.resolve(undefined);
+  expect((await Promise.all([first, second, third])).flat()).toMatchObject(
+    ["ok", "ok", "rejected"].map((status) => ({ value: [{ status }] })),
+  );
+  expect(scene.stores(rival)).toBe(false);
+  await expectSound(scene, base.n + 2);
 });

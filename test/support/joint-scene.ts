@@ -1,13 +1,15 @@
 import { execFileSync } from "node:child_process";
-import { readdirSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { createRepositoryCache, type RepositoryCache } from "../../src/cache/index.ts";
 import type { CheckedTogether, Git, GitOptions, SmallPush } from "../../src/git/index.ts";
-import { parseWholePack } from "../../src/git/push/join-packs.ts";
+import { joinPacks, parseWholePack } from "../../src/git/push/join-packs.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { ObjectFormat, RefResult } from "../../src/refs/index.ts";
 import { PushBatcher, type PushBatcherOptions } from "../../src/repository/clustered/push-batcher.ts";
+import type { ApprovedPush } from "../../src/repository/clustered/queued-push.ts";
 import { LinkedPacks } from "../../src/repository/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../src/storage/index.ts";
 import { startGit } from "./git-fixture-start.ts";
@@ -28,6 +30,9 @@ export interface ClientPush {
   readonly actor?: string;
   /** Default true. */
   readonly isPush?: boolean;
+  /** Whether it was checked in a quarantine of its own, as for hooks. Default false. */
+  readonly isApproved?: boolean;
+  readonly prerequisite?: Promise<unknown>;
 }
 
 interface SceneParts extends Pick<JointScene, "work" | "storage" | "store" | "cacheDir"> {
@@ -101,12 +106,30 @@ export class JointScene implements AsyncDisposable {
     const zero = "0".repeat(this.#format === "sha1" ? 40 : 64);
     const { refs: table } = await this.storage.refTable(generation, neverAborted);
     const known = [...table.withPrefix("")].map(({ oid }) => oid);
-    const ready = pushes.map(({ refs, pack, atomic = false, signal = neverAborted, actor = "", isPush = true }) => {
+    const prepare = async ({
+      refs,
+      pack,
+      atomic = false,
+      isPush = true,
+      isApproved,
+      signal = neverAborted,
+      actor = "",
+      prerequisite,
+    }: ClientPush) => {
       const commands = Object.entries(refs).map(([ref, oid]) => ({ ref, oldOid: table.get(ref)?.oid ?? zero, newOid: oid || zero }));
       const wants = Object.values(refs).filter(Boolean);
-      return { push: { commands, atomic, pack: pack ?? this.packOf(wants, known), isPush }, signal, actor };
-    });
-    return await Promise.allSettled(ready.map(({ push, signal, actor }) => this.joint.join(push, { generation, actor }, signal)));
+      const small = { commands, atomic, pack: pack ?? this.packOf(wants, known), isPush };
+      const push = isApproved ? await this.#approve(small, generation) : small;
+      return () => this.joint.join(push, { generation, actor, prerequisite }, signal);
+    };
+    return await Promise.allSettled((await Promise.all(pushes.map(prepare))).map((join) => join()));
+  }
+
+  async #approve(push: SmallPush, checkedOn: Generation): Promise<ApprovedPush> {
+    await using pin = await this.#cache.acquireGeneration(checkedOn, neverAborted);
+    const dir = mkdtempSync(join(this.cacheDir, "..", "approved-"));
+    const pack = await this.#parts.git.takePack(pin, dir, Readable.from([joinPacks([push.pack], this.#format)]), neverAborted);
+    return { ...push, pack, checkedOn, staysComplete: false };
   }
 
   /** What a client sends that has `haves` from the server. */
@@ -165,6 +188,7 @@ export class JointScene implements AsyncDisposable {
       ...this.#parts,
       linkedPacks: this.linkedPacks,
       git: {
+        packer: this.#parts.git.packer,
         disconnected: (...args) => this.#parts.git.disconnected(...args),
         isFastForward: (...args) => this.#parts.git.isFastForward(...args),
         checkTogether: async (...args) => {

@@ -2,7 +2,7 @@ import type { GitalyClient } from "../../src/client/index.ts";
 import { until } from "./until.ts";
 
 /** Has the node that gets a call serve it. */
-const here = { metadata: { "gitaly-redirect-hops": "2" } };
+export const here = { metadata: { "gitaly-redirect-hops": "2" } };
 
 /** A repository whose HEAD is written through one node and read through another. */
 export class LeasedRepository {

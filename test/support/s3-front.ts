@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { setTimeout as delay } from "node:timers/promises";
 import type { ObjectStore } from "../../src/storage/index.ts";
 import type { TestCertificate } from "./certificates.ts";
 import { FrontParts, sendFrontAnswer } from "./s3-front-parts.ts";
@@ -50,6 +49,13 @@ export type S3Fault =
   | "deaf"
   | "stall";
 
+export interface FrontRequest {
+  /** The HTTP method, or LIST. */
+  readonly operation: string;
+  readonly key: string;
+  readonly bodyBytes: number;
+}
+
 export interface S3FrontOptions {
   readonly store: ObjectStore;
   /** `part` is the number of the part that a request uploads. */
@@ -69,8 +75,10 @@ export interface S3FrontOptions {
   readonly tls?: TestCertificate;
   /** The Retry-After header of responses with status 503. */
   readonly retryAfter?: () => string | undefined;
-  /** Delays each response, and limits the speed of each download. */
-  readonly throttle?: { readonly latencyMs: number; readonly bytesPerSecond: number };
+  /** Called when a request has been read. It takes effect when the result resolves. See `CloudLatency` and `HeldRequests`. */
+  readonly hold?: (request: FrontRequest) => Promise<void>;
+  /** Limits the speed of each download. */
+  readonly bytesPerSecond?: number;
 }
 
 export interface S3Front extends AsyncDisposable {
@@ -97,7 +105,7 @@ const never = new AbortController().signal;
 export async function startS3Front(options: S3FrontOptions): Promise<S3Front> {
   const sockets = new Set<Socket>();
   const parts = new FrontParts(options.store, options.now ?? Date.now);
-  const sender = new FrontSender(options.throttle?.bytesPerSecond);
+  const sender = new FrontSender(options.bytesPerSecond);
   const ranges: string[] = [];
   const { tls } = options;
   const server = tls ? createTlsServer({ cert: tls.certificate, key: tls.key }) : createServer();
@@ -146,7 +154,7 @@ async function answer(
   if (fault === "deaf") return;
   if (fault === "hang") return void request.resume();
   const body = await readBody(request);
-  if (options.throttle) await delay(options.throttle.latencyMs);
+  await options.hold?.({ operation: method === "GET" && key === "" ? "LIST" : method, key, bodyBytes: body.length });
   if (fault === "reset") return void request.socket.destroy();
   const checksums = Object.keys(request.headers).filter((header) => /^x-amz-(checksum-|sdk-checksum-|trailer)/.test(header));
   const streaming = /^STREAMING/.test(String(request.headers["x-amz-content-sha256"] ?? ""));

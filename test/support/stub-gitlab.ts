@@ -50,6 +50,15 @@ export async function startGitlab(secret: string) {
   return Object.assign(gitlab, { url: `${server.url}/gitlab`, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() });
 }
 
+/** A GitLab that allows every push. */
+export async function startPermissiveGitlab(secret: string): ReturnType<typeof startGitlab> {
+  const gitlab = await startGitlab(secret);
+  gitlab.answers["/allowed"] = { body: { status: true } };
+  gitlab.answers["/pre_receive"] = { body: { reference_counter_increased: true } };
+  gitlab.answers["/post_receive"] = { body: { reference_counter_decreased: true } };
+  return gitlab;
+}
+
 function isAdmitted(token: string, secret: string): boolean {
   const [head = "", claims = "", signature = ""] = token.split(".");
   const read = (part: string) => JSON.parse(Buffer.from(part, "base64url").toString()) as Record<string, unknown>;

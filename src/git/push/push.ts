@@ -52,7 +52,7 @@ interface Findings {
 
 /** A push with more bytes or commands is served alone: batching would save little. */
 const maxBatchedBytes = 128 * 1024;
-const maxBatchedCommands = 100;
+export const maxBatchedCommands = 100;
 
 /** The rest of a refused pack is read up to this size, because most clients read the reason only after they have sent everything. */
 const maxRefusedBytes = 32 * 1024 ** 3;
@@ -263,8 +263,8 @@ export class Push {
     const { inspection, signal } = this.#options;
     const pending = this.#pending;
     if (!inspection || pending.length === 0) return;
-    const open = async () => {
-      const quarantine = await this.#quarantine({ withRefs: true });
+    const open = async (options: { readonly withRefs: boolean }) => {
+      const quarantine = await this.#quarantine(options);
       await quarantine.prepare();
       return quarantine.directories;
     };

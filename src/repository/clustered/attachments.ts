@@ -44,7 +44,7 @@ export class Attachments {
 
   /** Undefined if there is none. Errors: `corrupt`. */
   async get<T>(
-    incarnation: Generation,
+    incarnation: PoolIncarnation,
     kind: Kind,
     signal: AbortSignal,
   ): Promise<{ readonly value: T; readonly digest: string } | undefined> {
@@ -71,7 +71,7 @@ export class Attachments {
   }
 
   /** Reads only the digest that an attachment claims to have. Undefined if there is none. Errors: `corrupt`. */
-  async digestOf(incarnation: Generation, kind: Kind, signal: AbortSignal): Promise<string | undefined> {
+  async digestOf(incarnation: PoolIncarnation, kind: Kind, signal: AbortSignal): Promise<string | undefined> {
     const key = attachmentKey(incarnation, kind);
     await using stream = await this.#deps.store.open(key, signal, { from: 0, to: headerBytes }).catch((error: unknown) => {
       // The object is empty.

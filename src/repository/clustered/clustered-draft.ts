@@ -30,7 +30,7 @@ export class ClusteredDraft extends ClusteredWrite {
     return this.#repoId;
   }
 
-  override async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  override async commit(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[]> {
     const { commands, pack, isPush = true } = push;
     const { storage, cache, linkedPacks, customHooks, caller, onCommitted } = this.#deps;
     const { hooks = [], ...options } = this.#options;
@@ -41,6 +41,7 @@ export class ClusteredDraft extends ClusteredWrite {
     const attach = async (incarnation: PoolIncarnation, limited: AbortSignal) => {
       if (hooks.length > 0) await customHooks.attach(this.#path, incarnation, hooks, limited);
     };
+    await prerequisite;
     const generation = await storage.create(
       this.#path,
       { ...options, head, actor: caller?.user ?? "", content: { refs, packs, attach } },

@@ -32,10 +32,12 @@ export function clusteredHooks(deps: ClusteredHooksDeps): PushHooks {
       node: cluster.self,
       showObjects,
       outbox: new StoredOutbox(deps),
-      hooksDirs: async (repository) => {
+      hooksDirs: async (repository, incarnation) => {
         // Stored hooks come from GitLab. Without it, no push pays for the lookup.
-        if (hooks.asksGitlab) await stored.warnIfSkipped(repository);
-        return [hooks.dirOf(repository.relativePath), await stored.directoryToRun(repository)].filter((dir) => dir !== undefined);
+        if (hooks.asksGitlab && incarnation) stored.warnIfSkipped(repository, incarnation);
+        return [hooks.dirOf(repository.relativePath), await stored.directoryToRun(repository, incarnation)].filter(
+          (dir) => dir !== undefined,
+        );
       },
       withDirectories:
         ({ relativePath }) =>

@@ -334,6 +334,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#batcher[Symbol.asyncDispose]();
     await this.#pushHooks[Symbol.asyncDispose]();
+    await this.customHooks[Symbol.asyncDispose]();
     await this.#hookCopies[Symbol.asyncDispose]();
     await this.#releasing.settled();
     this.#stop.abort(new CodedError("cancelled", "the node is stopping"));

@@ -12,6 +12,7 @@ import { packsToStore } from "./first-push.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
 import type { PushBatcher } from "./push-batcher.ts";
+import { type BatchedPush, isBatchable } from "./queued-push.ts";
 import { ScratchDirs } from "./scratch-dirs.ts";
 
 export interface ClusteredWriteDeps extends ClusteredVersionDeps {
@@ -84,15 +85,17 @@ export class ClusteredWrite implements RepositoryWrite {
     });
   }
 
-  /** What a push does besides the checks of its objects. A push that a hook inspects is served alone. */
+  /** What a push does besides the checks of its objects. A push that a hook may refuse joins a batch only after its hooks. */
   async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const { batcher, pushHooks, storageName, caller = unknownCaller } = this.#deps;
-    const { path: relativePath, n: base, symbolicRefs } = this.#pin.generation;
+    const { path: relativePath, n: base, symbolicRefs, poolId, repoId } = this.#pin.generation;
     const inspection = runsHooks
-      ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs })
+      ? await pushHooks.begin({ repository: { storageName, relativePath }, caller, base, symbolicRefs, incarnation: { poolId, repoId } })
       : undefined;
-    const publish: ReceivePackOptions["publish"] = (push, limited) => this.commit(push, limited);
-    const join = batcher && ((push: SmallPush, limited: AbortSignal) => this.#join(batcher, push, limited));
+    const joinsAfterHooks = inspection?.mayRefuse === true;
+    const publish = async (push: CheckedPush, limited: AbortSignal, enqueued?: Promise<unknown>) =>
+      (joinsAfterHooks ? await this.#joinApproved(push, limited, enqueued) : undefined) ?? (await this.commit(push, limited, enqueued));
+    const join = (push: SmallPush, limited: AbortSignal, enqueued?: Promise<unknown>) => this.#join(push, limited, enqueued);
     return {
       quarantineDir: () => this.quarantineDir(),
       maxPackBytes: caller.maxPackBytes,
@@ -103,14 +106,21 @@ export class ClusteredWrite implements RepositoryWrite {
       inspection,
       beforeReport: () => this.#verifyIfUncommitted(),
       publish: inspection?.through(publish) ?? publish,
-      ...(join && inspection?.mayJoin !== false && { join: inspection?.through(join) ?? join }),
+      ...(batcher && !joinsAfterHooks && { join: inspection?.through(join) ?? join }),
     };
   }
 
-  async #join(batcher: PushBatcher, push: SmallPush, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
-    const { caller = unknownCaller, verifyBase } = this.#deps;
+  async #joinApproved(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[] | undefined> {
+    if (!(await isBatchable(push, this.#pin))) return undefined;
+    const staysComplete = push.pack?.linksExist === true && this.#isComplete();
+    return await this.#join({ ...push, checkedOn: this.#pin.generation, staysComplete }, signal, prerequisite);
+  }
+
+  /** Undefined if nothing was written, and the push is to be served alone. */
+  async #join(push: BatchedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[] | undefined> {
+    const { batcher, caller = unknownCaller, verifyBase } = this.#deps;
     this.#verifyBase = undefined;
-    const results = await batcher.join(push, { generation: this.#pin.generation, actor: caller.user }, signal);
+    const results = await batcher?.join(push, { generation: this.#pin.generation, actor: caller.user, prerequisite }, signal);
     // The batcher rejects stale old values by itself.
     if (!results?.some(({ status }) => status !== "rejected")) this.#verifyBase = verifyBase;
     return results;
@@ -139,7 +149,8 @@ export class ClusteredWrite implements RepositoryWrite {
     );
   }
 
-  async commit(push: CheckedPush, signal: AbortSignal): Promise<readonly RefResult[]> {
+  /** See `PublishRequest.prerequisite`. */
+  async commit(push: CheckedPush, signal: AbortSignal, prerequisite?: Promise<unknown>): Promise<readonly RefResult[]> {
     const { storage, cache, git, linkedPacks, pushRestrictions, caller = unknownCaller } = this.#deps;
     const base = this.#pin.generation;
     const packs = await this.packsToStore(push, base.headChosen || push.isPush === false ? base.head : undefined, signal);
@@ -152,6 +163,7 @@ export class ClusteredWrite implements RepositoryWrite {
         updates: push.commands,
         atomic: push.atomic,
         packs,
+        prerequisite,
         keepsHead: push.isPush === false,
         keepsTargets: push.isInspected === true,
         actor: caller.user,

@@ -1,5 +1,5 @@
 import { runSteps } from "../../base/index.ts";
-import type { SmallPush } from "../../git/index.ts";
+import type { CheckedPush } from "../../git/index.ts";
 import { mergeUpdates, RefOverlay, type RefResult, type RefSnapshot, zeroOid } from "../../refs/index.ts";
 
 /** How to serve a set of concurrent pushes. */
@@ -15,7 +15,7 @@ export interface BatchPlan<T> {
 }
 
 /** Decides from the refs alone which pushes can be batched. Pure. */
-export function planBatch<T extends { readonly push: SmallPush }>(
+export function planBatch<T extends { readonly push: Pick<CheckedPush, "commands" | "atomic"> }>(
   { refs, symbolicRefs, objectFormat }: Omit<RefSnapshot, "head">,
   members: readonly T[],
 ): BatchPlan<T> {

@@ -2,16 +2,19 @@ import { abortable, BatchQueue, type Clock, CodedError, sharedAbortController, s
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { CheckedTogether, Git, SmallPush } from "../../git/index.ts";
 import type { Logger } from "../../observability/index.ts";
-import type { PushRestrictions, RefResult, RefUpdate } from "../../refs/index.ts";
+import type { PushRestrictions, RefResult } from "../../refs/index.ts";
 import type { Generation, RepositoryStorage } from "../../storage/index.ts";
-import { isRestricted } from "../is-restricted.ts";
+import { batchRequest } from "./batch-request.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
+import { holdsOn, mergeApproved } from "./merge-approved.ts";
 import { planBatch } from "./plan-batch.ts";
+import { type BatchedPush, isApproved, type PushSource, QueuedPush } from "./queued-push.ts";
+import { RunningBatches } from "./running-batches.ts";
 
 export interface PushBatcherDeps {
   readonly storage: Pick<RepositoryStorage, "publish" | "lastKnown">;
   readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine">;
-  readonly git: Pick<Git, "checkTogether" | "disconnected" | "isFastForward">;
+  readonly git: Pick<Git, "checkTogether" | "disconnected" | "isFastForward" | "packer">;
   readonly pushRestrictions?: PushRestrictions | undefined;
   readonly linkedPacks: LinkedPacks;
   readonly clock: Clock;
@@ -30,42 +33,21 @@ export interface PushBatcherOptions {
 const defaultOptions: PushBatcherOptions = { maxHeldBytes: 64 * 1024 ** 2, checkTimeoutMs: 15_000 };
 const maxBatchSize = 64;
 const maxWaiting = 1000;
+/** So many batches of a repository are uploaded and committed at once. More would shorten no wait, and only make smaller packs. */
+const maxRunning = 3;
 /** How often a batch that git refuses is split and retried. The remaining pushes are served alone. */
 const maxSplits = 3;
 
-/** A push that waits for its results. */
-class QueuedPush {
-  readonly push: SmallPush;
-  /** The newest generation that the push is known to come after. */
-  generation: Generation;
-  readonly actor: string;
-  readonly signal: AbortSignal;
-  /** Undefined if the push is to be served alone. */
-  readonly results: Promise<readonly RefResult[] | undefined>;
-  settle: (results: readonly RefResult[] | undefined) => void = () => {};
-  fail: (error: unknown) => void = () => {};
-
-  constructor(push: SmallPush, by: { readonly generation: Generation; readonly actor: string }, signal: AbortSignal) {
-    this.push = push;
-    this.generation = by.generation;
-    this.actor = by.actor;
-    this.signal = signal;
-    this.results = new Promise((resolve, reject) => {
-      this.settle = resolve;
-      this.fail = reject;
-    });
-  }
-}
-
 /**
  * Batches concurrent small pushes to one repository: one check of their objects, one pack in the store, one record. A check holds only for
- * the whole batch, because a push may need objects that came with another one. So a batch is written whole or not at all.
+ * the whole batch, because a push may need objects that came with another one. So a batch is written whole or not at all. Pushes that were
+ * checked alone, for their hooks, form batches of their own. The next batch is checked while earlier ones wait for the store.
  */
 export class PushBatcher implements AsyncDisposable {
   readonly #options: PushBatcherOptions;
   readonly #deps: PushBatcherDeps;
-  /** The pushes of each repository, by its id. */
-  readonly #queue = new BatchQueue<QueuedPush>({ maxBatchSize, maxWaiting }, (group) => this.#serve(group));
+  readonly #queue = new BatchQueue<QueuedPush>({ maxBatchSize, maxWaiting }, (group, key) => this.#serve(group, key));
+  readonly #running = new RunningBatches();
   readonly #closing = sharedAbortController();
   #heldBytes = 0;
 
@@ -75,22 +57,17 @@ export class PushBatcher implements AsyncDisposable {
   }
 
   /** Resolves with the results in the order of the push's commands. Undefined if nothing was written and the push is to be served alone. */
-  async join(
-    push: SmallPush,
-    by: { readonly generation: Generation; readonly actor: string },
-    signal: AbortSignal,
-  ): Promise<readonly RefResult[] | undefined> {
-    const { repoId } = by.generation;
-    const member = new QueuedPush(push, by, signal);
-    const bytes = push.pack.entries.length;
+  async join(push: BatchedPush, source: PushSource, signal: AbortSignal): Promise<readonly RefResult[] | undefined> {
+    const member = new QueuedPush(push, source, signal);
+    const bytes = isApproved(push) ? 0 : push.pack.entries.length;
     const isFull = this.#heldBytes + bytes > this.#options.maxHeldBytes;
-    if (this.#closing.signal.aborted || isFull || !this.#queue.add(repoId, member)) return undefined;
+    if (isFull || !this.#enqueue(member)) return undefined;
     this.#heldBytes += bytes;
     try {
       return await abortable(member.results, signal);
     } finally {
       this.#heldBytes -= bytes;
-      this.#queue.withdraw(repoId, member);
+      this.#queue.withdraw(member.queueKey, member);
     }
   }
 
@@ -98,21 +75,32 @@ export class PushBatcher implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
     await this.#queue.drained();
+    await this.#running.settled();
   }
 
-  /** Returns the members that are to be served again. */
-  async #serve(group: readonly QueuedPush[]): Promise<readonly QueuedPush[]> {
+  #enqueue(member: QueuedPush): boolean {
+    return !this.#closing.signal.aborted && this.#queue.add(member.queueKey, member);
+  }
+
+  /** Starts to publish what it can. Returns the members that are to be served again. */
+  async #serve(group: readonly QueuedPush[], key: string): Promise<readonly QueuedPush[]> {
+    await this.#running.untilNoneMoves(key, refsOf(group));
     const waiting = group.filter(({ signal }) => !signal.aborted);
     if (waiting.length === 0) return [];
     try {
-      await using pin = await this.#deps.cache.acquireGeneration(this.#newest(waiting), this.#closing.signal);
-      const { together, later, refused, alone } = planBatch(pin, waiting);
+      const generation = this.#newest(waiting);
+      await using pin = await this.#deps.cache.acquireGeneration(generation, this.#closing.signal);
+      const isOutdated = ({ push }: QueuedPush) => isApproved(push) && !holdsOn(push, generation);
+      const current = waiting.filter((member) => !isOutdated(member));
+      const { together, later, refused, alone } = planBatch(pin, current);
       for (const [member, results] of refused) member.settle(results);
-      serveAlone(alone);
-      return [...(await this.#serveBatch(pin, together, maxSplits)), ...later];
+      serveAlone([...alone, ...waiting.filter(isOutdated)]);
+      await this.#serveBatch(pin, together, maxSplits);
+      await this.#running.untilFewerThan(key, later.length > 0 ? 1 : maxRunning);
+      return later;
     } catch (error) {
       this.#deps.logger.warn("pushes cannot be served together", { error, relativePath: waiting[0]?.generation.path });
-      serveAlone(waiting);
+      serveAlone(waiting.filter(({ isPublishing }) => !isPublishing));
       return [];
     }
   }
@@ -124,24 +112,36 @@ export class PushBatcher implements AsyncDisposable {
     return known && known.repoId === newest.repoId && known.n > newest.n ? known : newest;
   }
 
-  async #serveBatch(pin: RepositoryPin, members: readonly QueuedPush[], splitsLeft: number): Promise<readonly QueuedPush[]> {
-    if (members.length === 0) return [];
-    await using quarantine = await this.#deps.cache.quarantine();
-    const checked = await this.#check(pin, quarantine.dir, members);
-    if (checked?.refused.size === 0) return await this.#publish(pin, quarantine.dir, members, checked);
+  async #serveBatch(pin: RepositoryPin, members: readonly QueuedPush[], splitsLeft: number): Promise<void> {
+    const [first] = members;
+    if (!first) return;
+    const quarantine = await this.#deps.cache.quarantine();
+    const remove = async () => await quarantine[Symbol.asyncDispose]();
+    const checked = await this.#check(pin, quarantine.dir, members).catch(async (error: unknown) => {
+      await remove();
+      throw error;
+    });
+    if (checked?.refused.size === 0) {
+      return this.#running.add(
+        first.queueKey,
+        refsOf(members),
+        this.#publish(pin.generation, quarantine.dir, members, checked).finally(remove),
+      );
+    }
+    await remove();
     const { alone, groups } = splitsLeft > 0 ? splitBatch(members, checked?.refused) : { alone: members, groups: [] };
     serveAlone(alone);
-    const again: QueuedPush[] = [];
-    for (const group of groups) again.push(...(await this.#serveBatch(pin, group, splitsLeft - 1)));
-    return again;
+    for (const group of groups) await this.#serveBatch(pin, group, splitsLeft - 1);
   }
 
   /** Undefined if git refuses the batch. */
   async #check(pin: RepositoryPin, dir: string, members: readonly QueuedPush[]): Promise<CheckedTogether | undefined> {
     using deadline = startDeadline(this.#deps.clock, this.#options.checkTimeoutMs, this.#closing.signal);
-    const pushes = members.map(({ push }) => push);
+    const all = members.map(({ push }) => push);
+    const pushes = all.filter((push): push is SmallPush => !isApproved(push));
     try {
       const { git, linkedPacks } = this.#deps;
+      if (pushes.length === 0) return await mergeApproved(pin, dir, all.filter(isApproved), git.packer, deadline.signal);
       const complete = linkedPacks.hasAll(pin.generation, pin.generation.packs);
       const checked = await git.checkTogether(pin, { quarantineDir: dir, pushes, complete }, deadline.signal);
       // Git may have found an object in a pack of a newer generation, which the object directory has got meanwhile.
@@ -153,46 +153,29 @@ export class PushBatcher implements AsyncDisposable {
     }
   }
 
-  /** Returns the members if nothing was written because some ref has moved: the others need a check without that push. */
-  async #publish(
-    pin: RepositoryPin,
-    quarantineDir: string,
-    members: readonly QueuedPush[],
-    { pack, commands, complete }: CheckedTogether,
-  ): Promise<readonly QueuedPush[]> {
-    const { cache, git, linkedPacks, storage, onCommitted } = this.#deps;
-    const packs = pack ? [pack] : [];
+  /** Settles or requeues every member. Never rejects. */
+  async #publish(base: Generation, quarantineDir: string, members: readonly QueuedPush[], checked: CheckedTogether): Promise<void> {
+    const { cache, linkedPacks, storage, onCommitted } = this.#deps;
     const isBatch = members.length > 1;
-    const request = {
-      path: pin.generation.path,
-      base: pin.generation,
-      updates: commands,
-      atomic: isBatch || members.some(({ push }) => push.atomic),
-      packs,
-      keepsHead: members.some(({ push }) => push.isPush === false),
-      pushes: members.length,
-      actor: [...new Set(members.map(({ actor }) => actor).filter((actor) => actor !== ""))].join(", "),
-      disconnected: async (base: Generation, updates: typeof commands, signal: AbortSignal) => {
-        await using newer = await cache.acquireGeneration(base, signal);
-        return await git.disconnected(newer, quarantineDir, updates, signal);
-      },
-      restrictions: members.some(({ push }) => isRestricted(push)) ? this.#deps.pushRestrictions : undefined,
-      isFastForward: (update: RefUpdate, signal: AbortSignal) => git.isFastForward(pin, quarantineDir, update, signal),
-    };
+    let isPrerequisiteFailed = false;
+    const prerequisite = Promise.all(members.map((member) => member.prerequisite));
+    prerequisite.catch(() => {
+      isPrerequisiteFailed = true;
+    });
+    for (const member of members) member.isPublishing = true;
     try {
-      const published = await storage.publish(request, this.#closing.signal);
+      await using pin = await cache.acquireGeneration(base, this.#closing.signal);
+      const request = batchRequest(pin, quarantineDir, members, checked, this.#deps);
+      const published = await storage.publish({ ...request, prerequisite }, this.#closing.signal);
       const { generation, results } = published;
       if (isBatch && results.some(({ status }) => status === "rejected")) {
-        for (const member of members) member.generation = generation;
         const isForbidden = results.some((result) => result.status === "rejected" && result.problem === "forbidden");
-        if (generation.n > pin.generation.n && !isForbidden) return members;
-        // The same batch would get the same result again.
-        serveAlone(members);
-        return [];
+        // If some ref has moved, the others need a check without that push. Otherwise the same batch would get the same result again.
+        return generation.n > base.n && !isForbidden ? this.#requeue(members, generation) : serveAlone(members);
       }
-      if (complete) linkedPacks.addPushed(pin.generation, published);
+      if (checked.complete) linkedPacks.addPushed(base, published);
       // Begins before the clients get their results. A reader of the pushed objects then waits for it instead of downloading them.
-      const cached = results.some(({ status }) => status === "ok") ? cache.adopt(generation, packs) : undefined;
+      const cached = results.some(({ status }) => status === "ok") ? cache.adopt(generation, request.packs) : undefined;
       if (cached) onCommitted(generation, cached);
       const left = [...results];
       for (const { push, settle } of members) settle(left.splice(0, push.commands.length));
@@ -200,9 +183,18 @@ export class PushBatcher implements AsyncDisposable {
       // The next push needs these objects in place, and its client does not wait yet.
       if (cached) await this.#linkObjects(generation);
     } catch (error) {
-      for (const { fail } of members) fail(error);
+      // Nothing was committed, and perhaps only one push is at fault.
+      if (isBatch && (CodedError.is(error, "conflict") || isPrerequisiteFailed)) serveAlone(members);
+      else for (const { fail } of members) fail(error);
     }
-    return [];
+  }
+
+  #requeue(members: readonly QueuedPush[], generation: Generation): void {
+    for (const member of members) {
+      member.generation = generation;
+      member.isPublishing = false;
+      if (!this.#enqueue(member)) member.settle(undefined);
+    }
   }
 
   async #linkObjects(generation: Generation): Promise<void> {
@@ -216,7 +208,7 @@ export class PushBatcher implements AsyncDisposable {
 /** The batches to try after one was refused. Git does not always report whose objects it refuses: then the batch is halved. */
 function splitBatch(
   members: readonly QueuedPush[],
-  refused: ReadonlySet<SmallPush> | undefined,
+  refused: ReadonlySet<BatchedPush> | undefined,
 ): { readonly alone: readonly QueuedPush[]; readonly groups: readonly (readonly QueuedPush[])[] } {
   if (refused) {
     return { alone: members.filter(({ push }) => refused.has(push)), groups: [members.filter(({ push }) => !refused.has(push))] };
@@ -224,6 +216,10 @@ function splitBatch(
   if (members.length === 1) return { alone: members, groups: [] };
   const middle = members.length >> 1;
   return { alone: [], groups: [members.slice(0, middle), members.slice(middle)] };
+}
+
+function refsOf(members: readonly QueuedPush[]): ReadonlySet<string> {
+  return new Set(members.flatMap(({ push }) => push.commands.map(({ ref }) => ref)));
 }
 
 function serveAlone(members: readonly QueuedPush[]): void {

@@ -1,7 +1,17 @@
 import { rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { LRUCache } from "lru-cache";
-import { type Clock, CodedError, errnoOf, type Random, type RepositoryName, randomHex, startDeadline } from "../../base/index.ts";
+import {
+  type Clock,
+  CodedError,
+  errnoOf,
+  type Random,
+  type RepositoryName,
+  randomHex,
+  sharedAbortController,
+  startDeadline,
+  TaskTracker,
+} from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import type { PoolIncarnation } from "../../storage/index.ts";
 import { type CustomHooks, checkHookFiles, type HookFile } from "../custom-hooks/custom-hooks.ts";
@@ -24,17 +34,19 @@ const readTimeoutMs = 60_000;
 const warnEveryMs = 3_600_000;
 
 /** The custom hooks of repositories in an object store. */
-export class StoredCustomHooks implements CustomHooks {
+export class StoredCustomHooks implements CustomHooks, AsyncDisposable {
   readonly #deps: StoredCustomHooksDeps;
   /** When each repository was last checked for hooks that do not run. */
   readonly #checkedAtMs = new LRUCache<string, number>({ max: 10_000 });
+  readonly #checks = new TaskTracker();
+  readonly #closing = sharedAbortController();
 
   constructor(deps: StoredCustomHooksDeps) {
     this.#deps = deps;
   }
 
   async get(name: RepositoryName, signal: AbortSignal): Promise<readonly HookFile[]> {
-    return decode((await this.#read(name, signal))?.value ?? []);
+    return decode((await this.#read(await this.#deps.attachments.incarnationOf(name, signal), signal))?.value ?? []);
   }
 
   async set(name: RepositoryName, files: readonly HookFile[], signal: AbortSignal): Promise<void> {
@@ -53,16 +65,20 @@ export class StoredCustomHooks implements CustomHooks {
     if (storedHooksDir === undefined) this.#warn({ relativePath });
   }
 
-  /** The directory with the hooks that a push must run; undefined if there are none, or if this node runs none. Errors: those of `get`. */
-  async directoryToRun(name: RepositoryName): Promise<string | undefined> {
-    const { storedHooksDir, clock, random } = this.#deps;
+  /**
+   * The directory with the hooks that a push must run; undefined if there are none, or if this node runs none. `pushedTo` defaults to the
+   * newest incarnation. Errors: those of `get`.
+   */
+  async directoryToRun(name: RepositoryName, pushedTo?: PoolIncarnation): Promise<string | undefined> {
+    const { attachments, storedHooksDir, clock, random } = this.#deps;
     if (storedHooksDir === undefined) return undefined;
     using deadline = startDeadline(clock, readTimeoutMs);
-    const digest = await this.#digestOf(name, deadline.signal);
-    if (digest === undefined) return undefined;
+    const incarnation = pushedTo ?? (await this.#newest(name, deadline.signal));
+    const digest = incarnation && (await attachments.digestOf(incarnation, "custom-hooks", deadline.signal));
+    if (!incarnation || digest === undefined) return undefined;
     if (await stat(join(storedHooksDir, digest)).catch(() => undefined)) return join(storedHooksDir, digest);
     // The hooks may have been replaced since.
-    const stored = await this.#read(name, deadline.signal);
+    const stored = await this.#read(incarnation, deadline.signal);
     if (!stored) return undefined;
     const dir = join(storedHooksDir, stored.digest);
     const files = decode(stored.value);
@@ -79,28 +95,34 @@ export class StoredCustomHooks implements CustomHooks {
     return dir;
   }
 
-  /** Warns, at most once an hour for each repository, if it has stored hooks that this node does not run. Never rejects. */
-  async warnIfSkipped(name: RepositoryName): Promise<void> {
-    const { storedHooksDir, clock } = this.#deps;
+  /** Warns, at most once an hour for each repository, if it has stored hooks that this node does not run. Checks in the background. */
+  warnIfSkipped(name: RepositoryName, incarnation: PoolIncarnation): void {
+    const { attachments, storedHooksDir, clock } = this.#deps;
     const checkedAtMs = this.#checkedAtMs.get(name.relativePath) ?? Number.NEGATIVE_INFINITY;
     if (storedHooksDir !== undefined || clock.monotonic() - checkedAtMs < warnEveryMs) return;
     this.#checkedAtMs.set(name.relativePath, clock.monotonic());
-    using deadline = startDeadline(clock, readTimeoutMs);
-    if (await this.#digestOf(name, deadline.signal).catch(() => undefined)) this.#warn(name);
+    const check = async () => {
+      using deadline = startDeadline(clock, readTimeoutMs, this.#closing.signal);
+      if (await attachments.digestOf(incarnation, "custom-hooks", deadline.signal).catch(() => undefined)) this.#warn(name);
+    };
+    void this.#checks.track(check());
   }
 
-  async #read(name: RepositoryName, signal: AbortSignal): Promise<{ readonly value: StoredFile[]; readonly digest: string } | undefined> {
-    const { attachments } = this.#deps;
-    return await attachments.get<StoredFile[]>(await attachments.incarnationOf(name, signal), "custom-hooks", signal);
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#closing.abort(new CodedError("node_unavailable", "the node is shutting down"));
+    await this.#checks.settled();
   }
 
-  async #digestOf(name: RepositoryName, signal: AbortSignal): Promise<string | undefined> {
-    const { attachments } = this.#deps;
-    // The push that creates a repository finds none.
-    const incarnation = await attachments.incarnationOf(name, signal).catch((error: unknown) => {
+  #read(incarnation: PoolIncarnation, signal: AbortSignal): Promise<{ readonly value: StoredFile[]; readonly digest: string } | undefined> {
+    return this.#deps.attachments.get<StoredFile[]>(incarnation, "custom-hooks", signal);
+  }
+
+  /** Undefined if the repository does not exist. */
+  async #newest(name: RepositoryName, signal: AbortSignal): Promise<PoolIncarnation | undefined> {
+    return await this.#deps.attachments.incarnationOf(name, signal).catch((error: unknown) => {
       if (!CodedError.is(error, "repository_not_found")) throw error;
+      return undefined;
     });
-    return incarnation ? await attachments.digestOf(incarnation, "custom-hooks", signal) : undefined;
   }
 
   #warn({ relativePath }: Pick<RepositoryName, "relativePath">): void {

@@ -1,7 +1,7 @@
 import { mkdir, rm } from "node:fs/promises";
 import type { Caller } from "../../base/index.ts";
 import type { CheckedPush, PublishPush, ReceivePackOptions, ServerPush } from "../../git/index.ts";
-import type { PushHooks } from "../../hooks/index.ts";
+import type { PushHooks, WriteAfterOutbox } from "../../hooks/index.ts";
 import { atomicFailure, checkSameTargets, followSymbolicRefs, isZeroOid, type RefResult, type RefUpdate } from "../../refs/index.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { writeFailure } from "./disk-error.ts";
@@ -65,6 +65,10 @@ export class StandaloneWrite implements RepositoryWrite {
   /** What a push does besides the checks of its objects. */
   async #steps({ runsHooks = true, ...options }: PushOptions, signal: AbortSignal): Promise<ReceivePackOptions> {
     const commit: PublishPush = (push, publishSignal) => this.commit(push, publishSignal);
+    const commitAfterOutbox: WriteAfterOutbox<CheckedPush, readonly RefResult[]> = async (push, publishSignal, enqueued) => {
+      await enqueued;
+      return await commit(push, publishSignal);
+    };
     const { storageName, relativePath, caller, view } = this.#target;
     const from = { repository: { storageName, relativePath }, caller, base: 0, symbolicRefs: view.symbolicRefs };
     const inspection = runsHooks ? await this.#deps.pushHooks.begin(from) : undefined;
@@ -74,7 +78,7 @@ export class StandaloneWrite implements RepositoryWrite {
       ...options,
       signal,
       inspection,
-      publish: inspection?.through(commit) ?? commit,
+      publish: inspection?.through(commitAfterOutbox) ?? commit,
     };
   }
 

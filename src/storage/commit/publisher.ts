@@ -49,6 +49,7 @@ export class Publisher implements AsyncDisposable {
     // This walks the history before the push is in a group, where it would delay the others.
     await rules.forbiddenOn(request.base, linked.signal);
     const member = new PushMember(request, await this.#upload(request, linked.signal), rules, linked.signal);
+    if (request.prerequisite) await abortable(request.prerequisite, linked.signal);
     if (!this.#queue.add(request.path, member)) {
       const fields = { relativePath: request.path };
       throw new CodedError("limit_exceeded", "too many pushes to this repository wait", fields, { retryAfterMs: 1000 });

@@ -1,17 +1,15 @@
 import { randomUUID } from "node:crypto";
-import { createReadStream, mkdtempSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { removeDataDirs, startGitaly } from "../../support/gitaly-process.ts";
-import { makeHistory } from "../../support/history.ts";
-import { simRandom } from "../../support/sim-random.ts";
 import { git } from "../../support/stock-git.ts";
-import { startGitlab } from "../../support/stub-gitlab.ts";
+import { startPermissiveGitlab } from "../../support/stub-gitlab.ts";
 import type { Figure } from "../figures.ts";
 import { ApiServer } from "./api-server.ts";
 import { compareRows, gitBaseline, serverBaseline } from "./compare.ts";
 import { readRows } from "./read-rows.ts";
-import { Samples } from "./samples.ts";
+import { load, prepareSource } from "./setup.ts";
 import { transferRows } from "./transfer-rows.ts";
 
 export interface ForgeOptions {
@@ -28,22 +26,16 @@ export interface ForgeOptions {
 /** The requests of a forge, with varying arguments, to one node on a directory store and to a peer. Errors: if their responses differ. */
 export async function* benchForge({ repo, peer, only = "", maxTrials = Number.POSITIVE_INFINITY }: ForgeOptions): AsyncGenerator<Figure> {
   const root = mkdtempSync(join(tmpdir(), "bench-"));
-  const [source, bundle, relativePath] = [join(root, "source.git"), join(root, "bundle"), `bench/${randomUUID()}.git`];
+  const relativePath = `bench/${randomUUID()}.git`;
   try {
-    if (repo === undefined) makeHistory(join(root, "synthetic"), 1000);
-    await git("clone", "--quiet", "--bare", "--shared", repo ?? join(root, "synthetic"), source);
-    await git("-C", source, "bundle", "create", "--quiet", bundle, "HEAD", "--branches", "--tags");
-    const samples = await Samples.of(source, simRandom(1));
+    const { samples, bundle } = await prepareSource(root, repo);
     const rows = [...readRows(samples), ...transferRows(samples)]
       .filter(({ name }) => name.includes(only))
       .map((row) => ({ ...row, count: Math.min(row.count, maxTrials), warmUp: Math.min(row.warmUp ?? row.count, maxTrials) }));
 
     // Gitaly asks GitLab about every write, so the node does too.
     const secret = randomUUID();
-    await using gitlab = await startGitlab(secret);
-    gitlab.answers["/allowed"] = { body: { status: true } };
-    gitlab.answers["/pre_receive"] = { body: { reference_counter_increased: true } };
-    gitlab.answers["/post_receive"] = { body: { reference_counter_decreased: true } };
+    await using gitlab = await startPermissiveGitlab(secret);
     const hooks = peer && { GITALY_GITLAB_URL: gitlab.url, GITALY_GITLAB_SECRET: secret };
     await using node = startGitaly(join(root, "node"), [], { GITALY_AUTH_TOKEN: secret, ...hooks });
     using ours = new ApiServer((await node.ready()).grpc, secret, relativePath);
@@ -59,16 +51,6 @@ export async function* benchForge({ repo, peer, only = "", maxTrials = Number.PO
   } finally {
     await removeDataDirs(root);
   }
-}
-
-/** Creates the repository on a server, and optimizes it. */
-async function load(server: ApiServer, bundle: string): Promise<void> {
-  async function* requests(): AsyncGenerator<object> {
-    yield { repository: server.repository };
-    for await (const data of createReadStream(bundle, { highWaterMark: 1024 * 1024 })) yield { data };
-  }
-  await server.stream("RepositoryService/CreateRepositoryFromBundle", requests());
-  await server.call("RepositoryService/OptimizeRepository", { strategy: "STRATEGY_EAGER" });
 }
 
 async function optimizedCopy(bundle: string, dir: string): Promise<string> {

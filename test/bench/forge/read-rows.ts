@@ -10,8 +10,8 @@ function trial(method: string, request: object, args: readonly string[], asGit?:
   return { send: (server) => server.call(method, request), git: [{ args }], ...(asGit && { asGit }) };
 }
 
-/** The reads behind the pages of a forge. */
-export function readRows(samples: Samples): readonly Row[] {
+/** The small reads of one page. */
+export function pageRow(samples: Samples): Row {
   const small = [
     () => findCommit(samples),
     () => treeEntry(samples),
@@ -19,6 +19,12 @@ export function readRows(samples: Samples): readonly Row[] {
     () => listRefs(samples),
     () => treeEntries(samples),
   ];
+  const next = () => inSequence(Array.from({ length: 6 }, () => small.map((make) => make())).flat());
+  return { name: "page of 30 sequential RPCs", count: 7, next };
+}
+
+/** The reads behind the pages of a forge. */
+export function readRows(samples: Samples): readonly Row[] {
   // Each commit follows the one before, as on a branch that gets pushes.
   const languageCommits = samples.mainline.slice(0, 20);
   const nextLanguages = () => languages(languageCommits.pop() ?? (samples.mainline[0] as string));
@@ -27,11 +33,7 @@ export function readRows(samples: Samples): readonly Row[] {
     { name: "TreeEntry", count: 150, warmUp: 500, next: () => treeEntry(samples) },
     { name: "GetTreeEntries", count: 40, warmUp: 100, next: () => treeEntries(samples) },
     { name: "ListRefs", count: 30, warmUp: 100, next: () => listRefs(samples) },
-    {
-      name: "page of 30 sequential RPCs",
-      count: 7,
-      next: () => inSequence(Array.from({ length: 6 }, () => small.map((make) => make())).flat()),
-    },
+    pageRow(samples),
     { name: "ListLastCommitsForTree", count: 9, warmUp: 2, next: () => lastCommits(samples) },
     { name: "LastCommitForPath", count: 30, warmUp: 100, next: () => lastCommit(samples) },
     { name: "FindCommits with path", count: 15, warmUp: 5, next: () => history(samples) },

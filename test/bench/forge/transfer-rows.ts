@@ -10,7 +10,7 @@ const identity = ["-c", "user.name=Bench", "-c", "user.email=bench@example.com"]
 
 /** Clones, fetches and writes. The commits to push are made in `samples.dir`. */
 export function transferRows(samples: Samples): readonly Row[] {
-  const git = (args: readonly string[], input = "") => execFileSync("git", ["-C", samples.dir, ...identity, ...args], { input });
+  const git = gitIn(samples);
   const tips = [...new Set(git(["rev-parse", "--branches", "--tags"]).toString().trim().split("\n"))];
   // Each clone wants one more commit, so that no cached response fits.
   const clone = (...more: string[]) => fetch([...tips, samples.commit()], more);
@@ -19,7 +19,7 @@ export function transferRows(samples: Samples): readonly Row[] {
     const { oid, before } = samples.recent(Math.min(20, samples.mainline.length - 1));
     return fetch([oid], ["thin-pack", `have ${before}`]);
   };
-  const push = () => pushOf(samples, git);
+  const push = () => pushOf(samples);
   return [
     { name: "clone", count: 3, warmUp: 0, next: () => clone() },
     { name: "clone, the same again", count: 3, warmUp: 1, next: () => sameClone },
@@ -32,6 +32,10 @@ export function transferRows(samples: Samples): readonly Row[] {
   ];
 }
 
+function gitIn({ dir }: Samples): (args: readonly string[], input?: string) => Buffer {
+  return (args, input = "") => execFileSync("git", ["-C", dir, ...identity, ...args], { input });
+}
+
 function fetch(wants: readonly string[], more: readonly string[]): Trial {
   const args = ["ofs-delta", "no-progress", ...wants.map((oid) => `want ${oid}`), ...more, "done"];
   const command = `${encodePktString("command=fetch\n")}0001${args.map((arg) => encodePktString(`${arg}\n`)).join("")}0000`;
@@ -42,7 +46,8 @@ function fetch(wants: readonly string[], more: readonly string[]): Trial {
 }
 
 /** Pushes a commit that adds a file to the default branch, as a new branch. */
-function pushOf(samples: Samples, git: (args: readonly string[], input?: string) => Buffer): Trial {
+export function pushOf(samples: Samples): Trial {
+  const git = gitIn(samples);
   const text = (args: readonly string[], input?: string) => git(args, input).toString().trim();
   const [name, parent] = [randomUUID(), samples.mainline[0] as string];
   const blob = text(["hash-object", "-w", "--stdin"], `${name}\n`);

@@ -73,8 +73,8 @@ export async function publishThroughHooks(
   const from = { repository: { storageName: "default", relativePath }, caller: { ...unknownCaller, user: actor } };
   const inspection = await hooks.begin({ ...from, base: base.n, symbolicRefs: base.symbolicRefs });
   let published: PublishResult | undefined;
-  const commit = async (_push: CheckedPush) => {
-    published = await storage.publish(request, signal);
+  const commit = async (_push: CheckedPush, _signal: AbortSignal, prerequisite: Promise<unknown> | undefined) => {
+    published = await storage.publish({ ...request, prerequisite }, signal);
     return published.results;
   };
   await inspection?.through(commit)({ commands: updates, atomic, pack: undefined }, signal);

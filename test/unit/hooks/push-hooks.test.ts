@@ -1,7 +1,9 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { neverAborted, requesterOf, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
 import { Hooks, type Outbox, type OutboxEntry, PushHooks, parseOutboxEntry } from "../../../src/hooks/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
+import { deferred } from "../../support/deferred.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 
@@ -109,4 +111,38 @@ test.each(["commands", "listeners", "pushOptions", "id", "node", "repository", "
   const notice = { id: "1", node: "n1", repository, caller: unknownCaller, commands: [], listeners: [], pushOptions: [] };
   expect(parseOutboxEntry(JSON.stringify(notice))).toEqual(notice);
   expect(parseOutboxEntry(JSON.stringify({ ...notice, [field]: undefined }))).toBeUndefined();
+});
+
+test("a write overlaps its outbox entry, and only a drain waits for the entry's removal", async () => {
+  const [put, remove] = [deferred(), deferred()];
+  const steps: string[] = [];
+  const outbox = { put: () => put.promise, remove: () => remove.promise.then(() => void steps.push("removed")) } as unknown as Outbox;
+  const shared = { clock: systemClock, random: systemRandom, logger: silentLogger };
+  const hooks = new Hooks(
+    { webhooks: { urls: { "post-receive": "http://webhook.test" }, secret: undefined } },
+    { ...shared, git: { runHook: () => Promise.reject(new Error("not needed")) }, post: async () => ({ status: 200, body: "" }) },
+  );
+  const repositories = {
+    ...{ node: "n1", outbox, hooksDirs: async () => [], showObjects: () => undefined },
+    withDirectories: () => () => Promise.reject(new Error()),
+  };
+  const pushHooks = new PushHooks({ ...shared, hooks, repositories });
+  const push = await pushHooks.begin({ repository, caller: unknownCaller, base: 1, symbolicRefs: new Map() });
+  const write = push?.through(async (_push, _signal, enqueued) => {
+    steps.push("uploaded");
+    await enqueued;
+    steps.push("committed");
+    return [{ ref: "refs/heads/a", status: "ok" as const }];
+  });
+  const written = write?.({ commands: [{ ref: "refs/heads/a", oldOid: "0", newOid: "1" }], atomic: true, pack: undefined }, neverAborted);
+  await nextTurn();
+  expect(steps).toEqual(["uploaded"]);
+  put.resolve();
+  await written;
+  await push?.followUp();
+  const drained = pushHooks[Symbol.asyncDispose]().then(() => steps.push("drained"));
+  await nextTurn();
+  remove.resolve();
+  await drained;
+  expect(steps).toEqual(["uploaded", "committed", "removed", "drained"]);
 });

@@ -1,0 +1,40 @@
+import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { CheckedTogether, Git } from "../../git/index.ts";
+import type { PushRestrictions } from "../../refs/index.ts";
+import type { PublishRequest } from "../../storage/index.ts";
+import { isRestricted } from "../is-restricted.ts";
+import { isApproved, type QueuedPush } from "./queued-push.ts";
+
+export interface BatchRequestDeps {
+  readonly cache: Pick<RepositoryCache, "acquireGeneration">;
+  readonly git: Pick<Git, "disconnected" | "isFastForward">;
+  readonly pushRestrictions?: PushRestrictions | undefined;
+}
+
+/** The request that commits all pushes of a batch or none. `quarantineDir` has their objects. */
+export function batchRequest(
+  pin: RepositoryPin,
+  quarantineDir: string,
+  members: readonly QueuedPush[],
+  { pack, commands }: CheckedTogether,
+  { cache, git, pushRestrictions }: BatchRequestDeps,
+): PublishRequest {
+  const pushes = members.map(({ push }) => push);
+  return {
+    path: pin.generation.path,
+    base: pin.generation,
+    updates: commands,
+    atomic: pushes.length > 1 || pushes.some(({ atomic }) => atomic),
+    packs: pack ? [pack] : [],
+    keepsTargets: pushes.some(isApproved),
+    keepsHead: pushes.some(({ isPush }) => isPush === false),
+    pushes: pushes.length,
+    actor: [...new Set(members.map(({ actor }) => actor).filter((actor) => actor !== ""))].join(", "),
+    disconnected: async (base, updates, signal) => {
+      await using newer = await cache.acquireGeneration(base, signal);
+      return await git.disconnected(newer, quarantineDir, updates, signal);
+    },
+    restrictions: pushes.some(isRestricted) ? pushRestrictions : undefined,
+    isFastForward: (update, signal) => git.isFastForward(pin, quarantineDir, update, signal),
+  };
+}
