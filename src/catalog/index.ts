@@ -6,6 +6,6 @@ export { type CatalogOptions, createCatalog } from "./postgres-catalog.ts";
 export type { RecentRepository } from "./recent-use.ts";
 export { rebuild } from "./reconcile/rebuild.ts";
 export type { ReconcileCounts } from "./reconcile/reconcile.ts";
-export { Reconciler, type ReconcilerDeps, type ReconcilerOptions } from "./reconcile/reconciler.ts";
-export type { RepositorySource } from "./reconcile/repository-source.ts";
+export { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RequiredReconcilerOptions } from "./reconcile/reconciler.ts";
+export type { ChangeSource, RepositorySource } from "./reconcile/repository-source.ts";
 export { type CatalogChange, removal } from "./statements.ts";

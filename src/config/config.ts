@@ -139,6 +139,8 @@ export interface Config {
     readonly epochIntervalMs: number;
     readonly pendingTimeoutMs: number;
     readonly gcIntervalMs: number;
+    /** Default 30 days. */
+    readonly fullPassIntervalMs?: number | undefined;
     /** Maximum concurrent compactions on this node. Undefined means a quarter of the CPU cores. */
     readonly compactions: number | undefined;
     /** Whether the node takes a read lease if the store is a bucket. Default true. */

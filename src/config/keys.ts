@@ -164,8 +164,14 @@ export const keys = {
   "storage.gc_interval": key(
     "duration",
     lifetime,
-    "Interval between garbage collection sweeps of the whole store, which the nodes share. A sweep costs about ten requests per repository.",
+    "Interval between garbage collection sweeps, which the nodes share. A sweep costs about ten requests per repository that has changed or has garbage waiting.",
     "24h",
+  ),
+  "storage.full_pass_interval": key(
+    "duration",
+    lifetime,
+    "Interval at which garbage collection and catalog reconciliation also visit unchanged repositories, for about ten requests each.",
+    "30d",
   ),
   "storage.max_record_format": key(
     "integer",
@@ -219,7 +225,7 @@ export const keys = {
   "catalog.reconcile_interval": key(
     "duration",
     duration(0, 30 * 24 * hourMs),
-    "Interval at which one node reconciles the catalog with the object store; `0s`: never.",
+    "Interval at which one node reconciles the catalog with the repositories that have changed in the object store; `0s`: never.",
     "1h",
   ),
 

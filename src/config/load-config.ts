@@ -81,6 +81,7 @@ export function build(merged: Merged, cwd: string): LoadedConfig {
       epochIntervalMs: value("storage.epoch_interval"),
       pendingTimeoutMs: value("storage.pending_timeout"),
       gcIntervalMs: value("storage.gc_interval"),
+      fullPassIntervalMs: value("storage.full_pass_interval"),
       readLeases: value("storage.read_leases"),
       compactions: value("storage.compactions"),
       maxRecordFormat: value("storage.max_record_format"),

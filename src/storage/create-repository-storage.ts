@@ -14,11 +14,12 @@ import { type FetchOptions, fetchArtifactFile } from "./artifacts/fetch-artifact
 import { mergeStoredRefTables } from "./artifacts/merge-ref-tables.ts";
 import type { RefTableFiles } from "./artifacts/ref-table-files.ts";
 import { RefTables } from "./artifacts/ref-tables.ts";
+import type { ChangeTracker } from "./changes/change-tracker.ts";
 import type { LostRecordsDeps } from "./collect/check-not-lost.ts";
-import { type CollectOptions, PoolCollector } from "./collect/collect-pool.ts";
-import type { CollectResult } from "./collect/collect-result.ts";
-import { MarkerCheck } from "./collect/marker-check.ts";
+import type { CollectOptions } from "./collect/collect-pool.ts";
+import type { CollectResult, SweepResult } from "./collect/collect-result.ts";
 import { recentArtifacts } from "./collect/recent-artifacts.ts";
+import { StoreCollector } from "./collect/store-collector.ts";
 import { readStoreTime } from "./collect/store-time.ts";
 import type { ChangeDeps } from "./commit/change-repository.ts";
 import { changeSymbolicRef } from "./commit/change-symbolic-ref.ts";
@@ -109,6 +110,8 @@ export interface RepositoryStorageDeps extends Pick<GenerationReaderDeps, "gathe
   readonly sharedRecordFormat?: () => number;
   /** Owned by the caller. Default: the storage takes no lease, and revokes those that records name. */
   readonly leases?: ReadLeases;
+  /** Owned by the caller, who also passes a `trackedStore`. Default: writes leave no change marks. */
+  readonly changes?: ChangeTracker;
 }
 
 /** A storage that writes only after a probe has proven its store. Its health is `unproven` until then. */
@@ -143,7 +146,7 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
   /** The newest format that every node reads and the operator allows. */
   readonly #writableFormat: () => number;
   readonly #closing = sharedAbortController();
-  readonly #markerCheck: MarkerCheck;
+  readonly #collector: StoreCollector;
   readonly #extraConnections = new Semaphore(maxExtraConnections);
   #health: StoreHealth = { state: "unproven", message: "the object store has not been tried yet", code: "store_unavailable" };
 
@@ -155,17 +158,25 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     this.#writableFormat = () => Math.min(recordFormat, shared(), options.maxRecordFormat ?? recordFormat);
     const closing = this.#closing.signal;
     const leases = deps.leases ?? withoutOwnLease(deps, closing);
+    const noteRecord = (generation: Generation) => {
+      if (generation.sameAs === undefined) deps.changes?.noteRepository(generation);
+    };
     const encode: RecordEncoder = (draft) => {
       const holders = this.#writableFormat() >= leaseFormat ? leases.holdersOf(draft) : [];
       const encoded = encodeGeneration({ ...draft, holders }, Math.min(recordFormat, shared()), options.maxRecordFormat);
+      noteRecord(encoded.generation);
       return { ...encoded, baseHolders: draft.holders };
     };
+    const onWritten: SlotDeps["onWritten"] = (generation, previous) => {
+      noteRecord(generation);
+      deps.onWritten?.(generation, previous);
+    };
     this.#refTables = new RefTables(options, deps);
-    this.#deps = { ...deps, reader: this.#reader, leases, encode, refTables: this.#refTables };
+    this.#deps = { ...deps, reader: this.#reader, leases, encode, onWritten, refTables: this.#refTables };
     const mayWrite = () => this.#health.state === "proven" && this.#writableFormat() >= leaseFormat;
     this.#leasedReads = new LeasedReads(options, { ...this.#deps, mayWrite, closing });
     this.repair = createStoreRepair(options, { ...this.#deps, checkWritable: () => this.#checkWritable() });
-    this.#markerCheck = new MarkerCheck(this.#deps);
+    this.#collector = new StoreCollector(options, this.#deps);
     this.purge = createStorePurge(options, this.#deps);
     this.#publisher = new Publisher(options, { ...this.#deps, metrics: storageMetrics(deps.metrics) });
   }
@@ -294,31 +305,29 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     return recentArtifacts(poolId, artifacts, ageMs, this.#deps, signal);
   }
 
-  async *pools(signal: AbortSignal): AsyncGenerator<readonly string[]> {
-    for await (const { prefixes } of listPages(this.#deps.store, { prefix: poolsPrefix, delimiter: "/" }, signal)) {
+  async *pools(signal: AbortSignal, idPrefix = ""): AsyncGenerator<readonly string[]> {
+    for await (const { prefixes } of listPages(this.#deps.store, { prefix: poolsPrefix + idPrefix, delimiter: "/" }, signal)) {
       yield prefixes.map((prefix) => prefix.slice(poolsPrefix.length, -1));
     }
   }
 
-  async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<CollectResult> {
+  async collect(poolId: string, request: CollectRequest, signal: AbortSignal): Promise<CollectResult> {
     this.#checkWritable();
     using linked = linkSignals(signal, this.#closing.signal);
-    await this.#markerCheck.finish(linked.signal);
-    const deps = { ...this.#deps, storeTime: await readStoreTime(this.#deps, linked.signal) };
-    const options = { ...this.#options, purgedPath, ...(atOnce ? { epochMs: 0 } : {}) };
-    const run = () => new PoolCollector(poolId, options, deps).run(linked.signal);
-    let collected = await run();
-    // Two epoch bumps fence every push that could still commit its uploads.
-    for (let retry = 0; atOnce && collected.heldBack > 0 && retry < 2; retry++) {
-      const more = await run();
-      collected = { ...more, deleted: collected.deleted + more.deleted, deletedBytes: collected.deletedBytes + more.deletedBytes };
-    }
-    return collected;
+    return await this.#collector.collect(poolId, request, linked.signal);
+  }
+
+  async sweepPool(poolId: string, storeTime: () => number, signal: AbortSignal): Promise<SweepResult> {
+    this.#checkWritable();
+    using linked = linkSignals(signal, this.#closing.signal);
+    return await this.#collector.sweep(poolId, storeTime, linked.signal);
   }
 
   async publish(request: PublishRequest, signal: AbortSignal): Promise<PublishResult> {
     checkRelativePath(request.path);
     this.#checkWritable();
+    // One mark then covers both the uploads and the record.
+    this.#deps.changes?.noteRepository(request.base);
     return await this.#publisher.publish(request, signal);
   }
 

@@ -10,7 +10,7 @@ import type {
   RefUpdate,
 } from "../refs/index.ts";
 import type { FetchOptions } from "./artifacts/fetch-artifact.ts";
-import type { CollectResult } from "./collect/collect-result.ts";
+import type { CollectResult, SweepResult } from "./collect/collect-result.ts";
 import type { CommitGraphReplacement } from "./commit/replace-commit-graph.ts";
 import type { PackReplacement } from "./commit/replace-packs.ts";
 import type { LeasedGeneration } from "./leases/leased-reads.ts";
@@ -234,14 +234,17 @@ export interface StorageHousekeeping {
   /** Those of a pool's artifacts that are younger than `ageMs`, by the store's clock. Errors: `store_unavailable`. */
   recentArtifacts(poolId: string, artifacts: readonly Artifact[], ageMs: number, signal: AbortSignal): Promise<readonly Artifact[]>;
 
-  /** The ids of all pools, in pages of up to 1,000. */
-  pools(signal: AbortSignal): AsyncIterable<readonly string[]>;
+  /** The ids of all pools, or those that start with `idPrefix`, in pages of up to 1,000. */
+  pools(signal: AbortSignal, idPrefix?: string): AsyncIterable<readonly string[]>;
 
   /**
    * Deletes what no repository of a pool needs. `forceStop` does not wait between the epoch bumps that fence a running push's uploads, so such
    * a push may have to be retried. Errors: `store_refuses_writes`, `store_unavailable`, `failed_precondition`, `corrupt`.
    */
   collect(poolId: string, request: CollectRequest, signal: AbortSignal): Promise<CollectResult>;
+
+  /** Like `collect` without `atOnce`, for a caller that has read the store's clock. */
+  sweepPool(poolId: string, storeTime: () => number, signal: AbortSignal): Promise<SweepResult>;
 }
 
 export interface CollectRequest {

@@ -18,6 +18,7 @@ import { benchGossip } from "./gossip.ts";
 import { soakGossip } from "./gossip-soak.ts";
 import { benchStalls } from "./gossip-stall.ts";
 import { benchHot } from "./hot.ts";
+import { benchIdle } from "./idle.ts";
 import { benchImport } from "./import.ts";
 import { benchJoin } from "./join.ts";
 import { benchLargeClones } from "./large-clones.ts";
@@ -57,6 +58,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
   floods: () => benchFloods({ commits: 3000, rounds: 9, requestsPerSecond: 1000 }),
   abuse: () => benchAbuse({ ms: 6000, connections: 4, scale: 1 }),
   lists: () => benchLongLists({ fields: 199_000, ms: 1000 }),
+  idle: () => benchIdle({ repositories: 1000 }),
   import: () => benchImport({ small: 200, bigMiB: 100 }),
   storage: () => benchGrowth({ pushes: Number(values.pushes), samples: 12, clones: 5, collects: true }),
   transfers: () => benchTransfers({ commits: 1000, rounds: 21 }),

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { neverAborted } from "../../src/base/index.ts";
+import { CodedError, neverAborted } from "../../src/base/index.ts";
 import { Reconciler, type ReconcilerDeps, type ReconcilerOptions, type RepositorySource } from "../../src/catalog/index.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
 import { type CatalogScene, openCatalogScene } from "../support/catalog-scene.ts";
 import { type PostgresCluster, startPostgresCluster } from "../support/postgres-cluster.ts";
+import { SimClock } from "../support/sim-clock.ts";
 import { until } from "../support/until.ts";
 
 let cluster: PostgresCluster;
@@ -28,8 +29,8 @@ const sql = (text: string) => cluster.sql(cluster.primary, text);
 /** A node's reconciler with short intervals. Only the actions of a test make a comparison due. */
 const start = (node: string, options: Partial<ReconcilerOptions> = {}, deps: Partial<ReconcilerDeps> = {}) =>
   new Reconciler(
-    { node, clusterId, intervalMs: 3_600_000, lookIntervalMs: 50, leaseMs: 5000, ...options },
-    { ...scene.parts, database: scene.database, source: scene.source, ...deps },
+    { node, clusterId, intervalMs: 3_600_000, fullPassIntervalMs: 720 * 3_600_000, lookIntervalMs: 50, leaseMs: 5000, ...options },
+    { ...scene.parts, database: scene.database, source: scene.source, changes: scene.changes, ...deps },
   );
 
 /** The scene's source, which counts how often its names are listed. */
@@ -83,7 +84,8 @@ test("changes that a node never recorded are found on request: new repositories,
 
 test("only one of many nodes compares, once per reason", async () => {
   await scene.create("a.git");
-  const counter = counted();
+  // Without marks, each comparison lists the names.
+  const counter = Object.assign(counted(), { changes: { ...scene.changes, areComplete: () => false } });
   await using _one = start("n1", {}, counter);
   await using two = start("n2", {}, counter);
   await using _three = start("n3", {}, counter);
@@ -137,4 +139,69 @@ test("the catalog is compared after an outage of the database, since changes may
     await cluster.primary.start();
   }
   await until("the repository created meanwhile is listed", isListed, 60_000);
+});
+
+/** A reconciler whose loop never runs, and for which a comparison is always due. */
+const stepped = (deps: Partial<ReconcilerDeps> = {}) =>
+  start("n1", { intervalMs: 0, maxPerSecond: Number.POSITIVE_INFINITY }, { clock: new SimClock(), ...deps });
+
+test("a comparison finds marked changes, also of hashed names, without listing the store", async () => {
+  await scene.create("a.git");
+  const counter = counted();
+  await using node = stepped(counter);
+  await node.compareIfDue(neverAborted);
+  const long = `${"x".repeat(200)}.git`;
+  for (const change of [() => scene.create(long), () => scene.push(long), () => scene.remove("a.git")]) {
+    await change();
+    await node.compareIfDue(neverAborted);
+    expect(await scene.listed()).toEqual(await scene.stored());
+  }
+  expect(counter.runs).toBe(1);
+});
+
+test.each([
+  ["the full pass is due", "UPDATE gitaly.reconciliation SET full_pass_at = now() - interval '31 days'"],
+  ["the database was down for a day", "UPDATE gitaly.reconciliation SET covered_until = now() - interval '1 day'"],
+  ["rows were deleted", "DELETE FROM gitaly.repositories WHERE path = 'a.git'"],
+  ["an old member was seen", undefined],
+])("a change without a mark is found when %s", async (_, statement) => {
+  for (const path of ["a.git", "b.git"]) await scene.create(path);
+  await using node = stepped();
+  await node.compareIfDue(neverAborted);
+  await (await scene.openStorage()).remove("b.git", neverAborted);
+  await using later = stepped({
+    changes: { areComplete: () => true, since: (ageMs, signal) => scene.changes.since(ageMs, signal).then((names) => names && []) },
+  });
+  await later.compareIfDue(neverAborted);
+  expect(await isListed()).toBe(false);
+  if (statement) await sql(statement);
+  else {
+    await using witness = start("n2", {}, { clock: new SimClock(), changes: { ...scene.changes, areComplete: () => false } });
+    // The witness itself does not compare.
+    await sql("UPDATE gitaly.reconciliation SET held_until = now() + interval '1 hour'");
+    await witness.compareIfDue(neverAborted);
+    await sql("UPDATE gitaly.reconciliation SET held_until = now()");
+  }
+  await later.compareIfDue(neverAborted);
+  expect(await isListed()).toBe(true);
+});
+
+test("an interrupted full pass resumes after its last page", async () => {
+  await sql(`INSERT INTO gitaly.reconciliation VALUES (true, '${clusterId}', 'n0', now(), now(), now())`);
+  const catalog = await scene.openCatalog();
+  const entry = await scene.create("a.git");
+  for (let at = 100; at < 250; at++) catalog.record({ ...entry, path: `r${at}.git` });
+  await catalog.flush(neverAborted);
+  const probed: string[] = [];
+  let failing = "r220.git";
+  const hasNewer = async (path: string) => {
+    if (path === failing) throw new CodedError("store_unavailable", "down");
+    probed.push(path);
+    return false;
+  };
+  await using node = stepped({ source: { ...scene.source, hasNewer } });
+  await expect(node.compareIfDue(neverAborted)).rejects.toMatchObject({ code: "store_unavailable" });
+  [failing, probed.length] = ["", 0];
+  await node.compareIfDue(neverAborted);
+  expect(probed.filter((path) => path !== "a.git").sort()).toEqual(Array.from({ length: 50 }, (_, at) => `r${200 + at}.git`));
 });

@@ -59,7 +59,17 @@ const table: Record<string, Row> = {
   "an unfinished LFS upload": always("LFS upload", harmless),
 };
 /** Neither git nor git-lfs reads these. Each has a test of its own. */
-const otherKinds: readonly KeyKind[] = ["attachment", "cluster-id", "url-secret", "copy state", "notice", "revoked token", "lease mark"];
+const otherKinds: readonly KeyKind[] = [
+  "attachment",
+  "cluster-id",
+  "url-secret",
+  "copy state",
+  "notice",
+  "revoked token",
+  "lease mark",
+  "change mark",
+  "pass mark",
+];
 
 let scene: DamageScene;
 let intact: Reads;
@@ -75,6 +85,13 @@ beforeAll(async () => {
   expect(Object.values(intact).filter((read) => read.startsWith("error"))).toEqual([]);
 });
 afterAll(() => scene[Symbol.asyncDispose]());
+
+test("a node's writes leave change marks that name the pool and the repository", () => {
+  for (const { poolId, path } of [source, fork]) {
+    const suffix = `.${storeKeys.encodeRepositoryPath(path)}`;
+    expect(keys.filter((key) => key.startsWith(`changed/${poolId}.`) && key.endsWith(suffix))).not.toEqual([]);
+  }
+});
 
 /** The first key of a kind that contains `repoId`. Of the artifacts, only those count that `a.git` had before its last push. */
 function keyOf(kind: KeyKind, repoId = ""): string {
@@ -103,10 +120,11 @@ test("the table covers every kind of key", () => {
     .flatMap((file) => readFileSync(join(dir, file), "utf8").match(/(?<=^export (?:const|function) )\w+(?:Key|Prefix)\b/gm) ?? [])
     .filter((name) => !/^parse|Of[A-Z]/.test(name));
   expect(builders.sort().join(" ")).toBe(
-    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix clusterIdKey contentsPrefix copyStatePrefix " +
+    "acceptedKey artifactKey artifactsPrefix attachmentKey attachmentsPrefix changeMarksPrefix clusterIdKey contentsPrefix copyStatePrefix " +
       "endMarksPrefix forkMarkersPrefix forksPrefix " +
       "generationsPrefix incarnationPrefix inheritanceKey leaseMarkKey leasesPrefix lfsLocksPrefix lfsObjectKey lfsPrefix lfsUploadsPrefix " +
-      "markersCheckedKey markersPrefix outboxPrefix poolsPrefix purgeMarksPrefix repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
+      "markersCheckedKey markersPrefix outboxPrefix passMarksPrefix poolsPrefix purgeMarksPrefix " +
+      "repositoriesPrefix revokedTokensPrefix slotKey urlSecretKey",
   );
 });
 

@@ -1,13 +1,13 @@
 import { pathToFileURL } from "node:url";
 import { LateInit, neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
-import { type Catalog, type CatalogEntry, createCatalog, type RepositorySource } from "../../src/catalog/index.ts";
+import { type Catalog, type CatalogEntry, type ChangeSource, createCatalog, type RepositorySource } from "../../src/catalog/index.ts";
 import { createLoadBalancer, type LoadBalancer } from "../../src/db/index.ts";
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import { createRepositorySource } from "../../src/repository/index.ts";
 import { CloseStack, disposeAsync } from "../../src/server/close-stack.ts";
-import { openObjectStore, type ProbedRepositoryStorage, RepositoryScan } from "../../src/storage/index.ts";
+import { changedRepositories, openObjectStore, type ProbedRepositoryStorage, RepositoryScan } from "../../src/storage/index.ts";
 import type { PostgresCluster } from "./postgres-cluster.ts";
-import { provenStorage, push } from "./scratch-storage.ts";
+import { provenStorage, push, withChangeMarks } from "./scratch-storage.ts";
 import { tempDir } from "./temp-dir.ts";
 
 const parts = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
@@ -17,8 +17,9 @@ export interface CatalogScene extends AsyncDisposable {
   readonly parts: typeof parts;
   readonly storage: ProbedRepositoryStorage;
   readonly source: RepositorySource;
+  readonly changes: ChangeSource;
   readonly database: LoadBalancer;
-  /** Another storage on the same directory, like that of another process. */
+  /** Another storage on the same directory, like that of another process. It leaves no change marks. */
   openStorage(): Promise<ProbedRepositoryStorage>;
   /** A node's catalog. It is closed with the scene. */
   openCatalog(): Promise<Catalog>;
@@ -45,7 +46,9 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
   lateDatabase.set(database);
   const openStore = async () => use(await openObjectStore(pathToFileURL(`${dir.path}/objects`).href, parts));
   const openStorage = async () => use(provenStorage(await openStore()));
-  const storage = await openStorage();
+  const tracked = withChangeMarks({ ...parts, store: await openStore() });
+  use(tracked.changes);
+  const storage = use(provenStorage(tracked.store, {}, tracked));
   const source = createRepositorySource(new RepositoryScan({ ...parts, store: await openStore() }));
   const truth = async (path: string): Promise<CatalogEntry> => {
     const found = await source.newest(path, neverAborted);
@@ -57,6 +60,7 @@ export async function openCatalogScene(cluster: PostgresCluster): Promise<Catalo
     parts,
     storage,
     source,
+    changes: { areComplete: () => true, since: (ageMs, signal) => changedRepositories(ageMs, { ...parts, ...tracked }, signal) },
     database,
     openStorage,
     openCatalog: async () =>

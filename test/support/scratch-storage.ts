@@ -4,6 +4,7 @@ import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts
 import { noMetrics, silentLogger } from "../../src/observability/index.ts";
 import type { LocalPack, RefUpdate } from "../../src/refs/index.ts";
 import {
+  ChangeTracker,
   createRepositoryStorage,
   type Generation,
   type ObjectStore,
@@ -12,6 +13,7 @@ import {
   type PublishResult,
   type RepositoryStorageDeps,
   type RepositoryStorageOptions,
+  trackedStore,
 } from "../../src/storage/index.ts";
 import { encodeGeneration, type GenerationDraft } from "../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, slotKey } from "../../src/storage/records/keys.ts";
@@ -41,6 +43,12 @@ export function provenStorage(
   );
   storage.setHealth({ state: "proven", message: "" });
   return storage;
+}
+
+/** The dependencies with which a storage leaves change marks. */
+export function withChangeMarks(deps: ConstructorParameters<typeof ChangeTracker>[0]): { store: ObjectStore; changes: ChangeTracker } {
+  const changes = new ChangeTracker(deps);
+  return { store: trackedStore(deps.store, changes), changes };
 }
 
 /** Writes files that stand for a pack and its index. */

@@ -278,6 +278,7 @@ export class ServicesFixture {
       },
       ...{ replacePacks: notFaked, mergeRefTables: notFaked, addChecksums: notFaked, collect: notFaked, pools: async function* () {} },
       replaceCommitGraph: notFaked,
+      sweepPool: notFaked,
       recentArtifacts: notFaked,
       purge: {
         poolsOf: notFaked,

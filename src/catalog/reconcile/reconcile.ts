@@ -26,6 +26,10 @@ export interface ReconcileOptions {
   readonly concurrency: number;
   /** Repositories compared per second. Default unlimited. */
   readonly maxPerSecond: number;
+  /** Repositories that are compared first. Default none. */
+  readonly changed: readonly StoredName[];
+  /** Then all rows after this path are compared, and missing rows are added. Undefined: neither. Default "", which is all rows. */
+  readonly after: string | undefined;
 }
 
 /** What is wrong with one repository, not with the store. */
@@ -37,6 +41,8 @@ const defaultReconcileOptions: Omit<ReconcileOptions, "thorough"> = {
   pageSize: 500,
   concurrency: 16,
   maxPerSecond: Number.POSITIVE_INFINITY,
+  changed: [],
+  after: "",
 };
 
 /** Progress of a comparison. */
@@ -60,6 +66,8 @@ export interface ReconcileDeps {
   readonly logger: Logger;
   /** Called after each page. A rejection ends the comparison. */
   readonly onPage?: (counts: ReconcileCounts) => void | Promise<void>;
+  /** Called when the rows up to a path have been compared. */
+  readonly onRowsCompared?: (path: string) => Promise<void>;
 }
 
 // If a row still needs repair after this many rounds, a concurrent comparison is writing it, with the same data.
@@ -100,20 +108,41 @@ class Reconciliation {
         await this.#pageDone(0, signal);
       }
     }
-    await this.#compareRows(signal);
+    await this.#compareChanged(signal);
+    if (this.#options.after === undefined) return this.#counts;
+    await this.#compareRows(this.#options.after, signal);
     await this.#addMissing(signal);
     return this.#counts;
   }
 
-  async #compareRows(signal: AbortSignal): Promise<void> {
+  async #compareChanged(signal: AbortSignal): Promise<void> {
+    const { changed, pageSize } = this.#options;
+    for (let at = 0; at < changed.length; at += pageSize) {
+      const names = changed.slice(at, at + pageSize);
+      // Only its record tells the path of a hashed name.
+      const hashed = await this.#truths(
+        names.filter(({ path }) => path === undefined),
+        signal,
+      );
+      const paths = [...names.flatMap(({ path }) => path ?? []), ...hashed.flatMap(({ truth }) => truth?.path ?? [])];
+      const rows = await rowsOf(this.#deps.database, paths, signal);
+      await this.#repair(await this.#compared(rows, false, signal), signal);
+      await this.#addMissingOf(names, signal);
+      this.#counts.rows += rows.length;
+      await this.#pageDone(names.length, signal);
+    }
+  }
+
+  async #compareRows(from: string, signal: AbortSignal): Promise<void> {
     const { pageSize, hasTables } = this.#options;
-    for (let after = ""; hasTables; ) {
+    for (let after = from; hasTables; ) {
       const rows = await rowsAfter(this.#deps.database, after, pageSize, signal);
       await this.#repair(await this.#compared(rows, this.#options.thorough, signal), signal);
       this.#counts.rows += rows.length;
       await this.#pageDone(rows.length, signal);
       if (rows.length < pageSize) return;
       after = (rows.at(-1) as CatalogChange).path;
+      await this.#deps.onRowsCompared?.(after);
     }
   }
 

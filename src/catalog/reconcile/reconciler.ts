@@ -12,9 +12,10 @@ import {
 import type { LoadBalancer } from "../../db/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
 import { type Deferred, deferred } from "../deferred.ts";
+import { beginFullPass, coverChanges, forgetCoverage, readCoverage, saveFullPass } from "./coverage.ts";
 import { claimMark, endMark, type Holder, type ReconcileMark, readMark, renewMark } from "./mark.ts";
-import { type ReconcileCounts, reconcile } from "./reconcile.ts";
-import type { RepositorySource } from "./repository-source.ts";
+import { type ReconcileCounts, type ReconcileOptions, reconcile } from "./reconcile.ts";
+import type { ChangeSource, RepositorySource } from "./repository-source.ts";
 
 /** Periodic comparison of the catalog with the object store, by one node at a time. */
 export interface ReconcilerOptions {
@@ -24,6 +25,8 @@ export interface ReconcilerOptions {
   readonly clusterId: string;
   /** Time between two comparisons. */
   readonly intervalMs: number;
+  /** Time between two comparisons of all repositories. The others cover those that have a change mark. */
+  readonly fullPassIntervalMs: number;
   /** Interval at which a node checks whether a comparison is due, varied at random by up to half. Default 30000 ms. */
   readonly lookIntervalMs: number;
   /** Another node may take over after this long without a renewal. Default 60000 ms. */
@@ -34,7 +37,10 @@ export interface ReconcilerOptions {
   readonly concurrency: number;
 }
 
-const defaultReconcilerOptions: Omit<ReconcilerOptions, "node" | "clusterId" | "intervalMs"> = {
+/** The options without a default. */
+export type RequiredReconcilerOptions = Pick<ReconcilerOptions, "node" | "clusterId" | "intervalMs" | "fullPassIntervalMs">;
+
+const defaultReconcilerOptions: Omit<ReconcilerOptions, keyof RequiredReconcilerOptions> = {
   lookIntervalMs: 30_000,
   leaseMs: 60_000,
   maxPerSecond: 100,
@@ -44,6 +50,7 @@ const defaultReconcilerOptions: Omit<ReconcilerOptions, "node" | "clusterId" | "
 export interface ReconcilerDeps {
   readonly database: LoadBalancer;
   readonly source: RepositorySource;
+  readonly changes: ChangeSource;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -56,6 +63,8 @@ const firstRetryMs = 500;
 const endTimeoutMs = 2000;
 /** PostgreSQL's error code for a missing table: the catalog has not created its tables yet. */
 const undefinedTable = "42P01";
+/** The same for a column that a migration has yet to add. */
+const undefinedColumn = "42703";
 /** Small, since the lease is renewed after each page. */
 const pageSize = 100;
 const results = ["added", "noted", "corrected", "removed", "overtaken", "damaged"] as const;
@@ -74,7 +83,7 @@ export class Reconciler implements AsyncDisposable {
   /** The last warning, so that it is logged only once. */
   #lastWarning = "";
 
-  constructor(options: Partial<ReconcilerOptions> & Pick<ReconcilerOptions, "node" | "clusterId" | "intervalMs">, deps: ReconcilerDeps) {
+  constructor(options: Partial<ReconcilerOptions> & RequiredReconcilerOptions, deps: ReconcilerDeps) {
     this.#options = { ...defaultReconcilerOptions, ...options };
     this.#deps = deps;
     // This node may have lost queued changes when it last stopped.
@@ -86,7 +95,7 @@ export class Reconciler implements AsyncDisposable {
     );
     deps.metrics.gauge(
       "gitaly_cluster_catalog_reconcile_age_seconds",
-      "Time since any node last reconciled the whole catalog with the object store; NaN: unknown",
+      "Time since any node last finished reconciling the catalog with the object store; NaN: unknown",
       [],
       (gauge) => gauge.set(this.#finishedAtMs === undefined ? Number.NaN : (deps.clock.monotonic() - this.#finishedAtMs) / 1000),
     );
@@ -111,11 +120,11 @@ export class Reconciler implements AsyncDisposable {
       await this.#pause(waitMs * (0.5 + random.float()), signal);
       if (signal.aborted) return;
       try {
-        await this.#compareIfDue(signal);
+        await this.compareIfDue(signal);
         failures = 0;
       } catch (error) {
         if (signal.aborted) return;
-        if (CodedError.is(error, "conflict") || errnoOf(error) === undefinedTable)
+        if (CodedError.is(error, "conflict") || errnoOf(error) === undefinedTable || errnoOf(error) === undefinedColumn)
           logger.debug("catalog reconciliation postponed", { error });
         else this.#warnOnce("cannot compare the catalog with the object store; will retry", { error });
         // While the database was unavailable, a full queue may have dropped changes.
@@ -126,7 +135,8 @@ export class Reconciler implements AsyncDisposable {
     }
   }
 
-  async #compareIfDue(signal: AbortSignal): Promise<void> {
+  /** One step of the periodic loop. Errors: those of `reconcile`, `conflict`. */
+  async compareIfDue(signal: AbortSignal): Promise<void> {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
     const mark = await readMark(database, signal);
@@ -137,6 +147,7 @@ export class Reconciler implements AsyncDisposable {
       });
       return;
     }
+    if (!this.#deps.changes.areComplete()) await forgetCoverage(database, signal);
     const nowMs = clock.monotonic();
     if (mark?.finishedAgeMs !== undefined) this.#finishedAtMs = nowMs - mark.finishedAgeMs;
     if (mark && !isDue(mark, this.#options, nowMs - this.#requestedAtMs)) return;
@@ -155,7 +166,11 @@ export class Reconciler implements AsyncDisposable {
     };
     const pace = atOnce ? {} : { concurrency, maxPerSecond };
     try {
-      await reconcile({ thorough: false, pageSize, ...pace }, { ...this.#deps, onPage }, signal);
+      const onRowsCompared = (path: string) => saveFullPass(database, by.holder, path, signal);
+      const scope = await this.#scope(by, signal);
+      await reconcile({ thorough: false, pageSize, ...pace, ...scope }, { ...this.#deps, onPage, onRowsCompared }, signal);
+      if (scope.after !== undefined) await saveFullPass(database, by.holder, undefined, signal);
+      await coverChanges(database, by.holder, signal);
       whole = true;
       this.#finishedAtMs = clock.monotonic();
       this.#lastWarning = "";
@@ -168,6 +183,18 @@ export class Reconciler implements AsyncDisposable {
         logger.debug("cannot release the reconciliation lease", { error }),
       );
     }
+  }
+
+  /** What the comparison has to cover: the changes since the last one and the rest of an unfinished full pass, or a new full pass. */
+  async #scope({ holder }: Holder, signal: AbortSignal): Promise<Pick<ReconcileOptions, "changed" | "after">> {
+    const { database, changes } = this.#deps;
+    const { coveredAgeMs, fullPassAgeMs, resumeAfter, hasLostRows } = await readCoverage(database, signal);
+    const isFullPassDue = hasLostRows || (resumeAfter === undefined && fullPassAgeMs >= this.#options.fullPassIntervalMs);
+    const changed = coveredAgeMs === undefined || isFullPassDue ? undefined : await changes.since(coveredAgeMs, signal);
+    if (changed) return { changed, after: resumeAfter };
+    await beginFullPass(database, holder, signal);
+    if (!changes.areComplete()) await forgetCoverage(database, signal);
+    return { changed: [], after: "" };
   }
 
   /** Waits for `ms`, or less if a comparison is requested. */

@@ -20,3 +20,11 @@ export interface RepositorySource {
   /** Whether a record with a later generation exists. */
   hasNewer(path: string, generation: number, signal: AbortSignal): Promise<boolean>;
 }
+
+/** The store's change marks. */
+export interface ChangeSource {
+  /** Whether every member leaves them. */
+  areComplete(): boolean;
+  /** The repositories that may have changed within the last `ageMs`; undefined if the marks do not go back that far. */
+  since(ageMs: number, signal: AbortSignal): Promise<readonly StoredName[] | undefined>;
+}

@@ -1,24 +1,21 @@
 import { type Clock, CodedError, type Random } from "../../base/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
+import type { DueMarks, PoolMark, SweptPools } from "./swept-store.ts";
 
 export interface GarbageSweepOptions {
   /** Time between the starts of two sweeps, in milliseconds. */
   readonly intervalMs: number;
+  /** Time between two visits of a pool that has no change mark, in milliseconds. */
+  readonly fullPassIntervalMs: number;
 }
 
 export interface GarbageSweepDeps {
-  readonly storage: {
-    /** The ids of all pools, in pages. */
-    pools(signal: AbortSignal): AsyncIterable<readonly string[]>;
-    addChecksums(poolId: string, signal: AbortSignal): Promise<number>;
-    collect(
-      poolId: string,
-      options: { readonly atOnce: boolean },
-      signal: AbortSignal,
-    ): Promise<{ readonly deleted: number; readonly deletedBytes: number; readonly unaccounted: number }>;
-  };
-  /** Whether this node is responsible for a pool. While nodes disagree, two may collect it, or none until the next sweep. */
-  readonly isMine: (poolId: string) => boolean;
+  readonly storage: SweptPools;
+  readonly marks: DueMarks;
+  /** Whether every member leaves change marks. While one may not, each sweep visits all pools. */
+  readonly areMarksComplete: () => boolean;
+  /** Whether this node is responsible for a pool or a shard. While nodes disagree, two may collect it, or none until the next sweep. */
+  readonly isMine: (id: string) => boolean;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -31,7 +28,21 @@ const firstDelayMs = 10 * 60_000;
 /** The pause after a pool failed because the store was unavailable. */
 const outageMs = 60_000;
 
-/** Periodically collects garbage in all pools of the store. The nodes of a cluster divide the pools among themselves. */
+const maxAttempts = 10;
+const concurrency = 4;
+const watchIntervalMs = 10_000;
+
+/** The state of one sweep. */
+interface Sweep {
+  /** Every marked pool, with its marks if it is this node's. */
+  readonly marked: Map<string, PoolMark[]>;
+  unaccounted: number;
+}
+
+/**
+ * Periodically collects garbage in the pools that have a change mark, and in the shards that are due for a full pass. The nodes of a cluster
+ * divide both among themselves.
+ */
 export class GarbageSweep {
   readonly #options: GarbageSweepOptions;
   readonly #deps: GarbageSweepDeps;
@@ -67,6 +78,27 @@ export class GarbageSweep {
 
   /** Sweeps until `signal` aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
+    await Promise.all([this.#sweepPeriodically(signal), this.#watchMembers(signal)]);
+  }
+
+  /** Collects each of this node's due pools once. Errors: `store_unavailable` if the store cannot list them, or takes no marks. */
+  async sweep(signal: AbortSignal): Promise<void> {
+    const { marks, isMine, areMarksComplete, clock } = this.#deps;
+    const sweep: Sweep = { marked: new Map(), unaccounted: 0 };
+    for await (const mark of marks.changeMarks(signal)) {
+      const own = sweep.marked.get(mark.poolId) ?? [];
+      if (isMine(mark.poolId)) own.push(mark);
+      sweep.marked.set(mark.poolId, own);
+    }
+    const changed = [...sweep.marked].flatMap(([poolId, own]) => (own.length > 0 ? [poolId] : []));
+    await this.#visitAll(changed, sweep, signal);
+    if (areMarksComplete()) await this.#continueFullPass(sweep, signal);
+    else await this.#visitUnmarked("", isMine, sweep, signal);
+    this.#sweptAtMs = clock.monotonic();
+    this.#unaccounted = sweep.unaccounted;
+  }
+
+  async #sweepPeriodically(signal: AbortSignal): Promise<void> {
     const { clock, random, logger } = this.#deps;
     const { intervalMs } = this.#options;
     let waitMs = Math.min(firstDelayMs, intervalMs) * (0.5 + random.float());
@@ -81,31 +113,88 @@ export class GarbageSweep {
     }
   }
 
-  /** Collects each of this node's pools once. Errors: those of `pools`. */
-  async sweep(signal: AbortSignal): Promise<void> {
-    const { storage, isMine, clock, logger } = this.#deps;
-    let allUnaccounted = 0;
-    for await (const page of storage.pools(signal)) {
-      for (const poolId of page.filter(isMine)) {
-        try {
-          const { deleted, deletedBytes, unaccounted } = await storage.collect(poolId, { atOnce: false }, signal);
-          this.#deletedFiles.add(deleted);
-          this.#deletedBytes.add(deletedBytes);
-          allUnaccounted += unaccounted;
-          if (unaccounted > 0)
-            logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
-          await storage.addChecksums(poolId, signal);
-        } catch (error) {
-          signal.throwIfAborted();
-          this.#failures.add();
-          logger.warn("the garbage of some repositories could not be collected", { poolId, error });
-          // The next pools would fail too.
-          if (CodedError.is(error, "store_unavailable") || CodedError.is(error, "store_refuses_writes"))
-            await clock.sleep(outageMs, signal);
-        }
+  /** A member that leaves no marks invalidates the full pass, even if it is gone before the next sweep. */
+  async #watchMembers(signal: AbortSignal): Promise<void> {
+    const { marks, areMarksComplete, clock, logger } = this.#deps;
+    for (let wereComplete = true, mustReset = false; !signal.aborted; await clock.sleep(watchIntervalMs, signal).catch(() => {})) {
+      const areComplete = areMarksComplete();
+      mustReset ||= wereComplete && !areComplete;
+      wereComplete = areComplete;
+      try {
+        if (mustReset) await marks.resetFullPass(signal);
+        mustReset = false;
+      } catch (error) {
+        logger.debug("cannot reset the full pass; will retry", { error });
       }
     }
-    this.#sweptAtMs = clock.monotonic();
-    this.#unaccounted = allUnaccounted;
   }
+
+  async #continueFullPass(sweep: Sweep, signal: AbortSignal): Promise<void> {
+    const { marks, isMine, areMarksComplete } = this.#deps;
+    for (const shard of await marks.dueShards(this.#options.fullPassIntervalMs, signal)) {
+      if (!isMine(shard.prefix)) continue;
+      await this.#visitUnmarked(shard.prefix, () => true, sweep, signal);
+      if (areMarksComplete()) await marks.finishShard(shard, signal);
+    }
+  }
+
+  /** A marked pool is left to its own node. */
+  async #visitUnmarked(idPrefix: string, isWanted: (poolId: string) => boolean, sweep: Sweep, signal: AbortSignal): Promise<void> {
+    for await (const page of this.#deps.storage.pools(signal, idPrefix)) {
+      const unmarked = page.filter((poolId) => !sweep.marked.has(poolId) && isWanted(poolId));
+      await this.#visitAll(unmarked, sweep, signal);
+    }
+  }
+
+  async #visitAll(poolIds: readonly string[], sweep: Sweep, signal: AbortSignal): Promise<void> {
+    const { marks } = this.#deps;
+    for (let at = 0; at < poolIds.length; at += concurrency) {
+      const storeTime = await this.#despiteOutage(() => marks.storeTime(signal), signal);
+      const visit = async (poolId: string) => {
+        const startedAtMs = storeTime();
+        const isSettled = await this.#collect(poolId, storeTime, sweep, signal);
+        await this.#despiteOutage(() => marks.update(poolId, sweep.marked.get(poolId) ?? [], { isSettled, startedAtMs }, signal), signal);
+      };
+      const results = await Promise.allSettled(poolIds.slice(at, at + concurrency).map(visit));
+      for (const result of results) if (result.status === "rejected") throw result.reason;
+    }
+  }
+
+  /** Returns whether the pool is settled. One that fails or has unaccounted files is not, so each sweep reports it again. */
+  async #collect(poolId: string, storeTime: () => number, sweep: Sweep, signal: AbortSignal): Promise<boolean> {
+    const { storage, clock, logger } = this.#deps;
+    try {
+      const { deleted, deletedBytes, unaccounted, isSettled, lacksChecksums } = await storage.sweepPool(poolId, storeTime, signal);
+      this.#deletedFiles.add(deleted);
+      this.#deletedBytes.add(deletedBytes);
+      sweep.unaccounted += unaccounted;
+      if (unaccounted > 0)
+        logger.warn("files of no known repository were kept; run `gitaly repo fsck --all --repair`", { poolId, files: unaccounted });
+      if (lacksChecksums) await storage.addChecksums(poolId, signal);
+      return isSettled;
+    } catch (error) {
+      signal.throwIfAborted();
+      this.#failures.add();
+      logger.warn("the garbage of some repositories could not be collected", { poolId, error });
+      // The next pools would fail too.
+      if (isOutage(error)) await clock.sleep(outageMs, signal);
+      return false;
+    }
+  }
+
+  /** A short outage must not postpone the remaining pools to the next sweep. */
+  async #despiteOutage<T>(request: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await request();
+      } catch (error) {
+        if (!isOutage(error) || attempt === maxAttempts) throw error;
+        await this.#deps.clock.sleep(outageMs, signal);
+      }
+    }
+  }
+}
+
+function isOutage(error: unknown): boolean {
+  return CodedError.is(error, "store_unavailable") || CodedError.is(error, "store_refuses_writes");
 }

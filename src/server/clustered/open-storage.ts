@@ -3,12 +3,14 @@ import type { ClusterLocation } from "../../cluster/index.ts";
 import { checkSourceStopped, followMove, isMarked, markDataDir, openClusterStore, peerCalls, verifyStore } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import {
+  ChangeTracker,
   createRepositoryStorage,
   type ObjectStore,
   type ProbedRepositoryStorage,
   type ReadLeases,
   type RepositoryStorageDeps,
   type StoreIdentity,
+  trackedStore,
 } from "../../storage/index.ts";
 import { disposeAsync } from "../close-stack.ts";
 import { type OpenLeasesDeps, openLeases } from "./open-leases.ts";
@@ -43,7 +45,9 @@ export async function openStorage(
   onWaiting("the object store");
   const storeOptions = { servedBefore: isMarked(dataDir), publicEndpoint: config.objectStorage.publicUrl };
   const opened = await openClusterStore(location.storeUrl, storeOptions, deps, signal);
-  const store = closing.use("object store", opened, disposeAsync);
+  closing.use("object store", opened, disposeAsync);
+  const changes = closing.use("change marks", new ChangeTracker({ ...deps, store: opened }), disposeAsync);
+  const store = trackedStore(opened, changes);
   const leases = await openLeases(config, { url: location.storeUrl, store }, { ...forLeases, node });
   const { retentionMs: keepMs, pendingTimeoutMs: pendingMs, epochIntervalMs: epochMs, maxRecordFormat } = config.storage;
   const options = { writer: name, keepMs, pendingMs, epochMs, maxRecordFormat };
@@ -53,6 +57,7 @@ export async function openStorage(
       ...deps,
       store,
       leases,
+      changes,
       sharedRecordFormat: recordFormat,
       lostRecords,
       onWritten,

@@ -30,7 +30,7 @@ import {
 } from "../../cluster/index.ts";
 import type { Config } from "../../config/index.ts";
 import { poolLfsStores } from "../../lfs/index.ts";
-import { Compactor, ExpirySweep, GarbageSweep, ReadMeter, type StandbyNotifier } from "../../maintenance/index.ts";
+import { Compactor, ReadMeter, type StandbyNotifier } from "../../maintenance/index.ts";
 import {
   AuditedRepositories,
   ClusteredHousekeeping,
@@ -42,12 +42,11 @@ import {
   SharedFetches,
 } from "../../repository/index.ts";
 import { ownersOf } from "../../routing/index.ts";
-import { newestRecordFormat, openPublicObjects, type ProbedRepositoryStorage } from "../../storage/index.ts";
+import { newestRecordFormat, openPublicObjects } from "../../storage/index.ts";
 import { CloseStack, disposeAsync } from "../close-stack.ts";
 import { announceDatabase } from "../database/announce-database.ts";
 import { locateDatabase } from "../database/locate-database.ts";
 import { openDatabase } from "../database/open-database.ts";
-import { reconcileCatalog } from "../database/reconcile-catalog.ts";
 import type { NodeParts } from "../node-parts.ts";
 import type { NodePresence } from "../node-presence.ts";
 import { openHooks, storedHooksDir } from "../open-hooks.ts";
@@ -56,6 +55,7 @@ import { ClusteredPresence } from "./clustered-presence.ts";
 import { type EnteredGossip, enterGossip } from "./enter-gossip.ts";
 import { maintainStore } from "./maintain-store.ts";
 import { type OpenStorageDeps, openStorage } from "./open-storage.ts";
+import { runPeriodicJobs } from "./run-periodic-jobs.ts";
 import { watchLoad } from "./watch-load.ts";
 
 /**
@@ -166,17 +166,15 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   closing.use("compaction", compactor, disposeAsync);
   node.lfsService.set(openLfsService(config, poolLfsStores({ direct: config.lfs.signedUrls }, { ...parts, storage, store }), node));
 
-  const sweeps = createSweeps({ gcIntervalMs: config.storage.gcIntervalMs, storageName }, { node, storage, catalog, repositories });
   const { balancer, sticking, fleetWide } = config.database;
   const settings = { balancer, sticking, fleetWide, clusterId: originId, liveNodes: () => liveNodes(node.views.current) };
   const background = [
     openDatabase(databaseLocation, { ...parts, closing: servers, database: node.database, settings }, signal),
-    reconcileCatalog({ node: name, clusterId: originId, intervalMs: config.catalog.reconcileIntervalMs }, { ...node, store }, signal),
     announceDatabase(databaseLocation, { clock, catalog, membership }, signal),
     gossip.loop.run(signal),
     gossip.monitor.run(signal),
     gossip.check.run(signal),
-    ...sweeps.map((sweep) => sweep.run(signal)),
+    runPeriodicJobs(config, { node, store, storage, catalog, repositories, membership, originId }, signal),
     settleRing({ clock, membership }, signal),
     cacheWatch.run(signal),
     storeWatch.run(signal),
@@ -263,32 +261,6 @@ function maintenanceCallbacks(
     prune: (path, signal, which) => housekeeping.prune(path, signal, which),
     optimize: (path, options, signal) => housekeeping.optimize(path, options, signal),
   };
-}
-
-/** Creates the sweeps that delete garbage and expired repositories. Each share of that work runs on one node at a time. */
-function createSweeps(
-  { gcIntervalMs, storageName }: { readonly gcIntervalMs: number; readonly storageName: string },
-  deps: {
-    readonly node: NodeParts;
-    readonly storage: ProbedRepositoryStorage;
-    readonly catalog: Catalog;
-    readonly repositories: ClusteredRepositories;
-  },
-): readonly [GarbageSweep, ExpirySweep] {
-  const { node, storage, catalog, repositories } = deps;
-  const isMine = (key: string) => node.views.current.ring.owners(key, 1)[0]?.name === node.name;
-  const garbage = new GarbageSweep({ intervalMs: gcIntervalMs }, { ...node, storage, isMine });
-  const expiry = new ExpirySweep({
-    ...node,
-    expired: (nowMs, signal) => catalog.expired(nowMs, signal),
-    remove: async (path, signal) => {
-      const id = await repositories.removeExpired(path, signal);
-      const repository = { storageName, relativePath: path, id };
-      if (id !== undefined) node.audit?.write({ access: "write", caller: { user: "", action: "expiry" }, repository });
-    },
-    isMine: () => isMine("expired repositories"),
-  });
-  return [garbage, expiry];
 }
 
 /** The view of the cluster that decides which outbox entries this node delivers to hooks. */

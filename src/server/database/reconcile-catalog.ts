@@ -1,7 +1,7 @@
-import { Reconciler, type ReconcilerOptions } from "../../catalog/index.ts";
+import { type ChangeSource, Reconciler, type RequiredReconcilerOptions } from "../../catalog/index.ts";
 import type { MemberViews } from "../../cluster/index.ts";
 import { createRepositorySource } from "../../repository/index.ts";
-import { type ObjectStore, RepositoryScan } from "../../storage/index.ts";
+import { changedRepositories, type ObjectStore, RepositoryScan } from "../../storage/index.ts";
 import type { NodeParts } from "../node-parts.ts";
 
 /**
@@ -9,8 +9,11 @@ import type { NodeParts } from "../node-parts.ts";
  * Never rejects.
  */
 export async function reconcileCatalog(
-  options: Pick<ReconcilerOptions, "node" | "clusterId" | "intervalMs">,
-  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "database" | "views"> & { readonly store: ObjectStore },
+  options: RequiredReconcilerOptions,
+  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "database" | "views"> & {
+    readonly store: ObjectStore;
+    readonly areMarksComplete: () => boolean;
+  },
   signal: AbortSignal,
 ): Promise<void> {
   const { clock, random, logger, metrics, views, store } = deps;
@@ -18,7 +21,11 @@ export async function reconcileCatalog(
   const database = await deps.database.wait(signal).catch(() => undefined);
   if (!database || signal.aborted) return;
   const source = createRepositorySource(new RepositoryScan({ store, clock, random }));
-  await using reconciler = new Reconciler(options, { database, source, clock, random, logger, metrics });
+  const changes: ChangeSource = {
+    areComplete: deps.areMarksComplete,
+    since: (ageMs, limited) => changedRepositories(ageMs, deps, limited),
+  };
+  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics });
   // A member that fails may have committed changes without recording them in the catalog.
   using _watch = onMemberFailed(views, () => reconciler.ask());
   await new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));

@@ -4,10 +4,11 @@ import { parseLfsKey } from "../lfs/lfs-keys.ts";
 import { unneededLfsObjects } from "../lfs/unneeded-lfs-objects.ts";
 import type { ListedObject } from "../object-store.ts";
 import type { Generation } from "../records/generation.ts";
+import { checksumFormat } from "../records/generation-codec.ts";
 import { parseArtifactName } from "../records/keys.ts";
 import { markEnded, markerKeys, writeMarkers } from "../records/markers.ts";
 import { checkNotLost } from "./check-not-lost.ts";
-import type { CollectResult } from "./collect-result.ts";
+import type { SweepResult } from "./collect-result.ts";
 import { inBatches } from "./in-batches.ts";
 import { listPoolFiles, type PoolFiles } from "./pool-files.ts";
 import { type CollectDeps, ignoreRaces, type Member, PoolMembers, type PoolMembersOptions } from "./pool-members.ts";
@@ -26,6 +27,8 @@ interface UnneededFile extends ListedObject {
   readonly gcEpoch?: number | undefined;
 }
 
+const postponed: SweepResult = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isSettled: false, lacksChecksums: false };
+
 /**
  * Deletes what no repository of a pool needs. Runs may overlap, and one may stop or pause anywhere: an artifact is deleted only once
  * nothing can ever reference it again, so even a very late deletion is safe. Errors: `store_unavailable`; `failed_precondition` if a newer
@@ -42,7 +45,7 @@ export class PoolCollector {
     this.#deps = deps;
   }
 
-  async run(signal: AbortSignal): Promise<CollectResult> {
+  async run(signal: AbortSignal): Promise<SweepResult> {
     const { store } = this.#deps;
     // The list of files ends before the last list of markers begins. Otherwise the files of a fork that is created meanwhile would be
     // reported as unaccounted.
@@ -50,7 +53,7 @@ export class PoolCollector {
     const members = new PoolMembers(this.#poolId, files, this.#options, this.#deps);
     let unneeded: readonly UnneededFile[];
     do {
-      if (!(await members.readMarked(signal))) return { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0 };
+      if (!(await members.readMarked(signal))) return postponed;
       unneeded = this.#unneeded(files, members);
     } while (await members.readEnded(ownersOf(unneeded), signal));
     const filesWithAction = (action: Action) =>
@@ -61,7 +64,14 @@ export class PoolCollector {
     const waiting = filesWithAction("wait");
     for (const repoId of ownersOf(waiting)) await this.#bumpEpoch(members.incarnations.get(repoId), signal);
     const deletedBytes = deletable.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-    return { deleted: deletable.length, deletedBytes, heldBack: waiting.length, unaccounted: filesWithAction("report").length };
+    return {
+      deleted: deletable.length,
+      deletedBytes,
+      heldBack: waiting.length,
+      unaccounted: filesWithAction("report").length,
+      isSettled: deletable.length === unneeded.length && !changesWithTime(files, members, deletable),
+      lacksChecksums: [...members.incarnations.values()].some((member) => member.state === "live" && member.format < checksumFormat),
+    };
   }
 
   #unneeded({ artifacts, lfsObjects }: PoolFiles, { incarnations, needed }: PoolMembers): readonly UnneededFile[] {
@@ -109,6 +119,16 @@ function actionFor({ gcEpoch }: UnneededFile, owner: Member | undefined): Action
   if (!owner || owner.state === "unknown") return "report";
   if (owner.state !== "live" || gcEpoch === undefined) return "delete";
   return owner.gcEpoch > gcEpoch + gcEpochSlack ? "delete" : "wait";
+}
+
+/** Whether something that the pool needs now can become garbage without a write. */
+function changesWithTime(files: PoolFiles, { incarnations, needed, current }: PoolMembers, deleted: readonly UnneededFile[]): boolean {
+  const deletedKeys = new Set(deleted.map(({ key }) => key));
+  return (
+    [...incarnations.values()].some((member) => (member.state === "live" ? member.expiresAtMs !== 0 : member.state !== "ended")) ||
+    [...needed].some((name) => !current.has(name)) ||
+    files.lfsObjects.some(({ key }) => parseLfsKey(key)?.kind === "upload" && !deletedKeys.has(key))
+  );
 }
 
 function ownersOf(files: readonly UnneededFile[]): ReadonlySet<string> {

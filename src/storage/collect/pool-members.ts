@@ -50,7 +50,10 @@ interface Marked {
 
 /** The state of an incarnation according to the records. A pool may have many members, so their generations are not held in memory. */
 type MemberState =
-  | ({ readonly state: "live" } & Pick<Generation, "path" | "repoId" | "n" | "gcEpoch" | "bumpGen" | "ancestors">)
+  | ({ readonly state: "live" } & Pick<
+      Generation,
+      "path" | "repoId" | "n" | "gcEpoch" | "bumpGen" | "ancestors" | "expiresAtMs" | "format"
+    >)
   /** Removed, and still restorable. */
   | ({ readonly state: "retained" } & Pick<Generation, "path" | "ancestors">)
   /** Removed and no longer restorable, or never begun and unable to begin. */
@@ -68,6 +71,8 @@ export class PoolMembers {
   readonly incarnations = new Map<string, Member>();
   /** The artifacts that retained generations reference. */
   readonly needed = new Set<string>();
+  /** Those of them that the newest generation of a live repository references. */
+  readonly current = new Set<string>();
   /** When each incarnation was purged last, by repository id. Only a purge reads this. */
   readonly #purgedAtMs = new Map<string, number>();
   readonly #poolId: string;
@@ -178,7 +183,8 @@ export class PoolMembers {
     this.#deps.onRetained?.(path, names);
     if (!isLive) return held ? { state: "retained", path, ancestors } : { state: "ended" };
     await this.#checkComplete(newest, signal);
-    return { state: "live", path, repoId, n, gcEpoch, bumpGen, ancestors };
+    for (const { name } of artifactsOf(newest)) this.current.add(name);
+    return { state: "live", path, repoId, n, gcEpoch, bumpGen, ancestors, expiresAtMs: newest.expiresAtMs, format: newest.format };
   }
 
   /**

@@ -1,6 +1,6 @@
 import { CodedError, randomHex } from "../../base/index.ts";
 import { isStoreKey, type ObjectStore } from "../object-store.ts";
-import { clusterIdKey, idByteCount, leasesPrefix, repositoriesPrefix } from "../records/keys.ts";
+import { clusterIdKey, idByteCount, leasesPrefix, passMarksPrefix, repositoriesPrefix } from "../records/keys.ts";
 import { readClusterId, reserveForCopy, unopenedCopy } from "../records/recorded-id.ts";
 import { listPages } from "../scan/list-all.ts";
 import { checkNotDiverged } from "./check-divergence.ts";
@@ -11,7 +11,7 @@ import { type CopyDeps, takenOver } from "./pass.ts";
 import { identityOfServed } from "./store-identity.ts";
 
 /** Keys that belong to the nodes which run on one store. */
-export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix];
+export const transientPrefixes: readonly string[] = ["probe/", leasesPrefix, passMarksPrefix];
 
 /** The cluster in the source. Both ids are "" if its `cluster-id` was never copied. */
 export interface SourceIdentity {

@@ -47,6 +47,12 @@ export function leaseMarkKey(leaseId: string, mark: "revoked" | "ended"): string
   return `${leasesPrefix}${leaseId}/${mark}`;
 }
 
+/** The prefix of the change marks. Each is an empty object, named `<poolId>.<16 random hex digits>`, and `.K` if it names a repository. */
+export const changeMarksPrefix = "changed/";
+
+/** The prefix of the pass marks. Each is an empty object, named `<shard>.<time of its last full pass in milliseconds>`. */
+export const passMarksPrefix = "full-pass/";
+
 /** The prefix of the revoked tokens. Each is an empty object, named `<expiry in seconds>.<SHA-256 of the token>`. */
 export const revokedTokensPrefix = "revoked-tokens/";
 

@@ -16,14 +16,16 @@ import type { NodeMeta, NodeMeta__Output } from "../../../src/proto/gen/gitaly_g
 import { messageCodec } from "../../../src/proto/index.ts";
 import { type Decision, decide, ownersOf } from "../../../src/routing/index.ts";
 import {
+  changeMarkFormat,
   defaultManagedStoreOptions,
   leaseFormat,
   newestRecordFormat,
   type ProbedRepositoryStorage,
   ReadLeases,
+  SweepMarks,
 } from "../../../src/storage/index.ts";
 import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
+import { provenStorage, withChangeMarks } from "../../support/scratch-storage.ts";
 import { Client } from "../storage/client.ts";
 import { hourMs, type Scene } from "../storage/scene.ts";
 import { SimStore } from "../storage/sim-store.ts";
@@ -100,7 +102,8 @@ export class ClusterNode {
       ...timeless,
     };
     const sharedRecordFormat = writableRecordFormat(this.membership, oldFormat);
-    const storage = provenStorage(store, options, { ...parts, leases: this.leases, sharedRecordFormat });
+    const tracked = isOld ? { store } : withChangeMarks({ ...parts, store });
+    const storage = provenStorage(tracked.store, options, { ...parts, ...tracked, leases: this.leases, sharedRecordFormat });
     this.storage = storage;
 
     const cluster = { self: name, nodes: () => livenessOf(views.current), isMine: (path: string) => this.#rankOf(path) === 0 };
@@ -110,7 +113,9 @@ export class ClusterNode {
     const housekeeping = new SimHousekeeping(scene, storage);
     void new Compactor({ maxRunning: 1 }, { ...parts, housekeeping, rankOf: (path) => this.#rankOf(path), isBusy: () => false });
     const isMine = (poolId: string) => views.current.ring.owners(poolId, 1)[0]?.name === name;
-    if (plan.gcIntervalMs) void new GarbageSweep({ intervalMs: plan.gcIntervalMs }, { ...parts, storage, isMine }).run(scene.signal);
+    const areMarksComplete = () => !isOld && this.membership.recordFormat >= changeMarkFormat;
+    const sweeping = { ...parts, storage, marks: new SweepMarks({ ...parts, store }), isMine, areMarksComplete };
+    if (plan.gcIntervalMs) void new GarbageSweep({ intervalMs: plan.gcIntervalMs, fullPassIntervalMs: hourMs }, sweeping).run(scene.signal);
 
     const publish = storage.publish.bind(storage);
     storage.publish = async (request, signal) => {

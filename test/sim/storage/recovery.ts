@@ -1,4 +1,8 @@
-import { encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/records/keys.ts";
+import { GarbageSweep } from "../../../src/maintenance/index.ts";
+import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { writeChangeMark } from "../../../src/storage/changes/change-marks.ts";
+import { SweepMarks } from "../../../src/storage/index.ts";
+import { changeMarksPrefix, encodeRepositoryPath, markersCheckedKey } from "../../../src/storage/records/keys.ts";
 import { markerKeys } from "../../../src/storage/records/markers.ts";
 import { Client } from "./client.ts";
 import { hourMs } from "./scene.ts";
@@ -17,9 +21,12 @@ export async function recover(world: World): Promise<void> {
   schedule.settleLate(random.int(2) === 0);
   await schedule.run(() => ledger.violation === undefined);
   world.trace(() => "recovery begins");
-  const client = new Client(world, world.startNode(), 0, true);
+  const node = world.startNode();
+  const client = new Client(world, node, 0, true);
   let unaccounted = 0;
   const work = async () => {
+    await sweepMarkedPools(world, node);
+    if ((await collectAll(client, true)).busy) return ledger.break("the sweeps leave garbage that only a full pass finds");
     for (const path of [...ledger.chains.keys()]) await writeTo(client, path);
     schedule.pass(50 * hourMs);
     // The first round also ends repositories that have expired. What they had is collected a day later.
@@ -47,6 +54,19 @@ export async function recover(world: World): Promise<void> {
   if (unaccounted > 0 && lostLife === undefined) ledger.break("the collector cannot account for files, although nothing was lost");
 }
 
+/** Sweeps daily, without a full pass, until the last change mark is gone or has long outlived the retention. */
+async function sweepMarkedPools(world: World, { storage, store, clock }: ReturnType<World["startNode"]>): Promise<void> {
+  const parts = { store, clock, random: world.random, logger: silentLogger, metrics: noMetrics };
+  for (const poolId of world.unconfirmedPools) await writeChangeMark({ poolId }, parts, world.signal);
+  const marks = Object.assign(new SweepMarks(parts), { dueShards: async () => [] });
+  const deps = { ...parts, storage, marks, isMine: () => true, areMarksComplete: () => true };
+  const sweep = new GarbageSweep({ intervalMs: 0, fullPassIntervalMs: 0 }, deps);
+  for (let round = 0; round < maxRounds && [...world.objects.keys()].some((key) => key.startsWith(changeMarksPrefix)); round++) {
+    world.schedule.pass(25 * hourMs);
+    await sweep.sweep(world.signal);
+  }
+}
+
 /** `busy` says whether a collection deleted something or has to wait. */
 async function collectAll({ world, node }: Client, atOnce: boolean): Promise<{ busy: boolean; unaccounted: number }> {
   const result = { busy: false, unaccounted: 0 };
@@ -72,7 +92,7 @@ async function writeTo(client: Client, path: string): Promise<void> {
 }
 
 function isNeeded({ ledger }: World, key: string): boolean {
-  if (!key.startsWith("pools/")) return key.startsWith("repos/") || key.startsWith("ended/") || key === markersCheckedKey;
+  if (!key.startsWith("pools/")) return /^(repos|ended|changed)\//.test(key) || key === markersCheckedKey;
   for (const chain of ledger.chains.values()) {
     const newest = chain.at(-1);
     if (newest?.generation.state !== "live") continue;

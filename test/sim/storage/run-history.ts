@@ -1,4 +1,4 @@
-import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
+import { artifactKey, artifactName, changeMarksPrefix } from "../../../src/storage/records/keys.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import { checkResponses } from "./check-responses.ts";
 import { Client } from "./client.ts";
@@ -89,6 +89,9 @@ async function age({ world, node }: Client, path: string): Promise<void> {
     world.objects.set(key, { bytes: new Uint8Array(), lastModifiedMs: world.schedule.nowMs });
   }
   await node.storage.collect(poolId, { atOnce: true }, world.signal);
+  // As after a sweep: only the history's own writes can make the pool due again.
+  if (!(await node.storage.sweepPool(poolId, () => world.schedule.nowMs, world.signal)).isSettled) return;
+  for (const key of world.objects.keys()) if (key.startsWith(changeMarksPrefix)) world.objects.delete(key);
 }
 
 function start(client: Client): void {

@@ -1,8 +1,8 @@
-import type { Random } from "../../../src/base/index.ts";
+import type { Clock, Random } from "../../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { defaultManagedStoreOptions, newestRecordFormat } from "../../../src/storage/index.ts";
+import { type ChangeTracker, defaultManagedStoreOptions, newestRecordFormat, type ObjectStore } from "../../../src/storage/index.ts";
 import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
+import { provenStorage, withChangeMarks } from "../../support/scratch-storage.ts";
 import { simRandom } from "../../support/sim-random.ts";
 import type { Plan } from "./plan.ts";
 import { hourMs, Scene, type SimNode } from "./scene.ts";
@@ -14,6 +14,7 @@ export class World extends Scene {
   override readonly schedule: Schedule;
   /** What the codes of the nodes draw from. */
   readonly #nodeRandom: Random;
+  readonly #trackers: ChangeTracker[] = [];
   readonly #processes: SimProcess[] = [];
 
   constructor(seed: number, plan: Plan, random: Random, traced: boolean) {
@@ -23,7 +24,7 @@ export class World extends Scene {
     this.#nodeRandom = simRandom(seed + 0x5eed);
   }
 
-  startNode(): SimNode {
+  startNode(): SimNode & { readonly store: ObjectStore; readonly clock: Clock } {
     const { schedule, plan, files, ledger, coverage, faults, trace } = this;
     const process: SimProcess = { name: this.newName("node"), state: "running" };
     this.#processes.push(process);
@@ -42,12 +43,20 @@ export class World extends Scene {
       keepMs: this.keepMs,
       ...(plan.timeless ? { pendingMs: always, epochMs: always } : {}),
     };
-    const storage = provenStorage(store, options, {
+    const tracked = withChangeMarks({ store, clock, random, logger: silentLogger });
+    this.#trackers.push(tracked.changes);
+    const storage = provenStorage(tracked.store, options, {
+      ...tracked,
       ...{ clock, random, logger: silentLogger, metrics: noMetrics },
       // Nodes of an older version come and go.
       sharedRecordFormat: () => (plan.hasOldNodes ? 2 + random.int(2) : newestRecordFormat),
     });
-    return { process, storage };
+    return { process, storage, store, clock };
+  }
+
+  /** The pools whose change mark a node was still sending when it stopped. */
+  get unconfirmedPools(): ReadonlySet<string> {
+    return new Set(this.#trackers.flatMap(({ unconfirmedPools }) => [...unconfirmedPools]));
   }
 
   stopAll(): void {

@@ -31,6 +31,8 @@ export const keyKinds = {
   "url-secret": /^url-secret$/,
   "copy state": /^copy\//,
   "lease mark": /^leases\//,
+  "change mark": /^changed\//,
+  "pass mark": /^full-pass\//,
   notice: /^notices\//,
   "revoked token": /^revoked-tokens\//,
 };

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { CodedError, neverAborted, systemRandom } from "../../../src/base/index.ts";
+import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/sim-clock.ts";
+import { sweepOfAllPools } from "../../support/sweep-parts.ts";
 
 const minute = 60_000;
 
@@ -14,16 +15,16 @@ function garbageSweep(clock: SimClock, broken: readonly string[] = []) {
       yield ["a3"];
     },
     addChecksums: async () => 0,
-    collect: async (poolId: string) => {
+    sweepPool: async (poolId: string) => {
       collected.push(poolId);
       if (broken.includes(poolId)) throw new CodedError("corrupt", "a record is damaged");
-      return { deleted: 1, deletedBytes: 10, unaccounted: 2 };
+      return { deleted: 1, deletedBytes: 10, heldBack: 0, unaccounted: 2, isSettled: true, lacksChecksums: false };
     },
   };
   const isMine = (poolId: string) => poolId.startsWith("a");
   const metrics = createMetrics();
-  const deps = { storage, isMine, clock, random: systemRandom, logger: silentLogger, metrics };
-  return { collected, metrics, sweep: new GarbageSweep({ intervalMs: 60 * minute }, deps) };
+  const deps = { ...sweepOfAllPools(clock), storage, isMine, metrics };
+  return { collected, metrics, sweep: new GarbageSweep({ intervalMs: 60 * minute, fullPassIntervalMs: 1 }, deps) };
 }
 
 test("a node collects its own pools, and a broken one does not keep it from the others", async () => {

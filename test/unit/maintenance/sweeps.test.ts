@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { type Clock, CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
+import { type Clock, CodedError, neverAborted, systemClock } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { SimClock } from "../../support/sim-clock.ts";
+import { sweepOfAllPools } from "../../support/sweep-parts.ts";
 
 function expiry(remove: (path: string) => Promise<void>) {
   const paths = Array.from({ length: 20 }, (_, i) => String(i));
@@ -10,6 +11,8 @@ function expiry(remove: (path: string) => Promise<void>) {
 }
 
 const addChecksums = async () => 0;
+const settled = { deleted: 0, deletedBytes: 0, heldBack: 0, unaccounted: 0, isSettled: true, lacksChecksums: false };
+const intervals = { intervalMs: 1, fullPassIntervalMs: 1 };
 
 test("an expired repository that cannot be removed does not keep the others", async () => {
   const removed: string[] = [];
@@ -38,18 +41,17 @@ test("a search for garbage pauses while the store does not answer, then goes on 
     a: new CodedError("store_unavailable", "the object store does not answer"),
     b: new CodedError("corrupt", "a generation record is damaged"),
   };
-  const collect = async (poolId: string) => {
+  const sweepPool = async (poolId: string) => {
     events.push(poolId);
     if (failures[poolId]) throw failures[poolId];
-    return { deleted: 0, deletedBytes: 0, unaccounted: 0 };
+    return settled;
   };
   const pools = async function* () {
-    yield ["a", "b", "c"];
+    yield ["a"];
+    yield ["b", "c"];
   };
-  const parts = { clock, random: systemRandom, logger: silentLogger, metrics: noMetrics };
-  await new GarbageSweep({ intervalMs: 1 }, { ...parts, isMine: () => true, storage: { pools, collect, addChecksums } }).sweep(
-    neverAborted,
-  );
+  const parts = { ...sweepOfAllPools(clock), metrics: noMetrics };
+  await new GarbageSweep(intervals, { ...parts, storage: { pools, sweepPool, addChecksums } }).sweep(neverAborted);
   expect(events).toEqual(["a", 60_000, "b", "c"]);
 });
 
@@ -61,11 +63,8 @@ test("the age of the last search begins again after a whole search, and not afte
     if (down) throw new CodedError("store_unavailable", "the object store does not answer");
     yield ["a"];
   };
-  const storage = { pools, addChecksums, collect: async () => ({ deleted: 0, deletedBytes: 0, unaccounted: 0 }) };
-  const sweep = new GarbageSweep(
-    { intervalMs: 1 },
-    { clock, random: systemRandom, logger: silentLogger, metrics, isMine: () => true, storage },
-  );
+  const storage = { pools, addChecksums, sweepPool: async () => settled };
+  const sweep = new GarbageSweep(intervals, { ...sweepOfAllPools(clock), metrics, storage });
   await clock.advance(5000);
   await expect(sweep.sweep(neverAborted)).rejects.toMatchObject({ code: "store_unavailable" });
   expect(await metrics.expose()).toContain("gitaly_storage_collection_age_seconds 5\n");

@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { GarbageSweep } from "../../../src/maintenance/index.ts";
-import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { noMetrics } from "../../../src/observability/index.ts";
 import { type Generation, LfsObjects, lfsObjectKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/records/keys.ts";
 import { MemoryObjectStore } from "../../support/memory-object-store.ts";
 import { localPack, provenStorage, push } from "../../support/scratch-storage.ts";
+import { sweepOfAllPools } from "../../support/sweep-parts.ts";
 import { tempDir } from "../../support/temp-dir.ts";
 
 const hour = 3_600_000;
@@ -281,8 +282,8 @@ test("a damaged marker does not make the collector write a record at another pat
 test("a background sweep leaves the uploads of a running push alone", async () => {
   const base = await create();
   const sweep = new GarbageSweep(
-    { intervalMs: hour },
-    { storage, isMine: () => true, clock: systemClock, random: systemRandom, logger: silentLogger, metrics: noMetrics },
+    { intervalMs: hour, fullPassIntervalMs: hour },
+    { ...sweepOfAllPools(systemClock, store), storage, metrics: noMetrics },
   );
   const key = lateUpload(base);
   for (let i = 0; i < 3; i++) await sweep.sweep(neverAborted);

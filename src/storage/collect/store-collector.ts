@@ -1,0 +1,39 @@
+import type { CollectRequest } from "../repository-storage.ts";
+import { type CollectOptions, PoolCollector } from "./collect-pool.ts";
+import type { CollectResult, SweepResult } from "./collect-result.ts";
+import { MarkerCheck } from "./marker-check.ts";
+import type { CollectDeps } from "./pool-members.ts";
+import { readStoreTime } from "./store-time.ts";
+
+/** Collects the pools of a store, once its markers have been checked. Errors: those of `PoolCollector`. */
+export class StoreCollector {
+  readonly #options: CollectOptions;
+  readonly #deps: Omit<CollectDeps, "storeTime">;
+  readonly #markerCheck: MarkerCheck;
+
+  constructor(options: CollectOptions, deps: Omit<CollectDeps, "storeTime">) {
+    this.#options = options;
+    this.#deps = deps;
+    this.#markerCheck = new MarkerCheck(deps);
+  }
+
+  async collect(poolId: string, { atOnce, purgedPath }: CollectRequest, signal: AbortSignal): Promise<CollectResult> {
+    await this.#markerCheck.finish(signal);
+    const deps = { ...this.#deps, storeTime: await readStoreTime(this.#deps, signal) };
+    const options = { ...this.#options, purgedPath, ...(atOnce ? { epochMs: 0 } : {}) };
+    const run = () => new PoolCollector(poolId, options, deps).run(signal);
+    let collected = await run();
+    // Two epoch bumps fence every push that could still commit its uploads.
+    for (let retry = 0; atOnce && collected.heldBack > 0 && retry < 2; retry++) {
+      const more = await run();
+      collected = { ...more, deleted: collected.deleted + more.deleted, deletedBytes: collected.deletedBytes + more.deletedBytes };
+    }
+    const { deleted, deletedBytes, heldBack, unaccounted } = collected;
+    return { deleted, deletedBytes, heldBack, unaccounted };
+  }
+
+  async sweep(poolId: string, storeTime: () => number, signal: AbortSignal): Promise<SweepResult> {
+    await this.#markerCheck.finish(signal);
+    return await new PoolCollector(poolId, this.#options, { ...this.#deps, storeTime }).run(signal);
+  }
+}
