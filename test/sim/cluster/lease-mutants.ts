@@ -8,14 +8,14 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L1: a term never ends",
     theme: "leases",
-    seed: 1,
+    seed: 7,
     shows: staleRead,
     edits: [edit("leases/own-lease.ts", "elapsedSince(this.#renewedAt, clock) < this.#lease.termMs", "true")],
   },
   {
     title: "L1: only the monotonic clock ends a term",
     theme: "leases",
-    seed: 1,
+    seed: 7,
     shows: staleRead,
     edits: [edit("leases/instant.ts", "clock.now() - wallMs", "0")],
   },
@@ -36,7 +36,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L3: a writer recalls only other holders",
     theme: "evictions",
-    seed: 1,
+    seed: 2,
     shows: staleRead,
     edits: [edit("leases/read-leases.ts", "return this.#grants.recall(recall.path, recall.n);", "return;")],
   },
@@ -50,7 +50,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L4: a writer does not wait after a revocation",
     theme: "leases",
-    seed: 4,
+    seed: 5,
     shows: staleRead,
     edits: [edit("leases/revocations.ts", "await clock.sleep(withDriftMargin(termMs), closing);", "")],
   },
@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 5,
+    seed: 14,
     shows: staleRead,
     edits: [
       edit(
@@ -84,7 +84,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: a write is refused on its leased base alone",
     theme: "broken clocks",
-    seed: 9,
+    seed: 10,
     shows: /a write was refused on generation/,
     edits: [edit("leases/leased-reads.ts", "this.#verify(generation, lease, signal)", "Promise.resolve()")],
   },
