@@ -86,6 +86,21 @@ test("a removed or expiring repository stays due, with one mark, until its pool 
   }
 });
 
+test("packs that compaction replaced keep the pool due through their retention", async () => {
+  const { scene, node, base } = await settledRepository();
+  await using dir = await tempDir();
+  const { generation } = await push(node.storage, base, ["main 1 2"], { packs: [await localPack(dir.path, "old")] });
+  await node.sweepDaily(1);
+  const packs = [await localPack(dir.path, "new")];
+  await node.storage.replacePacks({ base: generation, replaced: generation.packs, packs, prunes: false }, neverAborted);
+  const files = () => scene.keys(`pools/${base.poolId}/p/`);
+  await node.sweepDaily(6);
+  expect(files()).toHaveLength(4);
+  await node.sweepDaily(5);
+  expect(files()).toHaveLength(2);
+  expect(scene.keys("changed/")).toEqual([]);
+});
+
 test("a signed LFS upload that is abandoned is collected", async () => {
   const { scene, node, base } = await settledRepository();
   const signed = { url: "", headers: {} };
