@@ -33,7 +33,7 @@ export interface PushBatcherOptions {
 const defaultOptions: PushBatcherOptions = { maxHeldBytes: 64 * 1024 ** 2, checkTimeoutMs: 15_000 };
 const maxBatchSize = 64;
 const maxWaiting = 1000;
-/** So many batches of a repository are uploaded and committed at once. More would shorten no wait, and only make smaller packs. */
+/** So many batches of a repository are uploaded and committed at once. More would make smaller packs, and more work for compaction. */
 const maxRunning = 3;
 /** How often a batch that git refuses is split and retried. The remaining pushes are served alone. */
 const maxSplits = 3;
@@ -87,6 +87,7 @@ export class PushBatcher implements AsyncDisposable {
     await this.#running.untilNoneMoves(key, refsOf(group));
     const waiting = group.filter(({ signal }) => !signal.aborted);
     if (waiting.length === 0) return [];
+    for (const member of waiting) member.isPublishing = false;
     try {
       const generation = this.#newest(waiting);
       await using pin = await this.#deps.cache.acquireGeneration(generation, this.#closing.signal);
@@ -192,7 +193,6 @@ export class PushBatcher implements AsyncDisposable {
   #requeue(members: readonly QueuedPush[], generation: Generation): void {
     for (const member of members) {
       member.generation = generation;
-      member.isPublishing = false;
       if (!this.#enqueue(member)) member.settle(undefined);
     }
   }

@@ -44,7 +44,7 @@ export class QueuedPush implements PushSource {
   readonly signal: AbortSignal;
   /** Only pushes with the same key share a batch. */
   readonly queueKey: string;
-  /** Whether its batch may be committed. Then it must not be served alone. */
+  /** Whether its last batch has passed the check. Then that batch settles or requeues it. */
   isPublishing = false;
   /** Undefined if the push is to be served alone. */
   readonly results: Promise<readonly RefResult[] | undefined>;
