@@ -14,6 +14,8 @@ export class NodeStatus {
   waitingFor = "starting";
   /** Why the cache cannot store repositories; "" when it can. */
   cacheError = "";
+  /** Why the catalog lists the wrong repositories; "" if it does not. */
+  catalogError = "";
   /** Why the node has withdrawn from the ring; "" if it has not. */
   withdrawal = "";
   /** Live members that did not confirm the node's drain in time. */

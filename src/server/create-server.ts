@@ -266,6 +266,7 @@ function nodeFacts(
       checks: [
         ...(status.state === "warming" ? [{ name: "start", ok: false, message: status.waitingFor }] : []),
         ...(about.standalone ? [] : [{ name: "cache", ok: status.cacheError === "", message: status.cacheError }]),
+        ...(status.catalogError === "" ? [] : [{ name: "catalog", ok: false, message: status.catalogError }]),
         ...(status.withdrawal === "" ? [] : [{ name: "ring", ok: false, message: `withdrawn: ${status.withdrawal}` }]),
         ...(presence()?.checks ?? []),
         ...(status.storageError() === "" ? [] : [{ name: "storages", ok: false, message: status.storageError() }]),

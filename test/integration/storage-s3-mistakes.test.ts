@@ -10,6 +10,7 @@ import { startForwardProxy } from "../support/forward-proxy.ts";
 import { gitaly, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
 import { type S3FrontOptions, startS3Front } from "../support/s3-front.ts";
+import { listenHttp } from "../support/stub-http.ts";
 import { tempDir } from "../support/temp-dir.ts";
 import { until } from "../support/until.ts";
 
@@ -61,6 +62,11 @@ test.each<[string, Partial<S3FrontOptions>, RegExp]>([
   expect(line).toMatch(expected);
 });
 
+test("a bare 400, as from a TLS port, is a mistake in the setup and no read-only store", async () => {
+  await using server = await listenHttp((_, response) => response.writeHead(400).end("Client sent an HTTP request to an HTTPS server.\n"));
+  expect(await check(`s3://key:secret@bucket?endpoint=${server.url}`)).toMatch(/^FAIL.*is unproven.*whether it needs https:.*HTTP 400/);
+});
+
 test("no region", async () => {
   await using front = await start();
   vi.stubEnv("AWS_ENDPOINT_URL", front.endpoint);
@@ -108,7 +114,7 @@ test("an endpoint at which nothing listens", async () => {
 
 test("https to a store without TLS", async () => {
   await using front = await start();
-  expect(await check(front.url.replace("endpoint=http", "endpoint=https"))).toMatch(/^FAIL.*use http:\/\/ in the endpoint/);
+  expect(await check(front.url.replace("endpoint=http", "endpoint=https"))).toMatch(/^FAIL.*use plain HTTP in its URL/);
 });
 
 test.each(["http", "https"])("an %s endpoint is reached through the proxy, unless it is on loopback", async (scheme) => {

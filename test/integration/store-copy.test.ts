@@ -6,6 +6,7 @@ import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { copyStore, runChecks } from "../../src/server/index.ts";
 import { runFakeCli } from "../support/fake-cli.ts";
+import { startPostgresCluster } from "../support/postgres-cluster.ts";
 import { ServerFixture, type ServerNode, until } from "../support/server-fixture.ts";
 
 let nodes: ServerFixture;
@@ -27,6 +28,8 @@ async function start(name: string, store: string | undefined, flags: Record<stri
 test("refuses overlapping stores and bad URLs before it creates anything, and prints no credentials", async () => {
   mkdirSync(dir("a"));
   symlinkSync(dir("a"), dir("link"));
+  mkdirSync(dir("node/objects"), { recursive: true });
+  writeFileSync(dir("node/cluster-id"), `${"a".repeat(32)}\n`);
   const bucket = (path: string, more = "") => `s3://key:hunter2@bucket/${path}?endpoint=http://127.0.0.1:1&region=r${more}`;
   for (const [from, to, code, message] of [
     [dir("a"), `${dir("a")}/`, 2, "the same store"],
@@ -38,6 +41,7 @@ test("refuses overlapping stores and bad URLs before it creates anything, and pr
     ["ftp://key:hunter2@host/a", dir("b"), 2, "FROM is not a file://"],
     [dir("a"), "bucket/prefix", 2, "TO is neither a store URL nor a path"],
     [dir("a"), dir("ab"), 1, "the source holds no cluster"],
+    [dir("node"), dir("b"), 1, "FROM: this is a node's data directory"],
   ] as const) {
     const result = await copy(from, to);
     expect(result).toEqual({ code, stdout: "", stderr: expect.stringContaining(message) });
@@ -106,4 +110,15 @@ test("after a move, nodes find each other without a join address, and none retur
   expect(checks).toContainEqual(expect.stringContaining("has moved to a copy"));
   rmSync(dir("n1/moved-from"));
   expect((await start("n1", undefined)).server.info.clusterId).toBe(founder.server.info.clusterId);
+});
+
+test("a node whose database has the catalog of another store says so in its status", async () => {
+  await using postgres = await startPostgresCluster({ replicas: 0 });
+  const flags = { database: postgres.primary.url };
+  await start("n2", "a", flags);
+  await until(async () => (await postgres.sql(postgres.primary, "SELECT FROM gitaly.reconciliation").catch(() => [])).length > 0);
+  const other = await start("n3", "b", flags);
+  await using client = new GitalyClient({ addresses: `http://${other.server.info.grpc}` });
+  const failures = async () => (await client.cluster.status({})).checks.filter(({ ok }) => !ok).map(({ message }) => message);
+  await expect.poll(failures).toContainEqual(expect.stringContaining("another cluster's catalog"));
 });

@@ -55,6 +55,8 @@ export interface ReconcilerDeps {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Called at each look with whether the catalog belongs to another cluster. */
+  readonly onOwner?: (isForeign: boolean) => void;
 }
 
 /** Delay after a request to compare, so that several requests cause one comparison. */
@@ -140,7 +142,9 @@ export class Reconciler implements AsyncDisposable {
     const { database, clock } = this.#deps;
     const { clusterId, node, leaseMs } = this.#options;
     const mark = await readMark(database, signal);
-    if (mark && mark.clusterId !== clusterId) {
+    const isForeign = mark !== undefined && mark.clusterId !== clusterId;
+    this.#deps.onOwner?.(isForeign);
+    if (isForeign) {
       this.#warnOnce("the catalog belongs to another cluster and is not compared; see gitaly catalog rebuild", {
         theirs: mark.clusterId,
         ours: clusterId,

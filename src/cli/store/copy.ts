@@ -5,6 +5,7 @@ import type { CliContext, CliCopyCounts, CliIo } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatBytes, formatJson, formatPairs, plain } from "../output.ts";
 import { Progress, type Stage } from "../progress.ts";
+import { pluralize } from "../repo/pluralize.ts";
 import { listenForStop } from "../serve/stop-signals.ts";
 
 /** Options of `store copy`. */
@@ -73,6 +74,6 @@ function summary({ copied, copiedBytes, deleted, damaged }: CliCopyCounts, compl
 }
 
 function stageOf({ folders, foldersDone, copied, copiedBytes }: CliCopyCounts): Stage {
-  const text = `${foldersDone} of ${folders} repositories and pools, ${copied} objects copied (${formatBytes(copiedBytes)})`;
+  const text = `${foldersDone} of ${folders} repositories and pools, ${pluralize(copied, "object")} copied (${formatBytes(copiedBytes)})`;
   return { share: folders === 0 ? 0 : foldersDone / folders, text };
 }

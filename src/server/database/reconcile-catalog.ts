@@ -10,7 +10,7 @@ import type { NodeParts } from "../node-parts.ts";
  */
 export async function reconcileCatalog(
   options: RequiredReconcilerOptions,
-  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "database" | "views"> & {
+  deps: Pick<NodeParts, "clock" | "random" | "logger" | "metrics" | "database" | "views" | "status"> & {
     readonly store: ObjectStore;
     readonly areMarksComplete: () => boolean;
   },
@@ -25,7 +25,12 @@ export async function reconcileCatalog(
     areComplete: deps.areMarksComplete,
     since: (ageMs, limited) => changedRepositories(ageMs, deps, limited),
   };
-  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics });
+  const onOwner = (isForeign: boolean) => {
+    deps.status.catalogError = isForeign
+      ? "the database has another cluster's catalog; correct database.url, or run gitaly catalog rebuild"
+      : "";
+  };
+  await using reconciler = new Reconciler(options, { database, source, changes, clock, random, logger, metrics, onOwner });
   // A member that fails may have committed changes without recording them in the catalog.
   using _watch = onMemberFailed(views, () => reconciler.ask());
   await new Promise((resolve) => signal.addEventListener("abort", resolve, { once: true }));

@@ -31,8 +31,14 @@ export async function copyStore(options: CopyStoreOptions, deps: OpenObjectStore
 async function openSource(url: string, deps: OpenObjectStoreDeps): Promise<ObjectStore> {
   const directory = directoryOf(url);
   if (directory === undefined) return await openObjectStore(url, deps);
-  if (![clusterIdKey, repositoriesPrefix].some((name) => existsSync(join(directory, name)))) {
+  const has = (name: string) => existsSync(join(directory, name));
+  if (![clusterIdKey, repositoriesPrefix].some(has)) {
     throw new CodedError("failed_precondition", "the source holds no cluster", { store: redactStoreUrl(url) });
+  }
+  // A node's data directory has a cluster-id too, beside its database and that one's password.
+  if (!has(repositoriesPrefix) && ["objects", "cache", "postgres"].some(has)) {
+    const message = "this is a node's data directory; give the store's URL, or the directory objects in it";
+    throw new CodedError("failed_precondition", message, { store: redactStoreUrl(url) });
   }
   return await openFilesystemStore({ directory, readsFlatSlots: true }, deps);
 }

@@ -66,7 +66,8 @@ function endpointOf(name: string, url: URL, env: Environment): string {
   if (protocol !== "http" && protocol !== "https") throw badUrl("object_storage.url: protocol is http or https");
   const isEmulator = parseFlag(url, "localemu") || /^(localhost|127\.0\.0\.1)(:|$)/.test(domain);
   const endpoint = isEmulator ? `${protocol}://${domain}/${name}` : `${protocol}://${name}.${domain}`;
-  if (!/^[A-Za-z0-9.-]+(:\d+)?$/.test(domain) || !URL.canParse(endpoint)) throw badUrl("object_storage.url: domain is HOST or HOST:PORT");
+  if (!/^[A-Za-z0-9.-]+(:\d+)?$/.test(domain)) throw badUrl("object_storage.url: domain is HOST or HOST:PORT");
+  if (!URL.canParse(endpoint)) throw badUrl("object_storage.url: domain needs a valid port, and localemu=true if it is an IP address");
   return endpoint;
 }
 

@@ -39,6 +39,22 @@ export const unknownCaCodes: readonly string[] = [
   "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
 ];
 
+const noTls = "the TLS handshake with the object store failed; if it has no TLS, use plain HTTP in its URL";
+const unresolved =
+  "the host name of the object store or its proxy does not resolve; check the endpoint, the region and the proxy variables";
+
+/** The causes and remedies that are the same for all stores. */
+const connectionAdvice: ReadonlyMap<string, string> = new Map([
+  ["CERT_HAS_EXPIRED", "the object store's certificate has expired; renew it, or correct this machine's clock"],
+  ["CERT_NOT_YET_VALID", "the object store's certificate is not valid yet; correct this machine's clock"],
+  ["ERR_TLS_CERT_ALTNAME_INVALID", "the object store's certificate is for another host name; check the endpoint"],
+  ["EPROTO", noTls],
+  ["ERR_SSL_WRONG_VERSION_NUMBER", noTls],
+  ["ECONNREFUSED", "the object store or its proxy refuses connections; check that it runs, and the endpoint and the proxy variables"],
+  ["ENOTFOUND", unresolved],
+  ["EAI_AGAIN", unresolved],
+]);
+
 /** `code` if it is safe to show; else "Error". */
 export function safeCode(code: unknown): string {
   return typeof code === "string" && /^[A-Za-z0-9_.]{1,64}$/.test(code) ? code : "Error";
@@ -87,13 +103,14 @@ export function invalidResponse(op: string, key: string): CodedError {
   return new CodedError("store_unavailable", "the object store's response is invalid", { op, key, transient: true });
 }
 
-function adviceFor({ status, advice }: BucketFailure): string | undefined {
+function adviceFor({ status, code, advice }: BucketFailure): string | undefined {
   if (status === 407) return "the proxy requires authentication; put USER:PASSWORD@ into the URL in HTTPS_PROXY or HTTP_PROXY";
-  return status === 429 ? throttlingAdvice : advice;
+  return status === 429 ? throttlingAdvice : (advice ?? connectionAdvice.get(code));
 }
 
 function describe({ status, code }: BucketFailure): string {
-  return status === undefined ? code : `${status} ${code}`;
+  if (status === undefined) return code;
+  return code === "Error" ? `HTTP ${status}` : `${status} ${code}`;
 }
 
 /** True if the store understood the request and refuses it. */

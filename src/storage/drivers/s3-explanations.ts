@@ -16,7 +16,7 @@ export const noRegion = "the object store has no valid region; add region=REGION
 
 const expired = "this node's credentials for the object store have expired; renew them";
 const unknownCa = "the object store's certificate is from an unknown CA; set AWS_CA_BUNDLE to a PEM file with that CA";
-const noTls = "the TLS handshake with the object store failed; if it has no TLS, use http:// in the endpoint";
+const notS3 = "the response is not from an S3 API; check the endpoint, whether it needs https://, and the proxy";
 
 const credentialMistakes: Readonly<Record<string, string>> = {
   CredentialsProviderError:
@@ -32,13 +32,7 @@ const otherMistakes: Readonly<Record<string, string>> = {
   NoSuchBucket: "the object store's bucket does not exist; create it, or correct its name in the URL",
   RequestTimeTooSkewed: "this machine's clock differs too much from the object store's; synchronize both with NTP",
   ...Object.fromEntries(unknownCaCodes.map((code) => [code, unknownCa])),
-  CERT_HAS_EXPIRED: "the object store's certificate has expired; renew it, or correct this machine's clock",
-  CERT_NOT_YET_VALID: "the object store's certificate is not valid yet; correct this machine's clock",
   ERR_TLS_CERT_ALTNAME_INVALID: "the object store's certificate is for another host name; check the endpoint and forcePathStyle",
-  EPROTO: noTls,
-  ERR_SSL_WRONG_VERSION_NUMBER: noTls,
-  ECONNREFUSED: "the object store or its proxy refuses connections; check that it runs, and the endpoint and the proxy variables",
-  ENOTFOUND: "the host name of the object store or its proxy does not resolve; check the endpoint, the region and the proxy variables",
 };
 
 const wrongRegionCodes = ["PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException", "InvalidRegion"];
@@ -65,6 +59,8 @@ export function setupMistake(failure: S3Failure): string | undefined {
   const { status, name, message, region } = failure;
   if (isCredentialMistake(failure)) return credentialMistakes[name];
   if (Object.hasOwn(otherMistakes, name)) return otherMistakes[name];
+  // A TLS port responds to plain HTTP with a bare 400.
+  if (name === "Error" && status === 400) return notS3;
   if (status === 301 || wrongRegionCodes.includes(name)) {
     return `the object store's bucket is in another region; set region=${region ?? "REGION"} in its URL`;
   }
@@ -83,7 +79,8 @@ export function explain(failure: S3Failure, op: string): string | undefined {
   }
   if (/^kms[.:]/i.test(name)) return "the object store cannot use the KMS key; check kmsKeyId in the URL, and that the key is enabled";
   if (name === "SlowDown") return throttlingAdvice;
-  if (name === "Error" && status !== undefined && status < 500)
-    return "the response is not from an S3 API; check the endpoint and the proxy";
-  return status === 501 ? "the object store does not implement this request" : undefined;
+  if (name === "Error" && status !== undefined && status < 500) return notS3;
+  if (name === "NoSuchKey" && op === "list") return "the endpoint has a path; it must not include the bucket";
+  const ifEncrypted = op === "put" ? "; if the URL has sse= or kmsKeyId=, the store may have no key service" : "";
+  return status === 501 ? `the object store does not implement this request${ifEncrypted}` : undefined;
 }

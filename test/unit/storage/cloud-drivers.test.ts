@@ -54,6 +54,13 @@ describe.each(drivers)("$name", ({ open, codes, unauthenticated }) => {
     return { ...server, requests, store: await open(server.url) };
   };
 
+  test("a closed port is explained", async () => {
+    const server = await listenHttp(failing(500, "InternalError"));
+    await server[Symbol.asyncDispose]();
+    await using store = await open(server.url);
+    await expect(store.get("a", 1, neverAborted)).rejects.toThrow("refuses connections; check that it runs");
+  });
+
   test("only the store's own error means that an object is absent", async () => {
     await using absent = await storeOn(failing(404, codes.absent));
     expect(await absent.store.get("a", 1, neverAborted)).toBeUndefined();
