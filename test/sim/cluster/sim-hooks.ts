@@ -5,6 +5,7 @@ import { PushHooks } from "../../../src/hooks/index.ts";
 import { silentLogger as logger } from "../../../src/observability/index.ts";
 import { type OutboxCluster, StoredOutbox } from "../../../src/repository/clustered/stored-outbox.ts";
 import type { ObjectStore, ProbedRepositoryStorage, PublishRequest, PublishResult } from "../../../src/storage/index.ts";
+import { pushesThatMovedRefs } from "../storage/push-book.ts";
 import type { Scene } from "../storage/scene.ts";
 
 export interface SimHooksDeps {
@@ -51,14 +52,13 @@ export class HookReceiver {
   /** Every push that has moved a ref must have reached the receiver, whatever its client was told. */
   check(): void {
     const { ledger, pushes } = this.#scene;
-    for (const { actor, base, updates } of pushes) {
-      if (this.#heard.has(actor)) continue;
-      const chain = ledger.chains.get(base.path) ?? [];
-      const at = chain.findIndex(({ generation }) => generation.change?.actor.split(", ").includes(actor));
-      const hasMoved = updates.some(({ ref, oldOid, newOid }) => {
-        return oldOid !== newOid && chain[at]?.refs.get(ref) === newOid && chain[at - 1]?.refs.get(ref) === oldOid;
-      });
-      if (hasMoved) ledger.break(`${base.path}: the hooks were not notified of ${actor} in generation ${at + 1}`);
+    for (const [path, chain] of ledger.chains) {
+      for (const [at, entry] of chain.entries()) {
+        if (entry.generation.change?.kind !== "push") continue;
+        const moved = pushesThatMovedRefs(chain[at - 1]?.refs ?? new Map(), entry, pushes);
+        const missed = moved.find(({ actor }) => !this.#heard.has(actor));
+        if (missed) ledger.break(`${path}: the hooks were not notified of ${missed.actor} in generation ${at + 1}`);
+      }
     }
   }
 }

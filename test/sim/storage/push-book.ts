@@ -62,6 +62,16 @@ export function contradictionIn(chain: readonly Entry[], pushes: readonly Push[]
   return unjustified(chain, pushes);
 }
 
+/** The pushes that certainly moved a ref in a generation: it was acknowledged, or the other pushes do not explain the change. */
+export function pushesThatMovedRefs(before: Refs, { generation, refs }: Entry, pushes: readonly Push[]): Push[] {
+  const shares = namedBy(generation, pushes).map((push) => shareOf(push, generation));
+  const isNeeded = (share: Share) => {
+    const others = shares.filter((other) => other !== share);
+    return share.sure.length > 0 || !isExplained(before, refs, others);
+  };
+  return shares.filter(isNeeded).map(({ push }) => push);
+}
+
 /** Whether a generation may be one of pushes. Records of the older format do not say what they are. */
 function isPush({ change, repoId, state }: Generation, before: Generation | undefined): boolean {
   return change ? change.kind === "push" : state === "live" && before?.repoId === repoId;
