@@ -18,6 +18,7 @@ export {
 export { commaList } from "./comma-list.ts";
 export { configFileVariable } from "./config-file-variable.ts";
 export { crc32 } from "./crc32.ts";
+export { type Deferred, deferred } from "./deferred.ts";
 export { parseDuration } from "./duration.ts";
 export { type Code, CodedError, errnoOf, type Fields, unwrapSuppressed } from "./errors.ts";
 export { setHeapGrowth } from "./heap-growth.ts";

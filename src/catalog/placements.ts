@@ -1,6 +1,5 @@
-import { abortable, type Clock, defaultPlacement, type Placement, type Random, startDeadline } from "../base/index.ts";
+import { abortable, type Clock, defaultPlacement, deferred, type Placement, type Random, startDeadline } from "../base/index.ts";
 import type { Logger } from "../observability/index.ts";
-import { deferred } from "./deferred.ts";
 
 export interface PlacementsOptions {
   /** Polling interval. Default 5000 ms. */

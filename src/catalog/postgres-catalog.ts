@@ -3,6 +3,8 @@ import {
   backoffMs,
   type Clock,
   CodedError,
+  type Deferred,
+  deferred,
   errnoOf,
   type LateInit,
   type Placement,
@@ -16,7 +18,6 @@ import type { LoadBalancer, QueryOptions, StickKey } from "../db/index.ts";
 import type { Counter, Logger, Metrics } from "../observability/index.ts";
 import type { Catalog, CatalogCaller, CatalogEntry, CatalogQuery, CatalogToken } from "./catalog.ts";
 import { ChangeQueue } from "./change-queue.ts";
-import { type Deferred, deferred } from "./deferred.ts";
 import { migrate } from "./migrate.ts";
 import { type HotRepository, selectPlacements, writeHeat } from "./placement-rows.ts";
 import { Placements } from "./placements.ts";

@@ -169,6 +169,7 @@ test("an interrupted rebuild leaves correct rows, and the next one does the rest
   await run();
   await sql("DELETE FROM gitaly.repositories WHERE path < 'g1'");
   await sql("UPDATE gitaly.repositories SET size_bytes = 0");
+  await sql("UPDATE gitaly.reconciliation SET covered_until = now()");
   const stop = new AbortController();
   const cancelled = new CodedError("cancelled", "stopped");
   let asked = 0;
@@ -178,7 +179,8 @@ test("an interrupted rebuild leaves correct rows, and the next one does the rest
     },
   });
   expect(await failureOf(run({ source, signal: stop.signal }))).toBe(cancelled);
-  expect(await sql("SELECT held_until <= now() AS free, finished_at FROM gitaly.reconciliation")).toMatchObject([{ free: true }]);
+  const left = await sql("SELECT held_until <= now() AS free, covered_until FROM gitaly.reconciliation");
+  expect(left).toEqual([{ free: true, covered_until: null }]);
   await run();
   expect(await scene.listed()).toEqual(await scene.stored());
   expect(await run()).toMatchObject({ rows: names, added: 0, corrected: 0, removed: 0 });

@@ -3,6 +3,8 @@ import {
   backoffMs,
   type Clock,
   CodedError,
+  type Deferred,
+  deferred,
   errnoOf,
   neverAborted,
   type Random,
@@ -11,7 +13,6 @@ import {
 } from "../../base/index.ts";
 import type { LoadBalancer } from "../../db/index.ts";
 import type { Counter, Logger, Metrics } from "../../observability/index.ts";
-import { type Deferred, deferred } from "../deferred.ts";
 import { beginFullPass, coverChanges, forgetCoverage, readCoverage, saveFullPass } from "./coverage.ts";
 import { claimMark, endMark, type Holder, type ReconcileMark, readMark, renewMark } from "./mark.ts";
 import { type ReconcileCounts, type ReconcileOptions, reconcile } from "./reconcile.ts";

@@ -12,8 +12,8 @@ export interface PeriodicJobsDeps {
   readonly storage: ProbedRepositoryStorage;
   readonly catalog: Catalog;
   readonly repositories: ClusteredRepositories;
-  /** The newest record format that every known member reads. */
-  readonly membership: { readonly recordFormat: number };
+  /** The newest record format that this node may write. It allows for peers that it has not met since its start. */
+  readonly writableFormat: () => number;
   readonly originId: string;
 }
 
@@ -24,12 +24,12 @@ const defaultFullPassIntervalMs = 30 * 24 * 3_600_000;
  * at a time. Never rejects.
  */
 export async function runPeriodicJobs(config: Config, deps: PeriodicJobsDeps, signal: AbortSignal): Promise<void> {
-  const { node, store, storage, catalog, repositories, membership, originId } = deps;
-  const { gcIntervalMs, fullPassIntervalMs = defaultFullPassIntervalMs, maxRecordFormat = changeMarkFormat } = config.storage;
+  const { node, store, storage, catalog, repositories, writableFormat, originId } = deps;
+  const { gcIntervalMs, fullPassIntervalMs = defaultFullPassIntervalMs } = config.storage;
   const { storageName } = config.cluster;
   const isMine = (key: string) => node.views.current.ring.owners(key, 1)[0]?.name === node.name;
   // A capped format keeps a rollback open, and no node of this version would witness the writes after it.
-  const areMarksComplete = () => Math.min(membership.recordFormat, maxRecordFormat) >= changeMarkFormat;
+  const areMarksComplete = () => writableFormat() >= changeMarkFormat;
   const marks = new SweepMarks({ ...node, store });
   const garbage = new GarbageSweep({ intervalMs: gcIntervalMs, fullPassIntervalMs }, { ...node, storage, marks, isMine, areMarksComplete });
   const expiry = new ExpirySweep({

@@ -111,6 +111,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
   if (leases.lease) later.announceLease();
   const expected = readPersistedPeers(dataDir, originId)?.recordFormat ?? (targets.length > 0 ? 1 : newestRecordFormat);
   recordFormat = writableRecordFormat(membership, expected);
+  const writableFormat = () => Math.min(recordFormat(), config.storage.maxRecordFormat ?? newestRecordFormat);
   const revokedTokens = new RevokedTokens(
     { acceptsTokens: config.httpAccess.tokenKeys.length > 0, maxRecordFormat: config.storage.maxRecordFormat },
     { clock, logger, store, recordFormat, view: () => node.views.current },
@@ -174,7 +175,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     gossip.loop.run(signal),
     gossip.monitor.run(signal),
     gossip.check.run(signal),
-    runPeriodicJobs(config, { node, store, storage, catalog, repositories, membership, originId }, signal),
+    runPeriodicJobs(config, { node, store, storage, catalog, repositories, writableFormat, originId }, signal),
     settleRing({ clock, membership }, signal),
     cacheWatch.run(signal),
     storeWatch.run(signal),
@@ -201,7 +202,7 @@ export async function startClustered(config: Config, node: NodeParts, signal: Ab
     takeover,
     revokedTokens,
     leases,
-    writableFormat: () => Math.min(recordFormat(), config.storage.maxRecordFormat ?? newestRecordFormat),
+    writableFormat,
   });
 }
 

@@ -17,6 +17,8 @@ const maxRetryMs = 60_000;
 const closeTimeoutMs = 2000;
 /** Beyond this many, the oldest is forgotten, which costs another mark. */
 const maxRemembered = 100_000;
+/** Further marks that fail are left to the full pass. */
+const maxRetrying = 10_000;
 
 /** Sends this node's change marks. No write waits for its mark or fails because of it; a failed mark is retried in the background. */
 export class ChangeTracker implements AsyncDisposable {
@@ -24,6 +26,8 @@ export class ChangeTracker implements AsyncDisposable {
   /** When the last mark of each scope was sent, oldest first. The monotonic clock may stand still while the machine is suspended. */
   readonly #sent = new Map<string, { readonly monotonicMs: number; readonly wallMs: number }>();
   readonly #sending = new Map<Promise<void>, string>();
+  /** The scopes whose mark has failed. Its retry also covers the writes until then. */
+  readonly #retrying = new Set<string>();
   readonly #closing = sharedAbortController();
 
   constructor(deps: ChangeTrackerDeps) {
@@ -39,10 +43,10 @@ export class ChangeTracker implements AsyncDisposable {
   note(scope: ChangeScope): void {
     const { poolId, encodedPath } = scope;
     const name = encodedPath === undefined ? poolId : `${poolId}.${encodedPath}`;
-    if (this.#isCovered(name) || this.#closing.signal.aborted) return;
+    if (this.#isCovered(name) || this.#retrying.has(name) || this.#closing.signal.aborted) return;
     this.#remember(name);
     this.#remember(poolId);
-    const sending: Promise<void> = this.#send(scope).then(() => void this.#sending.delete(sending));
+    const sending: Promise<void> = this.#send(scope, name).then(() => void this.#sending.delete(sending));
     this.#sending.set(sending, poolId);
   }
 
@@ -75,16 +79,30 @@ export class ChangeTracker implements AsyncDisposable {
   }
 
   /** Never rejects. */
-  async #send(scope: ChangeScope): Promise<void> {
+  async #send(scope: ChangeScope, name: string): Promise<void> {
+    try {
+      await writeChangeMark(scope, this.#deps, this.#closing.signal);
+    } catch (error) {
+      const willRetry = this.#retrying.size < maxRetrying;
+      this.#deps.logger.warn("a change mark could not be written", { poolId: scope.poolId, willRetry, error });
+      if (!willRetry) return;
+      this.#retrying.add(name);
+      await this.#retry(scope);
+      this.#retrying.delete(name);
+    }
+  }
+
+  /** Resolves when the mark is written or the node shuts down. */
+  async #retry(scope: ChangeScope): Promise<void> {
     const { clock, random, logger } = this.#deps;
     const { signal } = this.#closing;
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {
+        await clock.sleep(withJitter(backoffMs(attempt, firstRetryMs, maxRetryMs), "centered", random), signal);
         return await writeChangeMark(scope, this.#deps, signal);
       } catch (error) {
-        if (attempt === 1) logger.warn("a change mark could not be written; will retry", { poolId: scope.poolId, error });
+        logger.debug("a retry of a change mark failed", { poolId: scope.poolId, attempt, error });
       }
-      await clock.sleep(withJitter(backoffMs(attempt, firstRetryMs, maxRetryMs), "centered", random), signal).catch(() => {});
     }
   }
 }

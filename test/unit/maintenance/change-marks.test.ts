@@ -41,12 +41,15 @@ test("pushes send one mark per hour, and do not wait for it", async () => {
   expect(marks()).toHaveLength(2);
 });
 
-test("a mark that fails is sent again", async () => {
+test("a mark that fails is sent again, once for all writes until then", async () => {
   const scene = new SweepScene();
   const clock = new SimClock();
   scene.intercept = () => "dropped";
-  new ChangeTracker({ ...scene.parts, clock, store: scene.openStore() }).note({ poolId: "0".repeat(32) });
-  await clock.advance(10_000);
+  const tracker = new ChangeTracker({ ...scene.parts, clock, store: scene.openStore() });
+  for (let hour = 0; hour < 3; hour++) {
+    tracker.note({ poolId: "0".repeat(32) });
+    await clock.advance(hourMs);
+  }
   scene.intercept = undefined;
   await clock.advance(120_000);
   expect(scene.keys("changed/")).toHaveLength(1);
