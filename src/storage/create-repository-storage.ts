@@ -205,6 +205,10 @@ class StoreRepositoryStorage implements ProbedRepositoryStorage {
     return this.#leasedReads.read(path);
   }
 
+  leasedToWrite(path: string, signal: AbortSignal): Promise<LeasedGeneration | undefined> {
+    return this.#leasedReads.readToWrite(path, signal);
+  }
+
   lastKnown(path: string): { readonly generation: Generation; readonly ageMs: number } | undefined {
     const generation = this.#reader.known(path);
     const ageMs = this.#reader.ageMs(path);

@@ -120,6 +120,9 @@ export interface RepositoryStorage extends AsyncDisposable {
    */
   leased(path: string): LeasedGeneration | undefined;
 
+  /** Like `leased`, for a write's first base. If this node is committing to the repository, it waits briefly for that record. */
+  leasedToWrite(path: string, signal: AbortSignal): Promise<LeasedGeneration | undefined>;
+
   /**
    * The newest generation that this node knows, without a request to the store, and how long ago it was last confirmed as the newest, in
    * milliseconds. Undefined if the node knows none, or if it is in state `deleted`.

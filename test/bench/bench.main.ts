@@ -84,7 +84,7 @@ const benches: Record<string, () => Promise<Figure[]> | AsyncGenerator<Figure>> 
 };
 
 const peer = () => (values.peer === undefined ? undefined : { address: values.peer, token: process.env["GITALY_PEER_TOKEN"] ?? "" });
-const latencyOptions = { trials: 9, warmUpPages: 50, pushesPerRound: 64, rounds: 3, clients: 128, seconds: 8 };
+const latencyOptions = { trials: 9, warmUpPages: 50, pushesPerRound: 64, rounds: 3, loadRounds: 4, clients: 128, seconds: 8 };
 const dbOptions = {
   rounds: 5,
   pairs: 6,

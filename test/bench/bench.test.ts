@@ -69,7 +69,9 @@ test("the benchmark forge runs, agrees with git, and prints figures", async () =
 });
 
 test("the benchmark latency runs and prints figures", async () => {
-  const figures = await readAll(benchLatency({ trials: 1, warmUpPages: 1, rounds: 1, pushesPerRound: 2, clients: 2, seconds: 0.2 }));
+  const figures = await readAll(
+    benchLatency({ trials: 1, warmUpPages: 1, rounds: 1, pushesPerRound: 2, loadRounds: 1, clients: 2, seconds: 0.2 }),
+  );
   expect(figures.map(({ unit }) => unit).join()).toBe("ms,round trips,round trips,round trips,/s,round trips,/s,ms,ms,ms");
 });
 

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { GitalyClient } from "../../src/client/index.ts";
+import type { GitalyClient } from "../../src/client/index.ts";
 import { gitaly } from "../support/gitaly-process.ts";
 import { LeasedRepository, leaseStatus } from "../support/leased-repository.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
+import { nodeClient } from "../support/node-client.ts";
 import { workTree } from "../support/releases/scenario.ts";
 import { type S3Front, startS3Front } from "../support/s3-front.ts";
 import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
@@ -18,7 +19,7 @@ beforeAll(async () => {
   front = await startS3Front({ store });
   cluster = new ScratchCluster({ GITALY_OBJECT_STORAGE_URL: front.url, GITALY_CLUSTER_REPLICAS: "3" });
   node = await cluster.start("a");
-  client = new GitalyClient({ addresses: node.facts.grpc });
+  client = nodeClient(node.facts.grpc);
 });
 
 afterAll(async () => {
@@ -64,7 +65,7 @@ test("a lease record is hidden from the history and is no change, and a drain co
   await held.create(client);
   const other = await cluster.start("b");
   await cluster.settled();
-  await using second = new GitalyClient({ addresses: other.facts.grpc });
+  await using second = nodeClient(other.facts.grpc);
   const info = () => cluster.json<{ generation: number; updated_at: string }>(node, "repo", "info", "shared");
   const before = await info();
   await held.untilLeased(second);
@@ -89,7 +90,7 @@ test("with storage.read_leases off, a node probes for every read, and still reca
   await held.create(client);
   const other = await cluster.start("c", [], { GITALY_STORAGE_READ_LEASES: "false" });
   await cluster.settled([node, other]);
-  await using second = new GitalyClient({ addresses: other.facts.grpc });
+  await using second = nodeClient(other.facts.grpc);
   await held.read(second);
   const reads = async () => {
     for (let i = 0; i < 20; i++) await held.read(second);

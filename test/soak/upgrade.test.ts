@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { LeasedRepository, leaseStatus } from "../support/leased-repository.ts";
 import { MemoryObjectStore } from "../support/memory-object-store.ts";
+import { nodeClient } from "../support/node-client.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
 import { advertisedRefs } from "../support/releases/fixture.ts";
 import { commitFile, workTree } from "../support/releases/scenario.ts";
@@ -205,7 +206,7 @@ test(`during a rolling upgrade from ${previous.commit} no read is stale, and rea
   await startNodes(cluster, await releaseBuild(previous.commit), 3);
   const repository = new LeasedRepository("upgraded.git");
   const withClients = async (work: (clients: GitalyClient[]) => Promise<void>) => {
-    const clients = cluster.nodes.map(({ facts }) => new GitalyClient({ addresses: facts.grpc }));
+    const clients = cluster.nodes.map(({ facts }) => nodeClient(facts.grpc));
     await work(clients).finally(() => Promise.all(clients.map((client) => client.close())));
   };
   await withClients(([first]) => repository.create(first as GitalyClient));

@@ -266,6 +266,7 @@ export class ServicesFixture {
       changeSettings: notFaked,
       draft: notFaked,
       leased: () => undefined,
+      leasedToWrite: async () => undefined,
       ...{ setExpiry: notFaked, removeExpired: notFaked, fork: notFaked, restore: notFaked, history: notFaked },
       setProtection: notFaked,
       removeIf: notFaked,

@@ -1,9 +1,10 @@
 import { type Clock, CodedError } from "../../base/index.ts";
 import type { RepositoryCache } from "../../cache/index.ts";
-import type { Generation } from "../../storage/index.ts";
-import { acquireLeased, type LeasedPinDeps, type NewestPin } from "./leased-pin.ts";
+import type { Generation, RepositoryStorage } from "../../storage/index.ts";
+import { acquireLeased, type NewestPin } from "./leased-pin.ts";
 
-export interface AcquireToPushDeps extends LeasedPinDeps {
+export interface AcquireToPushDeps {
+  readonly storage: Pick<RepositoryStorage, "leasedToWrite">;
   readonly cache: Pick<RepositoryCache, "acquire" | "acquireGeneration">;
   readonly clock: Clock;
   /** Called with each generation that a call reads or writes. This starts a compaction. */
@@ -20,7 +21,8 @@ const pollIntervalMs = 250;
 
 /**
  * Pins the newest generation for a push, or for the advertisement before it, whose errors git shows to its user. Waits if there are too
- * many packs. The step `plan` reads what a later write decides on, so it does not rely on a read lease. Errors: those of `acquire`; `limit_exceeded`, with a retry delay, if the repository is not compacted in time.
+ * many packs. The step `plan` reads what a later write decides on, so it does not rely on a read lease. Errors: those of `acquire`;
+ * `limit_exceeded`, with a retry delay, if the repository is not compacted in time.
  */
 export async function acquireToPush(
   path: string,
@@ -28,11 +30,11 @@ export async function acquireToPush(
   deps: AcquireToPushDeps,
   signal: AbortSignal,
 ): Promise<NewestPin> {
-  const { cache, clock, onUsed } = deps;
+  const { storage, cache, clock, onUsed } = deps;
   const startedMs = clock.monotonic();
   const maxPauseMs = step === "receive" ? pauseMs : 0;
   for (;;) {
-    const leased = step === "plan" ? undefined : await acquireLeased(path, deps, signal);
+    const leased = step === "plan" ? undefined : await acquireLeased(await storage.leasedToWrite(path, signal), cache, signal);
     const pin = leased?.pin ?? (await cache.acquire(path, signal));
     onUsed(pin.generation);
     const packs = pin.generation.packs.length;

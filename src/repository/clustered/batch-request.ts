@@ -1,12 +1,12 @@
-import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
+import type { RepositoryPin } from "../../cache/index.ts";
 import type { CheckedTogether, Git } from "../../git/index.ts";
 import type { PushRestrictions } from "../../refs/index.ts";
 import type { PublishRequest } from "../../storage/index.ts";
 import { isRestricted } from "../is-restricted.ts";
+import { type DisconnectedRefsDeps, disconnectedRefs } from "./disconnected-refs.ts";
 import { isApproved, type QueuedPush } from "./queued-push.ts";
 
-export interface BatchRequestDeps {
-  readonly cache: Pick<RepositoryCache, "acquireGeneration">;
+export interface BatchRequestDeps extends DisconnectedRefsDeps {
   readonly git: Pick<Git, "disconnected" | "isFastForward">;
   readonly pushRestrictions?: PushRestrictions | undefined;
 }
@@ -17,8 +17,9 @@ export function batchRequest(
   quarantineDir: string,
   members: readonly QueuedPush[],
   { pack, commands }: CheckedTogether,
-  { cache, git, pushRestrictions }: BatchRequestDeps,
+  deps: BatchRequestDeps,
 ): PublishRequest {
+  const { git, pushRestrictions } = deps;
   const pushes = members.map(({ push }) => push);
   return {
     path: pin.generation.path,
@@ -30,10 +31,7 @@ export function batchRequest(
     keepsHead: pushes.some(({ isPush }) => isPush === false),
     pushes: pushes.length,
     actor: [...new Set(members.map(({ actor }) => actor).filter((actor) => actor !== ""))].join(", "),
-    disconnected: async (base, updates, signal) => {
-      await using newer = await cache.acquireGeneration(base, signal);
-      return await git.disconnected(newer, quarantineDir, updates, signal);
-    },
+    disconnected: (base, updates, signal) => disconnectedRefs(base, { quarantineDir, updates }, deps, signal),
     restrictions: pushes.some(isRestricted) ? pushRestrictions : undefined,
     isFastForward: (update, signal) => git.isFastForward(pin, quarantineDir, update, signal),
   };

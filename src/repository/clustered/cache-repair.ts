@@ -2,6 +2,11 @@ import { CodedError } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
 import type { Logger } from "../../observability/index.ts";
 
+interface CacheRepairDeps {
+  readonly cache: Pick<RepositoryCache, "reportDamage">;
+  readonly logger: Logger;
+}
+
 const maxComparedBytes = 256 * 1024 ** 2;
 
 /**
@@ -10,9 +15,9 @@ const maxComparedBytes = 256 * 1024 ** 2;
  */
 export class CacheRepair {
   readonly #pin: RepositoryPin;
-  readonly #deps: { readonly cache: RepositoryCache; readonly logger: Logger };
+  readonly #deps: CacheRepairDeps;
 
-  constructor(pin: RepositoryPin, deps: { readonly cache: RepositoryCache; readonly logger: Logger }) {
+  constructor(pin: RepositoryPin, deps: CacheRepairDeps) {
     this.#pin = pin;
     this.#deps = deps;
   }

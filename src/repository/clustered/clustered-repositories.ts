@@ -202,7 +202,7 @@ export class ClusteredRepositories implements Repositories, AsyncDisposable {
 
   async #acquireToRead(path: string, { maxStaleMs }: OpenOptions, signal: AbortSignal): Promise<ReadPin> {
     // A caller that accepts no staleness at all, such as a backup, does not rely on clocks either.
-    const leased = maxStaleMs === 0 ? undefined : await acquireLeased(path, this.#deps, signal);
+    const leased = maxStaleMs === 0 ? undefined : await acquireLeased(this.#deps.storage.leased(path), this.#deps.cache, signal);
     if (!leased && this.#staleReads) return await this.#staleReads.acquire(path, signal, maxStaleMs);
     return { pin: leased?.pin ?? (await this.#deps.cache.acquire(path, signal)), staleMs: undefined };
   }

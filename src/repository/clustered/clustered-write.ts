@@ -8,6 +8,7 @@ import { isRestricted } from "../is-restricted.ts";
 import type { PushOptions, RepositoryVersion, RepositoryWrite } from "../repositories.ts";
 import { CacheRepair } from "./cache-repair.ts";
 import { ClusteredVersion, type ClusteredVersionDeps } from "./clustered-version.ts";
+import { disconnectedRefs } from "./disconnected-refs.ts";
 import { packsToStore } from "./first-push.ts";
 import type { LinkedPacks } from "./linked-packs.ts";
 import { objectsAsUpdates } from "./objects-as-updates.ts";
@@ -208,13 +209,7 @@ export class ClusteredWrite implements RepositoryWrite {
     return [generation, newest].every((one) => linkedPacks.hasAll(one, one.packs));
   }
 
-  /** After a lost race, returns the refs whose new value is not connected on the winner's generation `base`. */
   async #disconnected(base: Generation, updates: readonly RefUpdate[], signal: AbortSignal): Promise<readonly ByteString[]> {
-    const { cache, git } = this.#deps;
-    await using pin = await cache.acquireGeneration(base, signal);
-    const quarantineDir = await this.quarantineDir();
-    const check = () => git.disconnected(pin, quarantineDir, updates, signal);
-    const refs = await check();
-    return refs.length > 0 && (await new CacheRepair(pin, this.#deps).afterMissingObjects(signal)) ? await check() : refs;
+    return await disconnectedRefs(base, { quarantineDir: await this.quarantineDir(), updates }, this.#deps, signal);
   }
 }

@@ -1,11 +1,6 @@
 import { CodedError } from "../../base/index.ts";
 import type { RepositoryCache, RepositoryPin } from "../../cache/index.ts";
-import type { LeasedGeneration, RepositoryStorage } from "../../storage/index.ts";
-
-export interface LeasedPinDeps {
-  readonly storage: Pick<RepositoryStorage, "leased">;
-  readonly cache: Pick<RepositoryCache, "acquireGeneration">;
-}
+import type { LeasedGeneration } from "../../storage/index.ts";
 
 /** The newest generation, pinned. */
 export interface NewestPin {
@@ -14,9 +9,12 @@ export interface NewestPin {
   readonly verify?: LeasedGeneration["verify"];
 }
 
-/** Pins the newest generation under this node's read lease. Undefined if the store must be probed. */
-export async function acquireLeased(path: string, { storage, cache }: LeasedPinDeps, signal: AbortSignal): Promise<NewestPin | undefined> {
-  const leased = storage.leased(path);
+/** Pins a generation that this node's read lease proves to be the newest. Undefined if the store must be probed. */
+export async function acquireLeased(
+  leased: LeasedGeneration | undefined,
+  cache: Pick<RepositoryCache, "acquireGeneration">,
+  signal: AbortSignal,
+): Promise<NewestPin | undefined> {
   try {
     return leased && { pin: await cache.acquireGeneration(leased.generation, signal), verify: leased.verify };
   } catch (error) {

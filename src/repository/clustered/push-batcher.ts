@@ -13,7 +13,7 @@ import { RunningBatches } from "./running-batches.ts";
 
 export interface PushBatcherDeps {
   readonly storage: Pick<RepositoryStorage, "publish" | "lastKnown">;
-  readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine">;
+  readonly cache: Pick<RepositoryCache, "acquireGeneration" | "adopt" | "quarantine" | "reportDamage">;
   readonly git: Pick<Git, "checkTogether" | "disconnected" | "isFastForward" | "packer">;
   readonly pushRestrictions?: PushRestrictions | undefined;
   readonly linkedPacks: LinkedPacks;

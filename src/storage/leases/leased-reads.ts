@@ -1,4 +1,4 @@
-import { CodedError, startDeadline, TaskTracker } from "../../base/index.ts";
+import { abortable, CodedError, startDeadline, TaskTracker } from "../../base/index.ts";
 import type { Logger } from "../../observability/index.ts";
 import { type ChangeDeps, type ChangeOptions, newTransaction, settleSlot } from "../commit/change-repository.ts";
 import { contentDigest, type Generation, type Lease } from "../records/generation.ts";
@@ -26,6 +26,8 @@ export interface LeasedReadsDeps extends ChangeDeps {
 
 /** A recall that no record has followed for this long probably came from a writer that failed. */
 const abandonedRecallMs = 5000;
+/** After this wait for a slow write, a probe lets the next push be checked meanwhile. */
+const ownWriteTimeoutMs = 250;
 
 /** Serves the newest generations from memory, and keeps the grants of the repositories that are read. */
 export class LeasedReads {
@@ -44,20 +46,17 @@ export class LeasedReads {
 
   /** Undefined if the caller must probe the store. */
   read(path: string): LeasedGeneration | undefined {
-    const { leases, reader } = this.#deps;
-    const { lease } = leases;
-    if (!lease) return undefined;
-    const generation = reader.known(path);
-    const standing = generation && leases.standingOf(generation);
-    if (!generation || standing?.state !== "granted") {
-      leases.counters.add("misses");
-      if (generation && standing && needsRecord(standing)) this.#noteMiss(generation);
-      return undefined;
-    }
-    leases.counters.add("hits");
-    reader.confirm(path);
-    if (standing.ageMs > maxUnconfirmedMs / 2) this.#inBackground(path, (signal) => this.probe(path, signal));
-    return { generation, verify: (signal) => this.#verify(generation, lease, signal) };
+    return this.#serve(path, this.#deps.reader.known(path));
+  }
+
+  /** Like `read`, but first waits for this node's record in flight, behind which a write must queue anyway. Errors: the signal's reason. */
+  async readToWrite(path: string, signal: AbortSignal): Promise<LeasedGeneration | undefined> {
+    const writing = this.#deps.leases.ownWrite(path);
+    if (!writing) return this.read(path);
+    using deadline = startDeadline(this.#deps.clock, ownWriteTimeoutMs, signal);
+    const won = await abortable(writing, deadline.signal).catch(() => undefined);
+    signal.throwIfAborted();
+    return this.#serve(path, won);
   }
 
   /** The newest generation, from the store. It can be served from memory afterwards, if it is granted. */
@@ -71,6 +70,22 @@ export class LeasedReads {
   /** Resolves when the background tasks have ended. */
   settled(): Promise<void> {
     return this.#tasks.settled();
+  }
+
+  #serve(path: string, generation: Generation | undefined): LeasedGeneration | undefined {
+    const { leases, reader } = this.#deps;
+    const { lease } = leases;
+    if (!lease) return undefined;
+    const standing = generation && leases.standingOf(generation);
+    if (!generation || standing?.state !== "granted") {
+      leases.counters.add("misses");
+      if (generation && standing && needsRecord(standing)) this.#noteMiss(generation);
+      return undefined;
+    }
+    leases.counters.add("hits");
+    reader.confirm(path);
+    if (standing.ageMs > maxUnconfirmedMs / 2) this.#inBackground(path, (signal) => this.probe(path, signal));
+    return { generation, verify: (signal) => this.#verify(generation, lease, signal) };
   }
 
   async #verify({ path, digest }: Generation, lease: Lease, signal: AbortSignal): Promise<void> {

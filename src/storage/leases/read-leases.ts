@@ -1,4 +1,4 @@
-import { CodedError, sharedAbortController, startDeadline } from "../../base/index.ts";
+import { CodedError, deferred, sharedAbortController, startDeadline } from "../../base/index.ts";
 import type { Logger, Metrics } from "../../observability/index.ts";
 import type { Generation, Lease } from "../records/generation.ts";
 import { type GenerationDraft, generationLimits, leaseFormat } from "../records/generation-codec.ts";
@@ -55,6 +55,7 @@ export class ReadLeases implements SlotLeases, Disposable {
   readonly #own: OwnLease | undefined;
   readonly #grants: Grants;
   readonly #revocations: Revocations;
+  readonly #ownWrites = new Map<string, Promise<Generation | undefined>>();
   readonly #closing = sharedAbortController();
 
   constructor({ holdsLease, termMs = 3000, maxGrants = 10_000 }: ReadLeasesOptions, deps: ReadLeasesDeps) {
@@ -126,13 +127,25 @@ export class ReadLeases implements SlotLeases, Disposable {
     await Promise.all(holders.map((holder) => this.#settleOne(holder, { leaseId: holder.id, path, n }, signal)));
   }
 
-  expectGrant(generation: Generation): () => void {
+  expectGrant(generation: Generation): (isWon: boolean) => void {
     const own = this.#own;
     const holder = generation.holders.find(({ id }) => id === own?.lease.id);
     if (!own || !holder) return () => {};
     // Reads usually follow a write, so the lease should be valid by then.
     own.use();
-    return this.#grants.expect(generation, holder.id);
+    const grant = this.#grants.expect(generation, holder.id);
+    const { promise, resolve } = deferred<Generation | undefined>();
+    this.#ownWrites.set(generation.path, promise);
+    return (isWon) => {
+      if (isWon) grant();
+      if (this.#ownWrites.get(generation.path) === promise) this.#ownWrites.delete(generation.path);
+      resolve(isWon ? generation : undefined);
+    };
+  }
+
+  /** Set while a record that names this node's lease is in flight. Resolves with its generation if it wins its slot. */
+  ownWrite(path: string): Promise<Generation | undefined> | undefined {
+    return this.#ownWrites.get(path);
   }
 
   /** Ends the lease of a member that is gone, before a write has to wait for that. */

@@ -12,8 +12,8 @@ const maxBackoffMs = 1000;
 export interface SlotLeases {
   /** Resolves when none of `holders` serves generation `n` from memory. Errors: `store_unavailable`, the signal's reason. */
   settle(path: string, n: number, holders: readonly Lease[], signal: AbortSignal): Promise<void>;
-  /** Call this before the record is sent, and the result once it has won its slot. */
-  expectGrant(generation: Generation): () => void;
+  /** Call this before the record is sent, and the result once the write has ended. */
+  expectGrant(generation: Generation): (isWon: boolean) => void;
 }
 
 export interface SlotDeps {
@@ -48,9 +48,9 @@ export type SlotOutcome =
   | { readonly outcome: "unresolved"; readonly error: unknown };
 
 /**
- * Settles the holders of the previous generation, then tries to write a record to its slot until the slot's owner is known. After any outcome but "created" it reads the slot, which may hold
- * this very record: an earlier attempt may have written it although its response was lost. While the slot is empty or unreadable, it
- * retries with the same bytes and slot. Never rejects.
+ * Settles the holders of the previous generation, then tries to write a record to its slot until the slot's owner is known. After any
+ * outcome but "created" it reads the slot, which may hold this very record: an earlier attempt may have written it although its response
+ * was lost. While the slot is empty or unreadable, it retries with the same bytes and slot. Never rejects.
  */
 export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: AbortSignal): Promise<SlotOutcome> {
   const { generation, baseHolders } = record;
@@ -60,11 +60,10 @@ export async function fillSlot(deps: SlotDeps, record: SlotRecord, signal: Abort
   } catch (error) {
     return { outcome: "refused", error };
   }
-  const grant = deps.leases.expectGrant(generation);
+  const onEnded = deps.leases.expectGrant(generation);
   const result = await writeUntilResolved(deps, record, signal);
-  if (result.outcome !== "won") return result;
-  grant();
-  deps.onWritten?.(generation, previous);
+  onEnded(result.outcome === "won");
+  if (result.outcome === "won") deps.onWritten?.(generation, previous);
   return result;
 }
 

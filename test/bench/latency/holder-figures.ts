@@ -1,4 +1,4 @@
-import { GitalyClient } from "../../../src/client/index.ts";
+import { nodeClient } from "../../support/node-client.ts";
 import { PushedRepository } from "../../support/pushed-repository.ts";
 import { ScratchCluster } from "../../support/scratch-cluster.ts";
 import { type Figure, figureAlone, median, timed } from "../figures.ts";
@@ -9,13 +9,13 @@ export async function* holderFigures({ trials }: { readonly trials: number }): A
   await using store = await startSlowStore();
   await using cluster = new ScratchCluster({ GITALY_OBJECT_STORAGE_URL: store.url, GITALY_CLUSTER_REPLICAS: "3" });
   const writer = await cluster.start("writer");
-  await using client = new GitalyClient({ addresses: writer.facts.grpc });
+  await using client = nodeClient(writer.facts.grpc);
 
   /** The extra wait of one push to each of `count` repositories, in turn. */
   const waitsAfter = async (signal: "SIGTERM" | "SIGKILL", count: number): Promise<number[]> => {
     const holder = await cluster.start(signal);
     await cluster.settled([writer, holder]);
-    await using reader = new GitalyClient({ addresses: holder.facts.grpc });
+    await using reader = nodeClient(holder.facts.grpc);
     const repositories = Array.from({ length: count }, (_, i) => new PushedRepository(`${signal}-${i}.git`));
     const usual: number[] = [];
     for (const repository of repositories) {

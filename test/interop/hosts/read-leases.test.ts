@@ -1,6 +1,7 @@
 import { describe, test } from "vitest";
 import type { HostCluster } from "../../support/host-cluster.ts";
 import { LeasedRepository, leaseStatus } from "../../support/leased-repository.ts";
+import { nodeClient } from "../../support/node-client.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("read leases between hosts");
@@ -8,8 +9,10 @@ const { skip, open } = hostsSuite("read leases between hosts");
 /** Every node owns every repository, so each may hold any. */
 const allOwn = { env: { GITALY_CLUSTER_REPLICAS: "3" } };
 
+const clientOf = (cluster: HostCluster, n: number) => nodeClient(`${cluster.host(n).address}:8075`, { token: cluster.token });
+
 async function heldBySecond(cluster: HostCluster) {
-  const [writer, holder] = [cluster.client(cluster.host(1)), cluster.client(cluster.host(2))];
+  const [writer, holder] = [clientOf(cluster, 1), clientOf(cluster, 2)];
   const repository = new LeasedRepository("held.git");
   await repository.create(writer);
   await repository.untilLeased(holder);
@@ -64,7 +67,7 @@ describe.skipIf(skip).concurrent("a read at once after a write through another n
     await killed?.ended;
     await repository.write(writer);
     await cluster.serve(cluster.host(2), "--join-addr http://gitaly-1.internal", allOwn.env);
-    await using restarted = cluster.client(cluster.host(2));
+    await using restarted = clientOf(cluster, 2);
     expect(await repository.read(restarted)).toBe(repository.head);
   });
 

@@ -6,7 +6,7 @@ import { clusterThemes } from "./cluster-plan.ts";
 import { runAtScale } from "./run-at-scale.ts";
 
 /** Histories take seconds, and much longer on a busy machine. */
-const timeout = 900_000;
+const timeout = sized({ ci: 900_000, soak: 3_600_000 });
 
 test.each(clusterThemes)("no history of a cluster has a stale read, a lost push or a lost hook (%s)", { timeout }, async (theme) => {
   const count = sized({ ci: 4, soak: 100 });

@@ -73,7 +73,7 @@ export class Workload implements Disposable {
   async #refuseWrite({ storage }: ClusterNode, path: string): Promise<void> {
     const { scene } = this.#world;
     const fromN = scene.ledger.newest(path)?.generation.n ?? 0;
-    const leased = storage.leased(path);
+    const leased = await storage.leasedToWrite(path, scene.signal);
     if (!leased) return;
     const result = await scene.attempt("verify", ["conflict"], () => leased.verify(scene.signal));
     const { n } = leased.generation;

@@ -104,6 +104,19 @@ describe("a holder", () => {
     expect(await scene.read(holder)).toBe("2 from memory");
   });
 
+  test("gives a write the record that it has in flight as its base, without a probe, unless that is slow", async () => {
+    const put = deferred();
+    holder.intercept = (op) => (op === "create" ? put.promise.then(() => undefined) : undefined);
+    const pushing = push(holder.storage, first, ["main 0 1"]);
+    await scene.clock.advance(0);
+    const queued = push(holder.storage, first, ["dev 0 1"]);
+    expect(await scene.run(holder.storage.leasedToWrite("a", neverAborted))).toBeUndefined();
+    const base = holder.storage.leasedToWrite("a", neverAborted);
+    put.resolve();
+    expect((await scene.run(base))?.generation.n).toBe(2);
+    await scene.run(Promise.all([pushing, queued]));
+  });
+
   test("does not get an evicted grant back from a record that names it", async () => {
     const small = scene.start({ maxGrants: 1 });
     const named = await scene.push(small, first);

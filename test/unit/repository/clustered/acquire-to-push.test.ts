@@ -29,7 +29,7 @@ function acquire(step: "advertise" | "receive" = "receive") {
   return acquireToPush(
     "a",
     step,
-    { cache: { acquire: lease, acquireGeneration: lease }, storage: { leased: () => undefined }, clock, onUsed },
+    { cache: { acquire: lease, acquireGeneration: lease }, storage: { leasedToWrite: async () => undefined }, clock, onUsed },
     neverAborted,
   );
 }
