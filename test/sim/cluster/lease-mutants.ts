@@ -71,7 +71,7 @@ export const leaseMutants: readonly Mutant[] = [
   {
     title: "L6: leases serve every read of the node",
     theme: "broken clocks",
-    seed: 14,
+    seed: 15,
     shows: staleRead,
     edits: [
       edit(

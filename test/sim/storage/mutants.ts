@@ -53,7 +53,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a push of unknown outcome is called refused",
     theme: "pushes",
-    seed: 400,
+    seed: 502,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -66,7 +66,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a record is refused while its slot is unresolved",
     theme: "pushes",
-    seed: 119,
+    seed: 185,
     shows: wrongAnswer,
     edits: [
       edit(
@@ -101,7 +101,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a read joins a request that was sent before it",
     theme: "pushes",
-    seed: 133,
+    seed: 147,
     shows: /a read returned generation|the store lost generations/,
     edits: [
       edit("coalescer.ts", "lane.next = undefined;", ""),
@@ -126,7 +126,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the age of uploads is counted from the last attempt",
     theme: "packs",
-    seed: 101,
+    seed: 318,
     shows: missing,
     edits: [
       edit(
@@ -139,7 +139,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "what no generation names is deleted at once",
     theme: "packs",
-    seed: 7,
+    seed: 10,
     shows: missing,
     edits: [edit(collector, "owner.gcEpoch > gcEpoch + gcEpochSlack", "true")],
   },
@@ -153,14 +153,14 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a push goes on in a repository that was created anew",
     theme: "lives",
-    seed: 71,
+    seed: 116,
     shows: new RegExp(`${missing.source}|a push to an earlier repository`),
     edits: [edit("commit/commit-blocker.ts", 'state !== "live" || repoId !== own.repoId', 'state !== "live"')],
   },
   {
     title: "a push brings a removed repository back",
     theme: "networks",
-    seed: 56,
+    seed: 81,
     shows: /brings a removed repository back/,
     edits: [
       edit("commit/commit-blocker.ts", 'state !== "live" || repoId !== own.repoId', "repoId !== own.repoId"),
@@ -174,14 +174,14 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a repository is forgotten while it can still be restored",
     theme: "lives",
-    seed: 73,
+    seed: 74,
     shows: missing,
     edits: [edit(members, "for (const name of names) this.needed", "for (const name of isLive ? names : []) this.needed")],
   },
   {
     title: "a fork reads its source before it writes its marker",
     theme: "forks",
-    seed: 5223,
+    seed: 7935,
     shows: missing,
     edits: [
       edit(
@@ -195,7 +195,7 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork that lost its slot tries the next one with what it read before",
     theme: "forks",
-    seed: 528,
+    seed: 586,
     shows: missing,
     edits: [
       edit("lifecycle/begin-incarnation.ts", "  for (;;) {", "  let known: any;\n  for (;;) {"),
@@ -209,21 +209,21 @@ export const mutants: readonly Mutant[] = [
   {
     title: "the collector ignores repositories that have no generation yet",
     theme: "forks",
-    seed: 176,
+    seed: 178,
     shows: missing,
     edits: [edit(members, "if (mayBePending) return undefined;", 'return { state: "ended" };')],
   },
   {
     title: "the collector lists repositories only once",
     theme: "forks",
-    seed: 3776,
+    seed: 3890,
     shows: missing,
     edits: [edit(members, "if (fresh.length === 0) return true;", "return true;")],
   },
   {
     title: "the collector knows repositories by their path",
     theme: "networks",
-    seed: 4158,
+    seed: 6804,
     shows: /which is not in the store|which was deleted|stays for ever/,
     edits: [
       edit(
@@ -243,14 +243,14 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a fork has only one marker",
     theme: "forks",
-    seed: 68,
+    seed: 79,
     shows: missing,
     edits: [edit("records/markers.ts", "return isFork ?", "return false ?")],
   },
   {
     title: "markers are deleted without an end mark",
     theme: "networks",
-    seed: 7,
+    seed: 73,
     shows: /stays for ever/,
     edits: [
       edit(
@@ -263,14 +263,14 @@ export const mutants: readonly Mutant[] = [
   {
     title: "a prune drops objects that a new ref needs",
     theme: "prunes",
-    seed: 19,
+    seed: 25,
     shows: missing,
     edits: [edit("commit/replace-packs.ts", "if (!prunes || (hasSameRefs(newest, base) && !hasNewPacks))", "if (true)")],
   },
   {
     title: "connectivity is not checked again after a prune",
     theme: "prunes",
-    seed: 1,
+    seed: 16,
     shows: missing,
     edits: [edit("commit/push-member.ts", "if (lost) {", "if (false) {")],
   },
@@ -284,15 +284,15 @@ export const mutants: readonly Mutant[] = [
   {
     title: "old records are overwritten without their transaction",
     theme: "packs",
-    seed: 28,
+    seed: 39,
     shows: /does not continue the one before it/,
     edits: spoilOldRecords('this.#deps.store.put(key, this.#deps.encode({ ...old, txid: "ab".repeat(16) }).bytes, signal)'),
   },
   {
     title: "old records are overwritten without their repository",
     theme: "packs",
-    seed: 12,
-    shows: /does not continue the one before it|which was deleted/,
+    seed: 16,
+    shows: /does not continue the one before it|which was deleted|is not in the store/,
     edits: spoilOldRecords('this.#deps.store.put(key, this.#deps.encode({ ...old, repoId: "ab".repeat(16) }).bytes, signal)'),
   },
 ];

@@ -70,6 +70,8 @@ async function begin(world: World): Promise<Client[]> {
     if (plan.aged) await age(founder, plan.paths[0] as string);
   };
   const working = work();
+  // A failure is thrown below, when the schedule has ended.
+  working.catch(() => {});
   await schedule.run(() => true);
   await working;
   const nodes = Array.from({ length: plan.nodes }, () => world.startNode());
