@@ -182,6 +182,8 @@ test("an interrupted rebuild leaves correct rows, and the next one does the rest
   const left = await sql("SELECT held_until <= now() AS free, covered_until FROM gitaly.reconciliation");
   expect(left).toEqual([{ free: true, covered_until: null }]);
   await run();
+  const covered = await sql("SELECT covered_until = started_at AS is_covered, full_pass_after FROM gitaly.reconciliation");
+  expect(covered).toEqual([{ is_covered: true, full_pass_after: null }]);
   expect(await scene.listed()).toEqual(await scene.stored());
   expect(await run()).toMatchObject({ rows: names, added: 0, corrected: 0, removed: 0 });
 });

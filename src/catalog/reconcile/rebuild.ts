@@ -1,6 +1,6 @@
 import { CodedError, errnoOf, neverAborted, type Random, randomHex, startDeadline } from "../../base/index.ts";
 import { migrate } from "../migrate.ts";
-import { forgetCoverage } from "./coverage.ts";
+import { beginFullPass, forgetCoverage, saveFullPass } from "./coverage.ts";
 import { endMark, type Holder, readMark, renewMark, takeMark } from "./mark.ts";
 import { type ReconcileCounts, type ReconcileDeps, reconcile } from "./reconcile.ts";
 import { hasTables } from "./rows.ts";
@@ -48,6 +48,8 @@ export async function rebuild(
     // If the rebuild is interrupted, the nodes finish it with a full pass.
     await forgetCoverage(database, signal);
     const counts = await reconcile(options, { ...deps, onPage: (sofar) => page(by, deps, sofar, signal) }, signal);
+    await beginFullPass(database, by.holder, signal);
+    await saveFullPass(database, by.holder, undefined, signal);
     whole = true;
     return counts;
   } finally {

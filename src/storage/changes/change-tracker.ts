@@ -17,7 +17,7 @@ const maxRetryMs = 60_000;
 const closeTimeoutMs = 2000;
 /** Beyond this many, the oldest is forgotten, which costs another mark. */
 const maxRemembered = 100_000;
-/** Further marks that fail are left to the full pass. */
+/** Further marks that fail are left to the next write or the full pass. */
 const maxRetrying = 10_000;
 
 /** Sends this node's change marks. No write waits for its mark or fails because of it; a failed mark is retried in the background. */
@@ -85,7 +85,11 @@ export class ChangeTracker implements AsyncDisposable {
     } catch (error) {
       const willRetry = this.#retrying.size < maxRetrying;
       this.#deps.logger.warn("a change mark could not be written", { poolId: scope.poolId, willRetry, error });
-      if (!willRetry) return;
+      if (!willRetry) {
+        this.#sent.delete(name);
+        this.#sent.delete(scope.poolId);
+        return;
+      }
       this.#retrying.add(name);
       await this.#retry(scope);
       this.#retrying.delete(name);

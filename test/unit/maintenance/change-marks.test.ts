@@ -55,6 +55,21 @@ test("a mark that fails is sent again, once for all writes until then", async ()
   expect(scene.keys("changed/")).toHaveLength(1);
 });
 
+test("only so many failed marks are retried; the next write sends a further one again", async () => {
+  const scene = new SweepScene();
+  const clock = new SimClock();
+  scene.intercept = () => "dropped";
+  const tracker = new ChangeTracker({ ...scene.parts, clock, store: scene.openStore() });
+  const poolIds = Array.from({ length: 10_001 }, (_, i) => `${i}`.padStart(32, "0"));
+  for (const poolId of poolIds) tracker.note({ poolId });
+  await clock.advance(0);
+  expect(tracker.unconfirmedPools.size).toBe(10_000);
+  scene.intercept = undefined;
+  for (const poolId of poolIds) tracker.note({ poolId });
+  await clock.advance(0);
+  expect(scene.keys("changed/")).toEqual([expect.stringContaining(`${poolIds.at(-1)}.`)]);
+});
+
 test("an upload that outlasts its mark sends another, and its garbage is collected", async () => {
   const { scene, node, base } = await settledRepository();
   const arrival = deferred<undefined>();
