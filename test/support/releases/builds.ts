@@ -1,10 +1,11 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { packageRoot } from "../../../src/base/index.ts";
 import { type GitalyProcess, startGitaly } from "../gitaly-process.ts";
+import { tempDir } from "../temp-dir.ts";
 
 const run = promisify(execFile);
 
@@ -47,11 +48,16 @@ export async function releaseBuild(commit: string): Promise<Build> {
   const root = join(process.env["TEST_RELEASES"] ?? join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "releases"), commit);
   const marker = join(root, "READY");
   if (!existsSync(marker)) {
-    await mkdir(root, { recursive: true });
-    const archive = join(root, "source.tar");
+    // TypeScript cannot emit the declarations of a project below a node_modules directory.
+    await using scratch = await tempDir();
+    const [archive, tree] = [join(scratch.path, "source.tar"), join(scratch.path, commit)];
+    await mkdir(tree);
     await run("git", ["-C", packageRoot, "archive", "--output", archive, commit]);
-    await run("tar", ["-xf", archive, "-C", root]);
-    await run(process.execPath, [join(root, ".ci", "ensure.mjs")]);
+    await run("tar", ["-xf", archive, "-C", tree]);
+    await run(process.execPath, [join(tree, ".ci", "ensure.mjs")]);
+    await rm(root, { recursive: true, force: true });
+    await mkdir(dirname(root), { recursive: true });
+    await run("mv", [tree, root]);
     await writeFile(marker, "");
   }
   return new Build(root);
