@@ -1,5 +1,14 @@
 import { sized } from "../../support/soak.ts";
+import { edit, type Mutant } from "../storage/mutants.ts";
 import { testMutants } from "../storage/test-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 
-testMutants(leaseMutants, { simulator: "cluster", count: 300, fromStart: sized({ ci: false, soak: true }) });
+const withoutOutbox: Mutant = {
+  title: "a push has no entry in the hooks' outbox",
+  theme: "everything",
+  seed: 9,
+  shows: /the hooks were not notified/,
+  edits: [edit("../hooks/push-hooks.ts", "await repositories.outbox.put(entry, signal);", "")],
+};
+
+testMutants([...leaseMutants, withoutOutbox], { simulator: "cluster", count: 300, fromStart: sized({ ci: false, soak: true }) });
