@@ -24,7 +24,7 @@ function commandsOf(page: string): string[] {
   const blocks = [...textOf(page).matchAll(/^```sh\n(.*?)^```$/gms)].map(([, block = ""]) => block);
   return blocks
     .flatMap((block) => block.replace(/\\\n\s*/g, "").split("\n"))
-    .map((line) => line.replace(/\s+#.*$/, "").trim())
+    .map((line) => line.replace(/(^|\s+)#.*$/, "").trim())
     .filter((line) => line !== "");
 }
 
@@ -48,6 +48,12 @@ async function runCommand(command: string, cluster: ScratchCluster, first: Clust
     // does.
     const found = args.map((arg) => (arg === "--config" ? "--data-dir" : arg === "gitaly.toml" ? first.dataDir : arg));
     return expect(await gitaly(found), command).toMatchObject({ code: 0, stderr: "" });
+  }
+  if (args[0] === "store") {
+    // The page's source is the cluster's store here, and each of its targets a directory.
+    const [, subcommand = "", , to = "", ...options] = args;
+    const stores = [join(first.dataDir, "objects"), join(cluster.root, to.replace(/\W+/g, "-"))];
+    return expect(await gitaly(["store", subcommand, ...stores, ...options]), command).toMatchObject({ code: 0 });
   }
   if (args[0] === "repo" && args[1] === "import") {
     // The page's sources are on the reader's disk and on the network; here, one directory replaces both.
