@@ -9,6 +9,7 @@ import { MemoryObjectStore } from "../support/memory-object-store.ts";
 import { type S3Fault, startS3Front } from "../support/s3-front.ts";
 import { ServerFixture } from "../support/server-fixture.ts";
 import { git, runGit } from "../support/stock-git.ts";
+import { until } from "../support/until.ts";
 
 /** A node on a bucket, with one repository that has one commit. */
 async function setUp(onOutage: "fail" | "stale") {
@@ -28,20 +29,29 @@ async function setUp(onOutage: "fail" | "stale") {
   await commit();
   await git("-C", work, "push", "-q", url, "main");
   await git("clone", "-q", url, join(nodes.root, "warm"));
+  const advertisement = (service: string) => ask(Number(server.info.http.split(":").at(-1)), `/a.git/info/refs?service=${service}`);
   return {
     client,
     repository,
     url,
     grpc: server.info.grpc,
-    setFault: (next: S3Fault | undefined) => {
-      fault = next;
+    /** Until the node's read lease has expired, its reads are current without the store. */
+    beginOutage: async () => {
+      fault = "reset";
+      await until("the read lease has expired", async () => {
+        const { status, headers } = await advertisement("git-upload-pack");
+        return status !== 200 || "gitaly-stale" in headers;
+      });
+    },
+    endOutage: () => {
+      fault = undefined;
     },
     clone: (name: string) => runGit(["clone", "-q", url, join(nodes.root, name)]),
     push: async () => {
       await commit();
       return await runGit(["-C", work, "push", "-q", url, "main"]);
     },
-    advertisement: (service: string) => ask(Number(server.info.http.split(":").at(-1)), `/a.git/info/refs?service=${service}`),
+    advertisement,
     [Symbol.asyncDispose]: async () => {
       await client[Symbol.asyncDispose]();
       await nodes[Symbol.asyncDispose]();
@@ -68,7 +78,7 @@ async function trailers(address: string, repository: object): Promise<Metadata> 
 
 test("while the object store is down, reads and pushes fail with a time to come back, and work again by themselves", async () => {
   await using node = await setUp("fail");
-  node.setFault("reset");
+  await node.beginOutage();
   for (const service of ["git-upload-pack", "git-receive-pack"]) {
     const answer = await node.advertisement(service);
     expect(answer.status).toBe(503);
@@ -76,7 +86,7 @@ test("while the object store is down, reads and pushes fail with a time to come 
   }
   const failure = await node.client.ref.findDefaultBranchName({ repository: node.repository }).catch((error: unknown) => error);
   expect(failure).toMatchObject({ code: "node_unavailable", retryAfterMs: expect.any(Number) });
-  node.setFault(undefined);
+  node.endOutage();
   expect(await node.push()).toMatchObject({ code: 0 });
   expect(await node.clone("after")).toMatchObject({ code: 0 });
 });
@@ -84,7 +94,7 @@ test("while the object store is down, reads and pushes fail with a time to come 
 test('with on_outage = "stale", clones and calls get the last version and its age, and pushes are refused', async () => {
   await using node = await setUp("stale");
   expect((await node.advertisement("git-upload-pack")).headers).not.toHaveProperty("gitaly-stale");
-  node.setFault("reset");
+  await node.beginOutage();
   const answer = await node.advertisement("git-upload-pack");
   expect(answer).toMatchObject({ status: 200, headers: { "gitaly-stale": expect.stringMatching(/^\d+$/) } });
   expect(await node.clone("stale")).toMatchObject({ code: 0 });
@@ -95,7 +105,7 @@ test('with on_outage = "stale", clones and calls get the last version and its ag
   await expect(node.client.repository.repositoryExists({ repository: node.repository })).rejects.toMatchObject({
     code: "node_unavailable",
   });
-  node.setFault(undefined);
+  node.endOutage();
   expect(await node.push()).toMatchObject({ code: 0 });
   expect((await node.advertisement("git-upload-pack")).headers).not.toHaveProperty("gitaly-stale");
 });

@@ -61,7 +61,9 @@ export async function startScene(): Promise<void> {
     `[routing]\nunaware_clients = "relay"`,
     ...[...limitedRpcs].map((rpc) => `[[rate_limiting]]\nrpc = "/${rpc}"\ninterval = "1h"\nburst = ${burst}`),
   ].join("\n");
-  const env = { ...withoutDatabase, GITALY_OBJECT_STORAGE_URL: store.url, GITALY_OBJECT_STORAGE_ON_OUTAGE: "stale" };
+  // Without read leases, the policy for outages applies from the first failed request on.
+  const onOutage = { GITALY_OBJECT_STORAGE_ON_OUTAGE: "stale", GITALY_STORAGE_READ_LEASES: "false" };
+  const env = { ...withoutDatabase, ...onOutage, GITALY_OBJECT_STORAGE_URL: store.url };
   const start = async (name: string, flags = {}) => {
     const node = await fixture.start(name, { "gossip-addr": "127.0.0.1:0", ...flags }, { toml, env });
     await node.server.whenReady(neverAborted);
