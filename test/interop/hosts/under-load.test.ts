@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, test } from "vitest";
 import type { HostCluster } from "../../support/host-cluster.ts";
 import type { Host, HostProcess } from "../../support/hosts.ts";
+import { readAll } from "../../support/read-all.ts";
 import { sized } from "../../support/soak.ts";
 import { until } from "../../support/until.ts";
 import { hostsSuite } from "./hosts-suite.ts";
@@ -93,7 +94,11 @@ describe.skipIf(skip).concurrent("a cluster under load", () => {
 
     await third.setFirewall();
     await expect.poll(() => cluster.ringSize(), { timeout: 60_000 }).toBe(3);
-    expect(cluster.nodes.get(third)?.output).toMatch(/withdraws from the ring[\s\S]*"fetchedBytes":[1-9][\s\S]*returns to the ring/);
+    expect(cluster.nodes.get(third)?.output).toMatch(/withdraws from the ring[\s\S]*"repositories":1,"failed":0[\s\S]*returns to the ring/);
+    // It has the packs of the pushes that it missed.
+    await using returned = cluster.client(third);
+    const warmed = await readAll(returned.cluster.warmRepositories({ repositories: [{ storageName: "default", relativePath: path }] }));
+    expect(warmed).toMatchObject([{ fetchedBytes: "0", problem: "" }]);
     expect([await cluster.readiness(third), await cluster.failures(third)]).toEqual([200, ""]);
     const branches = await first.must(`git ls-remote --heads http://${third.address}:8076/${path}`);
     expect(branches.match(/b\d+$/gm)).toEqual(expect.arrayContaining(pushed()));
