@@ -1,10 +1,8 @@
-import { abortable } from "../../base/index.ts";
 import { configInput } from "../config-options.ts";
 import type { CliContext, CliRebuildCounts } from "../context.ts";
 import { formatJson, formatPairs, plain } from "../output.ts";
 import type { Stage } from "../progress.ts";
-import { Progress } from "../progress.ts";
-import { listenForStop } from "../serve/stop-signals.ts";
+import { runUntilStopped } from "../run-until-stopped.ts";
 
 /** Options of `catalog rebuild`, and those that name the store and the database. */
 export interface RebuildOptions extends Readonly<Record<string, unknown>> {
@@ -33,12 +31,9 @@ export async function runCatalogRebuild(options: RebuildOptions, context: CliCon
   const { dryRun = false, takeOver = false, json, ...flags } = options;
   const { deps, io } = context;
   const config = deps.loadConfig(configInput(flags, context));
-  using stop = listenForStop(io, deps.clock);
-  const progress = new Progress(context);
   let counts = zeroCounts;
-  let complete = false;
-  try {
-    const running = deps.rebuildCatalog(
+  const result = await runUntilStopped(context, (progress, signal) =>
+    deps.rebuildCatalog(
       config,
       {
         dryRun,
@@ -50,15 +45,11 @@ export async function runCatalogRebuild(options: RebuildOptions, context: CliCon
         onDamaged: (repository) =>
           progress.log(`gitaly: ${plain(repository)}: its newest record in the store is damaged; its row stays as it is`),
       },
-      stop.drain,
-    );
-    counts = await abortable(running, stop.force);
-    complete = true;
-  } catch (error) {
-    if (!stop.drain.aborted) throw error;
-  } finally {
-    progress.end();
-  }
+      signal,
+    ),
+  );
+  const complete = result !== undefined;
+  counts = result ?? counts;
   io.stdout(json ? formatJson(toJson(counts, dryRun, complete)) : summary(counts, dryRun, complete));
   return complete && counts.damaged === 0 ? 0 : 1;
 }

@@ -1,12 +1,12 @@
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { abortable, expandPath } from "../../base/index.ts";
+import { expandPath } from "../../base/index.ts";
 import type { CliContext, CliCopyCounts, CliIo } from "../context.ts";
 import { UsageError } from "../errors.ts";
 import { formatBytes, formatJson, formatPairs, plain } from "../output.ts";
-import { Progress, type Stage } from "../progress.ts";
+import type { Stage } from "../progress.ts";
 import { pluralize } from "../repo/pluralize.ts";
-import { listenForStop } from "../serve/stop-signals.ts";
+import { runUntilStopped } from "../run-until-stopped.ts";
 
 /** Options of `store copy`. */
 export interface CopyOptions {
@@ -17,12 +17,9 @@ export interface CopyOptions {
 export async function runStoreCopy(from: string, to: string, { json }: CopyOptions, context: CliContext): Promise<number> {
   const { deps, io } = context;
   const urls = { from: storeUrl("FROM", from, context), to: storeUrl("TO", to, context) };
-  using stop = listenForStop(io, deps.clock);
-  const progress = new Progress(context);
   let counts: CliCopyCounts = { folders: 0, foldersDone: 0, copied: 0, copiedBytes: 0, deleted: 0, damaged: 0 };
-  let complete = false;
-  try {
-    const running = deps.copyStore(
+  const result = await runUntilStopped(context, (progress, signal) =>
+    deps.copyStore(
       {
         ...urls,
         onProgress: (current) => {
@@ -31,15 +28,11 @@ export async function runStoreCopy(from: string, to: string, { json }: CopyOptio
         },
         onDamaged: (key, problem) => progress.log(`gitaly: ${plain(key)} in the source: ${problem}`),
       },
-      stop.drain,
-    );
-    counts = await abortable(running, stop.force);
-    complete = true;
-  } catch (error) {
-    if (!stop.drain.aborted) throw error;
-  } finally {
-    progress.end();
-  }
+      signal,
+    ),
+  );
+  const complete = result !== undefined;
+  counts = result ?? counts;
   const { copied, copiedBytes, deleted, damaged } = counts;
   io.stdout(json ? formatJson({ complete, copied, copied_bytes: copiedBytes, deleted, damaged }) : summary(counts, complete));
   return complete && damaged === 0 ? 0 : 1;
