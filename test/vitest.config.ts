@@ -3,8 +3,8 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { packageRoot } from "../src/base/index.ts";
-import { FileReporter, ProgressReporter } from "./support/reporter.ts";
-import { projectFiles } from "./support/source-files.ts";
+import { FileReporter, ProgressReporter } from "./support/project/reporter.ts";
+import { projectFiles } from "./support/project/source-files.ts";
 
 /**
  * The modes:
@@ -22,7 +22,13 @@ const houseRules = "test/unit/tidy.test.ts";
 const networkFiles: Readonly<Record<string, readonly string[]>> = {
   unit: ["{client,grpc/server,http/server,network}/**/*", "db/hosts/driver-socket", "server/listeners/*", "storage/s3-requests"],
   compliance: ["gossip-transport", "object-store"],
-  integration: ["{rpc,client}-*", "gateway-{http,relay,stock-git.smoke,tls}", "{http-client,node-tls,db-connections,gossip-member.smoke}"],
+  integration: [
+    "grpc/!(services-*)",
+    "{client,network}/*",
+    "http/gateway-{http,relay,stock-git.smoke,tls}",
+    "db/connections",
+    "gossip/member.smoke",
+  ],
   e2e: ["cluster.smoke"],
 };
 
@@ -88,11 +94,11 @@ export default defineConfig(({ mode }) => {
       reporters: ["minimal", new ProgressReporter(), ...(report === undefined ? [] : [new FileReporter(report)])],
       // Tests that start processes wait a good part of their time, so one more worker keeps the cores busy.
       maxWorkers: availableParallelism() + (mode === "rest" ? 1 : 0),
-      globalSetup: "test/support/shared-fixtures.ts",
+      globalSetup: "test/support/project/shared-fixtures.ts",
       projects: [
         project("unit", { timeoutMs: 60_000 }),
         project("compliance", { timeoutMs: 60_000 }),
-        project("compliance/gitaly", { timeoutMs: 60_000, setup: "test/support/gitaly-nodes.ts" }),
+        project("compliance/gitaly", { timeoutMs: 60_000, setup: "test/support/grpc/gitaly-nodes.ts" }),
         project("sim", { timeoutMs: 120_000 }),
         project("fuzz", { timeoutMs: 60_000 }),
         project("integration", { timeoutMs: 120_000 }),

@@ -4,11 +4,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { GitalyClient } from "../../src/client/index.ts";
-import { withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import * as inputs from "../support/oversized-requests.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import * as inputs from "../support/grpc/oversized-requests.ts";
+import { withoutKeptAnswers } from "../support/server/gitaly-process.ts";
 import { abusiveClients, busyPath, type Target } from "./busy-clients.ts";
 import { type Figure, median, timed } from "./figures.ts";
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
 import { type Figure, median, pairwise, timed } from "./figures.ts";
 import { ManyFiles } from "./many-files.ts";
 

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
-import { buildGoAgent, startGoAgent } from "../support/go-agent.ts";
-import { startRadosgw } from "../support/radosgw.ts";
+import { buildGoAgent, startGoAgent } from "../support/gossip/go-agent.ts";
+import { startRadosgw } from "../support/storage/radosgw.ts";
 import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readAll } from "../support/read-all.ts";
+import { readAll } from "../support/base/read-all.ts";
 import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";

@@ -1,5 +1,5 @@
-import * as inputs from "../support/oversized-requests.ts";
-import { stalledFetch } from "../support/stalled-fetch.ts";
+import * as inputs from "../support/grpc/oversized-requests.ts";
+import { stalledFetch } from "../support/repository/stalled-fetch.ts";
 
 /** The repository of the busy client. */
 export interface Target {

@@ -4,10 +4,10 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { treeProcessorMs } from "../support/processor-time.ts";
-import { git } from "../support/stock-git.ts";
+import { treeProcessorMs } from "../support/base/processor-time.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { type Figure, timed } from "./figures.ts";
 
 const path = "bench/app.git";

@@ -1,4 +1,4 @@
-import { jane } from "../support/operation-user.ts";
+import { jane } from "../support/grpc/operation-user.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 import { ManyFiles } from "./many-files.ts";
 

@@ -2,8 +2,8 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GitalyClient } from "../../src/client/index.ts";
-import { removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { startEarlierNode } from "./earlier-node.ts";
 import { type Figure, median, timed } from "./figures.ts";
 

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { LoadBalancer } from "../../src/db/index.ts";
 import { type Metrics, noMetrics } from "../../src/observability/index.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
 import { benchId, pointRead } from "./db-load.ts";
 import type { Figure } from "./figures.ts";
 

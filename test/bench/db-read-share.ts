@@ -1,8 +1,8 @@
 import type pg from "pg";
 import { errnoOf } from "../../src/base/index.ts";
 import type { asPool as asPoolType, createLoadBalancer as createLoadBalancerType } from "../../src/db/index.ts";
-import { ormLoads, visitsTable } from "../support/orm-loads.ts";
-import type { PostgresCluster } from "../support/postgres-cluster.ts";
+import { ormLoads, visitsTable } from "../support/db/orm-loads.ts";
+import type { PostgresCluster } from "../support/db/postgres-cluster.ts";
 import { benchId } from "./db-load.ts";
 import type { Figure } from "./figures.ts";
 

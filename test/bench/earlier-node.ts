@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { type GitalyProcess, startGitaly } from "../support/gitaly-process.ts";
+import { type GitalyProcess, startGitaly } from "../support/server/gitaly-process.ts";
 
 /** Starts the node of another checkout, which must be built. */
 export function startEarlierNode(checkout: string, dataDir: string): GitalyProcess {

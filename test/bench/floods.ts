@@ -5,11 +5,11 @@ import { Agent, get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hash } from "bcrypt";
-import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { basic } from "../support/http-users.ts";
-import { processorMs } from "../support/processor-time.ts";
-import { git } from "../support/stock-git.ts";
+import { processorMs } from "../support/base/processor-time.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { basic } from "../support/policy/http-users.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/server/gitaly-process.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 
 interface Options {

@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { makeHistory } from "../support/history.ts";
-import { git } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
 import { type Figure, median, timed } from "./figures.ts";
 import { named, type Scene, startScene } from "./storage-scene.ts";
 

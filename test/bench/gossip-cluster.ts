@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { AgentEvent, JsonAgent } from "../support/json-agent.ts";
+import type { AgentEvent, JsonAgent } from "../support/gossip/json-agent.ts";
 
 /** The total traffic of a cluster's members, and the processor time of their process. */
 export interface Usage {

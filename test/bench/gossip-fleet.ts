@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { JsonAgent } from "../support/json-agent.ts";
+import { JsonAgent } from "../support/gossip/json-agent.ts";
 import { GossipCluster } from "./gossip-cluster.ts";
 
 /** Starts a process that speaks the agents' protocol, and names its members. */

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { JsonAgent } from "../support/json-agent.ts";
+import type { JsonAgent } from "../support/gossip/json-agent.ts";
 import { startOurAgent } from "./gossip-fleet.ts";
 
 export interface SoakOptions {

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { JsonAgent } from "../support/json-agent.ts";
+import type { JsonAgent } from "../support/gossip/json-agent.ts";
 import type { Figure } from "./figures.ts";
 import { type GossipBenchDeps, startOurAgent } from "./gossip-fleet.ts";
 

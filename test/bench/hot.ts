@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { GitalyClient } from "../../src/client/index.ts";
 import { encodePkt } from "../../src/git/protocol/pkt-line.ts";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { type NamespaceHost, openNamespaces } from "../support/network-namespaces.ts";
-import { startPostgresCluster } from "../support/postgres-cluster.ts";
-import { git } from "../support/stock-git.ts";
-import { startTcpFront } from "../support/tcp-front.ts";
+import { type NamespaceHost, openNamespaces } from "../support/cluster/network-namespaces.ts";
+import { startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
+import { startTcpFront } from "../support/network/tcp-front.ts";
+import { gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import type { Figure } from "./figures.ts";
 
 export interface HotOptions {

@@ -1,4 +1,4 @@
-import { startHttpBackend } from "../support/http-backend.ts";
+import { startHttpBackend } from "../support/git/http-backend.ts";
 
 // Serves the repositories below the given directory with git's http-backend, in a process of its own whose processor time can be read.
 // Prints the URL. Ends when its stdin does.

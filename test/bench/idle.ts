@@ -5,10 +5,10 @@ import { createLoadBalancer } from "../../src/db/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { createRepositorySource } from "../../src/repository/index.ts";
 import { changedRepositories, RepositoryScan } from "../../src/storage/index.ts";
-import { startPostgresCluster } from "../support/postgres-cluster.ts";
-import { localPack, push } from "../support/scratch-storage.ts";
-import { dayMs, hourMs, SweepScene } from "../support/sweep-scene.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { dayMs, hourMs, SweepScene } from "../support/maintenance/sweep-scene.ts";
+import { localPack, push } from "../support/storage/scratch-storage.ts";
 import type { Figure } from "./figures.ts";
 
 const nodeCount = 3;

@@ -4,8 +4,8 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GitalyClient } from "../../src/client/index.ts";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { makeImportTree } from "../support/import-tree.ts";
+import { makeImportTree } from "../support/cli/import-tree.ts";
+import { gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { type Figure, timed } from "./figures.ts";
 
 const atOnce = 4;

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { GitalyClient } from "../../src/client/index.ts";
-import { ask } from "../support/http-ask.ts";
-import { pushCommit } from "../support/restart-clients.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
+import { pushCommit } from "../support/client/restart-clients.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { ask } from "../support/http/http-ask.ts";
 import { type Figure, timed } from "./figures.ts";
 import { BranchHistory } from "./load-commits.ts";
 

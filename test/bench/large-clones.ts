@@ -9,9 +9,9 @@ import type { Readable } from "node:stream";
 import { Client, credentials } from "@grpc/grpc-js";
 import { encodePkt } from "../../src/git/protocol/pkt-line.ts";
 import { messageCodec } from "../../src/proto/index.ts";
-import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { watchMemory } from "../support/relay-scene.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { watchMemory } from "../support/http/relay-scene.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/server/gitaly-process.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 
 export interface LargeCloneOptions {

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { GitalyClient } from "../../src/client/index.ts";
-import { nodePids, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { startRadosgw } from "../support/radosgw.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { nodePids, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
+import { startRadosgw } from "../support/storage/radosgw.ts";
 import { type LoadOptions, type LoadResult, repositoryPaths, runLoad } from "./load.ts";
 
 export interface OursOptions {

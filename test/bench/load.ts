@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { mainThreadMs, treeProcessorMs } from "../support/processor-time.ts";
-import { git } from "../support/stock-git.ts";
+import { mainThreadMs, treeProcessorMs } from "../support/base/processor-time.ts";
+import { git } from "../support/git/stock-git.ts";
 import { LoadLog, Pusher } from "./load-pusher.ts";
 import { RawRemote } from "./load-remote.ts";
 

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GitalyClient } from "../../src/client/index.ts";
-import { removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { timed } from "./figures.ts";
 
 const filesInDirectory = 100;

@@ -5,11 +5,11 @@ import { buffer } from "node:stream/consumers";
 import { packageRoot } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { pageUrl } from "../../src/http/ui/layout/page-url.ts";
-import { hostileFiles } from "../support/hostile-files.ts";
-import { createHostileHistory } from "../support/hostile-history.ts";
-import { importFiles } from "../support/import-files.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { importFiles } from "../support/git/import-files.ts";
+import { git } from "../support/git/stock-git.ts";
+import { hostileFiles } from "../support/http/hostile-files.ts";
+import { createHostileHistory } from "../support/http/hostile-history.ts";
 import { type Figure, median } from "./figures.ts";
 
 const ownPages = ["", "tree/main/src", "blob/main/package.json", "blame/main/package.json", "commits/main", "commit/main"];

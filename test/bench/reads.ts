@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { GitalyClient } from "../../src/client/index.ts";
-import { removeDataDirs, startGitaly, startServe } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { readAll } from "../support/read-all.ts";
-import { git } from "../support/stock-git.ts";
+import { readAll } from "../support/base/read-all.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { removeDataDirs, startGitaly, startServe } from "../support/server/gitaly-process.ts";
 import { type Figure, median, pairwise, timed } from "./figures.ts";
 
 const repository = { storageName: "default", relativePath: "bench/app.git" };

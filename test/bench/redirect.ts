@@ -3,10 +3,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { type CallInfo, GitalyClient } from "../../src/client/index.ts";
-import { withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { preciseProcessorMs } from "../support/processor-time.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { preciseProcessorMs } from "../support/base/processor-time.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
+import { withoutKeptAnswers } from "../support/server/gitaly-process.ts";
 import { type Figure, median, timed } from "./figures.ts";
 
 export interface RedirectOptions {

@@ -5,8 +5,8 @@ import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts
 import { packedFiles } from "../../src/git/packing/packed-files.ts";
 import { applyUpdates, emptyRefTable, type RefUpdate, zeroOid } from "../../src/refs/index.ts";
 import { openFilesystemStore } from "../../src/storage/index.ts";
-import { provenStorage } from "../support/scratch-storage.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { provenStorage } from "../support/storage/scratch-storage.ts";
 import { stallProbe, takeLongestStallMs } from "./stall-probe.ts";
 import { type Scene, startScene } from "./storage-scene.ts";
 

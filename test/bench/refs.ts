@@ -1,6 +1,6 @@
 import { zeroOid } from "../../src/refs/index.ts";
-import { pushBody, sendPush } from "../support/raw-push.ts";
-import { git } from "../support/stock-git.ts";
+import { pushBody, sendPush } from "../support/git/raw-push.ts";
+import { git } from "../support/git/stock-git.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 import { fewRefs, type RefsScene, startRefsScene } from "./refs-scene.ts";
 import { named as plainlyNamed } from "./storage-scene.ts";

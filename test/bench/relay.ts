@@ -1,5 +1,5 @@
-import { processorMs, treeProcessorMs } from "../support/processor-time.ts";
-import { RelayScene, watchMemory } from "../support/relay-scene.ts";
+import { processorMs, treeProcessorMs } from "../support/base/processor-time.ts";
+import { RelayScene, watchMemory } from "../support/http/relay-scene.ts";
 import { type Figure, median } from "./figures.ts";
 
 /**

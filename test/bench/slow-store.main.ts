@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { startS3Front } from "../support/s3-front.ts";
-import { CloudLatency, cloudBytesPerSecond } from "../support/s3-front-latency.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { startS3Front } from "../support/storage/s3-front.ts";
+import { CloudLatency, cloudBytesPerSecond } from "../support/storage/s3-front-latency.ts";
 
 /** The front reads the whole object for each range, so a copy would take most of the benchmark's CPU time. */
 class UncopiedStore extends MemoryObjectStore {

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { RequestCounts } from "../support/s3-front-latency.ts";
+import type { RequestCounts } from "../support/storage/s3-front-latency.ts";
 
 /** An S3 bucket with a cloud's latency, in a process of its own. */
 export interface SlowStore extends AsyncDisposable {

@@ -6,9 +6,9 @@ import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { fileOfKey } from "../../src/storage/drivers/filesystem-layout.ts";
-import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { provenStorage } from "../support/scratch-storage.ts";
+import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { provenStorage } from "../support/storage/scratch-storage.ts";
 
 export const named = (relativePath: string) => ({ storageName: "default", relativePath });
 

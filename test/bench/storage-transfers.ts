@@ -1,11 +1,11 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { startHttpBackend } from "../support/http-backend.ts";
-import { radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { git } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { startHttpBackend } from "../support/git/http-backend.ts";
+import { git } from "../support/git/stock-git.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/server/gitaly-process.ts";
+import { radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 
 const path = "bench/app.git";

@@ -4,11 +4,11 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { startHttpBackend } from "../support/http-backend.ts";
-import { processorMs, treeProcessorMs } from "../support/processor-time.ts";
-import { git } from "../support/stock-git.ts";
+import { processorMs, treeProcessorMs } from "../support/base/processor-time.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { startHttpBackend } from "../support/git/http-backend.ts";
+import { git } from "../support/git/stock-git.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutKeptAnswers } from "../support/server/gitaly-process.ts";
 import { type Figure, median, timed } from "./figures.ts";
 
 /** What a clone took. */

@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePort } from "../support/free-port.ts";
-import { gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { treeProcessorMs } from "../support/processor-time.ts";
-import { radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { git } from "../support/stock-git.ts";
-import { rawClone } from "../support/uri-clone.ts";
+import { treeProcessorMs } from "../support/base/processor-time.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { rawClone } from "../support/git/uri-clone.ts";
+import { freePort } from "../support/network/free-port.ts";
+import { gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
+import { radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
 
 interface Options {

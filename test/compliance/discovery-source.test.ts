@@ -2,7 +2,7 @@ import type { Answer } from "dns-packet";
 import { systemClock, systemRandom } from "../../src/base/index.ts";
 import { DnsSource, defaultDnsSourceOptions } from "../../src/db/discovery/dns/dns-source.ts";
 import { type DiscoveredServer, StaticSource } from "../../src/db/index.ts";
-import { type DnsReply, startDnsServer } from "../support/dns-server.ts";
+import { type DnsReply, startDnsServer } from "../support/network/dns-server.ts";
 import { describeDiscoverySource, firstServers } from "./discovery-source.ts";
 
 const nothing = async () => {};

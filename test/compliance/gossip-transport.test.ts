@@ -1,8 +1,8 @@
 import { networkInterfaces } from "node:os";
 import { systemClock } from "../../src/base/index.ts";
 import { bindUdpTcp } from "../../src/gossip/index.ts";
-import { SimNetwork } from "../support/sim-network.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { SimNetwork } from "../support/gossip/sim-network.ts";
 import { describeGossipTransport } from "./gossip-transport.ts";
 
 const loopback = () => bindUdpTcp({ host: "127.0.0.1", port: 0 }, { clock: systemClock });

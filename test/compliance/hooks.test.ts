@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import type { ClusteredRepositories } from "../../src/repository/index.ts";
-import { pusher, type StartHooked } from "../support/hook-scenes.ts";
-import { startServicesNode } from "../support/services-node.ts";
-import { startStandaloneNode } from "../support/standalone-node.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { startServicesNode } from "../support/grpc/services-node.ts";
+import { pusher, type StartHooked } from "../support/hooks/hook-scenes.ts";
+import { startStandaloneNode } from "../support/repository/standalone-node.ts";
 import { hooksCompliance } from "./hooks.ts";
 
 const startOnPlainDisk: StartHooked = async (options = {}, after) => {

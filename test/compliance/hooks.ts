@@ -3,10 +3,10 @@ import { readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { identifyProcess } from "../../src/base/index.ts";
-import { type HookedRepositories, type StartHooked, writeHook } from "../support/hook-scenes.ts";
-import { repositoryScenes } from "../support/repository-scenes.ts";
-import { tempDir } from "../support/temp-dir.ts";
-import { until } from "../support/until.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { until } from "../support/base/until.ts";
+import { type HookedRepositories, type StartHooked, writeHook } from "../support/hooks/hook-scenes.ts";
+import { repositoryScenes } from "../support/repository/repository-scenes.ts";
 
 /** What server hooks see of a push and can do about it, with every kind of repositories. */
 export function hooksCompliance(title: string, start: StartHooked): void {

@@ -3,9 +3,9 @@ import { createReadStream, readFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import type { ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
+import type { ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 /** More than twice the memory that the node may take for it. */
 const fileBytes = 320 * 2 ** 20;

@@ -2,11 +2,11 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { until } from "../support/server-fixture.ts";
-import { startTcpFront } from "../support/tcp-front.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
+import { startTcpFront } from "../support/network/tcp-front.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { until } from "../support/server/server-fixture.ts";
 
 /** A running node with large files. */
 export interface LargeFileScene extends AsyncDisposable {

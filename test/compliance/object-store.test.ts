@@ -1,9 +1,9 @@
 import { systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { startS3Front } from "../support/s3-front.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { startS3Front } from "../support/storage/s3-front.ts";
 import { objectStoreCompliance } from "./object-store.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
 import { type ListRequest, listPages, type ObjectStore } from "../../src/storage/index.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
 
 /**
  * The contract of an object store, as tests. `open` returns a store that no other test uses, and each test uses its own

@@ -1,7 +1,7 @@
-import type { RepositoriesUnderTest } from "../support/repository-scenes.ts";
-import { startServicesNode } from "../support/services-node.ts";
-import { startStandaloneNode } from "../support/standalone-node.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { startServicesNode } from "../support/grpc/services-node.ts";
+import type { RepositoriesUnderTest } from "../support/repository/repository-scenes.ts";
+import { startStandaloneNode } from "../support/repository/standalone-node.ts";
 import { repositoriesCompliance } from "./repositories.ts";
 import { symbolicRefsCompliance } from "./symbolic-refs.ts";
 

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted, type RepositoryName, toByteString } from "../../src/base/index.ts";
 import type { RefResult, RefUpdate } from "../../src/refs/index.ts";
 import type { Repositories, RepositoryWrite } from "../../src/repository/index.ts";
-import { packOf } from "../support/git-fixture-push.ts";
-import { codeOf, named, plain, type RepositoriesUnderTest, repositoryScenes } from "../support/repository-scenes.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { packOf } from "../support/git/git-fixture-push.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { codeOf, named, plain, type RepositoriesUnderTest, repositoryScenes } from "../support/repository/repository-scenes.ts";
 
 const zero = "0".repeat(40);
 

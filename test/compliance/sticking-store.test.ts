@@ -3,9 +3,9 @@ import { Mutex, neverAborted } from "../../src/base/index.ts";
 import { MemoryStickingStore } from "../../src/db/sticking/memory-sticking-store.ts";
 import { PositionTokens } from "../../src/db/sticking/position-tokens.ts";
 import { TokenStickingStore } from "../../src/db/sticking/token-sticking-store.ts";
-import { redisMissing } from "../support/redis-server.ts";
-import { openRedisStickingStore } from "../support/redis-sticking-store.ts";
-import { SimClock } from "../support/sim-clock.ts";
+import { SimClock } from "../support/base/sim-clock.ts";
+import { redisMissing } from "../support/db/redis-server.ts";
+import { openRedisStickingStore } from "../support/db/redis-sticking-store.ts";
 import { stickingStoreCompliance } from "./sticking-store.ts";
 
 stickingStoreCompliance("memory", async () => {

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { GitLfsUser } from "../support/git-lfs.ts";
-import { withoutDatabase } from "../support/gitaly-process.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { GitLfsUser } from "../support/lfs/git-lfs.ts";
+import { withoutDatabase } from "../support/server/gitaly-process.ts";
 
 const files = ["a.bin", "b.bin", "readme.txt"];
 

@@ -5,7 +5,7 @@ import { expect } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { findObject, openObjectStore, probeStore } from "../../src/storage/index.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 

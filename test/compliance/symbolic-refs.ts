@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import type { Repositories } from "../../src/repository/index.ts";
-import { codeOf, named, type RepositoriesUnderTest, repositoryScenes } from "../support/repository-scenes.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { codeOf, named, type RepositoriesUnderTest, repositoryScenes } from "../support/repository/repository-scenes.ts";
 
 /** How every kind of repositories treats symbolic refs, seen through stock git. */
 export function symbolicRefsCompliance(title: string, start: () => Promise<RepositoriesUnderTest>): void {

@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { BackchannelClient } from "../support/backchannel-client.ts";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, startServe } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { readAll } from "../support/read-all.ts";
-import { rpcFile } from "../support/rpc-file.ts";
-import { rpcNames } from "../support/services-fixture.ts";
-import { projectFiles } from "../support/source-files.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { readAll } from "../support/base/read-all.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { BackchannelClient } from "../support/grpc/backchannel-client.ts";
+import { rpcNames } from "../support/grpc/services-fixture.ts";
+import { rpcFile } from "../support/project/rpc-file.ts";
+import { projectFiles } from "../support/project/source-files.ts";
+import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, startServe } from "../support/server/gitaly-process.ts";
 
 // Everything that a node offers, asked of a node in a cluster and of one on a plain disk.
 const modes = {

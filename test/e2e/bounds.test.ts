@@ -5,10 +5,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import * as inputs from "../support/oversized-requests.ts";
-import { sized } from "../support/soak.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import * as inputs from "../support/grpc/oversized-requests.ts";
+import { sized } from "../support/project/soak.ts";
+import {
+  type GitalyProcess,
+  gitaly,
+  type ReadyFacts,
+  removeDataDirs,
+  startGitaly,
+  withoutDatabase,
+} from "../support/server/gitaly-process.ts";
 
 // One node with a small heap gets every input that a client can make large, deep or numerous.
 const { commitOf, nestedTrees, pushInput, rawObject, sendGrpcInput, sendInput } = inputs;

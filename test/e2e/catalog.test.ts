@@ -3,10 +3,10 @@ import { join } from "node:path";
 import pg from "pg";
 import { expect, test } from "vitest";
 import { startEmbeddedPostgres } from "../../src/catalog/index.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 /** Runs SQL in the embedded database of a data directory. */
 async function sql(dataDir: string, text: string): Promise<void> {

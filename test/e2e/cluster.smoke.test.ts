@@ -7,11 +7,11 @@ import { loadSync } from "@grpc/proto-loader";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { protoDir } from "../../src/proto/index.ts";
-import { type GitalyProcess, gitaly, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { sized } from "../support/soak.ts";
-import { git, runGit } from "../support/stock-git.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { sized } from "../support/project/soak.ts";
+import { type GitalyProcess, gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 
 // Runs three real nodes on one machine and uses them as users do. The tests build on each other, in this order.
 const root = mkdtempSync(join(tmpdir(), "cluster-"));

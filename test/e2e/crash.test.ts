@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { gitaly, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { createRefs } from "../support/raw-push.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { createRefs } from "../support/git/raw-push.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { gitaly, startGitaly } from "../support/server/gitaly-process.ts";
 
 const path = "crash/app.git";
 

@@ -5,8 +5,8 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { type PostgresCluster, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { type PostgresCluster, startPostgresCluster } from "../support/db/postgres-cluster.ts";
 
 const run = promisify(execFile);
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 test("gitaly drain stops a node with all its processes, and the others know that it has left", async () => {
   await using cluster = new ScratchCluster({ ...withoutDatabase, GITALY_DRAIN_LINGER: "100ms" });

@@ -2,9 +2,16 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import {
+  type GitalyProcess,
+  gitaly,
+  type ReadyFacts,
+  removeDataDirs,
+  startGitaly,
+  withoutDatabase,
+} from "../support/server/gitaly-process.ts";
 
 const root = mkdtempSync(join(tmpdir(), "generations-"));
 const source = join(root, "source");

@@ -4,11 +4,11 @@ import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type GitalyProcess, gitaly, removeDataDirs, startGitaly, startServe, withoutDatabase } from "../support/gitaly-process.ts";
-import { writeHook } from "../support/hook-scenes.ts";
-import { listenHttp } from "../support/stub-http.ts";
-import { TempRepo } from "../support/temp-repo.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { writeHook } from "../support/hooks/hook-scenes.ts";
+import { listenHttp } from "../support/http/stub-http.ts";
+import { type GitalyProcess, gitaly, removeDataDirs, startGitaly, startServe, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 /** Starts the same node again and again. */
 const kinds: Readonly<Record<string, (root: string, hooks: Readonly<Record<string, string>>) => GitalyProcess>> = {

@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { createCertificate } from "../support/certificates.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { runGit } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { runGit } from "../support/git/stock-git.ts";
+import { createCertificate } from "../support/network/certificates.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 const [page = ""] = readFileSync(join(packageRoot, "docs", "guides", "security.md"), "utf8").split("\n## TLS\n");
 

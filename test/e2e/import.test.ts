@@ -1,6 +1,6 @@
 import { test } from "vitest";
-import { importInterrupted } from "../support/interrupted-import.ts";
-import { sized } from "../support/soak.ts";
+import { importInterrupted } from "../support/cli/interrupted-import.ts";
+import { sized } from "../support/project/soak.ts";
 
 const size = sized({ ci: { small: 40, bigMiB: 10, checked: 5 }, soak: { small: 100, bigMiB: 50, checked: 20 } });
 

@@ -8,7 +8,7 @@ import { packageRoot, packageVersion } from "../../src/base/index.ts";
 import { createProjectWithHistory, expectExportsToLoad, expectRoundTrip, installTimeoutMs } from "../release/install-checks.ts";
 import { releases } from "../release/releases.ts";
 import { compile, type UserProject } from "../release/user-project.ts";
-import { startPostgresCluster } from "../support/postgres-cluster.ts";
+import { startPostgresCluster } from "../support/db/postgres-cluster.ts";
 
 const { engines } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { engines: { node: string } };
 const oldestNode = engines.node.replace(">=", "");

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { hugeFileCompliance } from "../compliance/huge-file.ts";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
+import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 const cluster = new ScratchCluster(withoutDatabase);
 afterAll(async () => await cluster[Symbol.asyncDispose]());

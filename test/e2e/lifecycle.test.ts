@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { freePort } from "../support/free-port.ts";
-import { gitaly, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { freePort } from "../support/network/free-port.ts";
+import { gitaly, startGitaly } from "../support/server/gitaly-process.ts";
 
 test("joining nodes that start before the founder wait for it, and all form one cluster", async () => {
   await using cluster = new ScratchCluster();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { browserSuite, TestBrowser } from "../support/browser.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { browserSuite, TestBrowser } from "../support/http/browser.ts";
 
 const { missing, required } = browserSuite("the cluster in a browser");
 const testInBrowser = test.skipIf(missing !== undefined && !required);

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { browserSuite, TestBrowser } from "../support/browser.ts";
-import { startPagesNode } from "../support/pages-node.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { runGit } from "../support/stock-git.ts";
-import { TempRepo } from "../support/temp-repo.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { runGit } from "../support/git/stock-git.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { browserSuite, TestBrowser } from "../support/http/browser.ts";
+import { startPagesNode } from "../support/http/pages-node.ts";
 
 const { missing, required } = browserSuite("files in a browser");
 const testInBrowser = test.skipIf(missing !== undefined && !required);

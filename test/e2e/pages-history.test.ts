@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pageUrl } from "../../src/http/ui/layout/page-url.ts";
-import { browserSuite, TestBrowser } from "../support/browser.ts";
-import { createHostileHistory, type HostileHistory, hostileBranches } from "../support/hostile-history.ts";
-import { type PagesNode, startPagesNode } from "../support/pages-node.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { browserSuite, TestBrowser } from "../support/http/browser.ts";
+import { createHostileHistory, type HostileHistory, hostileBranches } from "../support/http/hostile-history.ts";
+import { type PagesNode, startPagesNode } from "../support/http/pages-node.ts";
 
 const { missing, required } = browserSuite("the history of a repository in a browser");
 const testInBrowser = test.skipIf(missing !== undefined && !required);

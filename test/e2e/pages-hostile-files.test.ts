@@ -2,10 +2,10 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { pageUrl } from "../../src/http/ui/layout/page-url.ts";
-import { browserSuite, TestBrowser } from "../support/browser.ts";
-import { hostileFiles } from "../support/hostile-files.ts";
-import { importFiles } from "../support/import-files.ts";
-import { ServerFixture } from "../support/server-fixture.ts";
+import { importFiles } from "../support/git/import-files.ts";
+import { browserSuite, TestBrowser } from "../support/http/browser.ts";
+import { hostileFiles } from "../support/http/hostile-files.ts";
+import { ServerFixture } from "../support/server/server-fixture.ts";
 
 const { missing, required } = browserSuite("hostile files in a browser");
 const testInBrowser = test.skipIf(missing !== undefined && !required);

@@ -2,11 +2,11 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { browserSuite, TestBrowser, type WatchedPage } from "../support/browser.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { makeShownHistory } from "../support/shown-history.ts";
-import { runGit } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { runGit } from "../support/git/stock-git.ts";
+import { browserSuite, TestBrowser, type WatchedPage } from "../support/http/browser.ts";
+import { makeShownHistory } from "../support/http/shown-history.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 const { missing, required } = browserSuite("the pictures in the documentation");
 const testInBrowser = test.skipIf(missing !== undefined && !required);

@@ -2,12 +2,12 @@ import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import type { RouteResponse__Output } from "../../src/proto/gen/gitaly_gossip/v1/RouteResponse.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { GitalyCaller } from "../support/gitaly-scene.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
-import { TempRepo } from "../support/temp-repo.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { GitalyCaller } from "../support/grpc/gitaly-scene.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 test("what an operator sets for a repository counts on all nodes soon, and a clone through any node works", async () => {
   await using cluster = new ScratchCluster();

@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { GitalyClient } from "../../src/client/index.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { LeasedRepository, leaseStatus } from "../support/leased-repository.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { nodeClient } from "../support/node-client.ts";
+import { nodeClient } from "../support/client/node-client.ts";
+import { LeasedRepository, leaseStatus } from "../support/cluster/leased-repository.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
 import { workTree } from "../support/releases/scenario.ts";
-import { type S3Front, startS3Front } from "../support/s3-front.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { type S3Front, startS3Front } from "../support/storage/s3-front.ts";
 
 const store = new MemoryObjectStore();
 let front: S3Front;

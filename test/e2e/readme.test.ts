@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { runGit } from "../support/stock-git.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { runGit } from "../support/git/stock-git.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 const pages = [
   "README.md",

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { RelayScene, watchMemory } from "../support/relay-scene.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import { RelayScene, watchMemory } from "../support/http/relay-scene.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
 
 let scene: RelayScene;
 beforeAll(async () => {

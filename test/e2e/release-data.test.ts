@@ -5,12 +5,12 @@ import { systemClock, systemRandom } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { SnapshotFile } from "../../src/db/discovery/snapshot-file.ts";
 import { PositionTokens } from "../../src/db/sticking/position-tokens.ts";
-import { GitLfsUser } from "../support/git-lfs.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { GitLfsUser } from "../support/lfs/git-lfs.ts";
 import { releases } from "../support/releases/builds.ts";
 import { advertisedRefs, fixtureUser, libraryInputs, readManifest } from "../support/releases/fixture.ts";
 import { OpenedFixture } from "../support/releases/open-fixture.ts";
 import { commitFile } from "../support/releases/scenario.ts";
-import { git, runGit } from "../support/stock-git.ts";
 
 const named = (relativePath: string) => ({ repository: { storageName: "default", relativePath } });
 

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { PushedRepository } from "../support/pushed-repository.ts";
+import { until } from "../support/base/until.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
+import { PushedRepository } from "../support/grpc/pushed-repository.ts";
+import { startPermissiveGitlab } from "../support/hooks/stub-gitlab.ts";
 import { workTree } from "../support/releases/scenario.ts";
-import { type S3Front, startS3Front } from "../support/s3-front.ts";
-import { HeldRequests } from "../support/s3-front-waves.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
-import { startPermissiveGitlab } from "../support/stub-gitlab.ts";
-import { until } from "../support/until.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { type S3Front, startS3Front } from "../support/storage/s3-front.ts";
+import { HeldRequests } from "../support/storage/s3-front-waves.ts";
 
 const secret = "a secret that GitLab and the node share";
 const store = new MemoryObjectStore();

@@ -3,15 +3,15 @@ import { request } from "node:http";
 import { join } from "node:path";
 import { hash } from "bcrypt";
 import { expect, test } from "vitest";
-import { gitaly } from "../support/gitaly-process.ts";
-import { basic } from "../support/http-users.ts";
-import { listenToGossip } from "../support/listen-to-gossip.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { filesOfProcesses } from "../support/process-files.ts";
-import { startS3Front } from "../support/s3-front.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { until } from "../support/server-fixture.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { filesOfProcesses } from "../support/base/process-files.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { listenToGossip } from "../support/gossip/listen-to-gossip.ts";
+import { basic } from "../support/policy/http-users.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
+import { until } from "../support/server/server-fixture.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { startS3Front } from "../support/storage/s3-front.ts";
 
 const secrets = {
   "auth.token": "token-of-all-nodes",

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { hasSshd, startSshServer } from "../support/ssh-server.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
+import { hasSshd, startSshServer } from "../support/network/ssh-server.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 const missing = hasSshd ? gitLfsMissing() : "OpenSSH's server is not installed";
 if (missing !== undefined) process.stdout.write(`ssh-large-files: skipped: ${missing}\n`);

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { type GitalyProcess, gitaly, removeDataDirs, startServe } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { hasSshd, type SshServer, startSshServer } from "../support/ssh-server.ts";
-import { git, runGit } from "../support/stock-git.ts";
-import { listenHttp } from "../support/stub-http.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { listenHttp } from "../support/http/stub-http.ts";
+import { hasSshd, type SshServer, startSshServer } from "../support/network/ssh-server.ts";
+import { type GitalyProcess, gitaly, removeDataDirs, startServe } from "../support/server/gitaly-process.ts";
 
 // Stock git over a real OpenSSH server, whose keys run `gitaly ssh-shell`. A webhook decides, as over HTTP.
 if (!hasSshd) process.stdout.write("ssh-shell: skipped: OpenSSH's server is not installed\n");

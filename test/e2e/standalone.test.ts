@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
-import { type GitalyProcess, gitaly, type ReadyFacts, startServe } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { type GitalyProcess, gitaly, type ReadyFacts, startServe } from "../support/server/gitaly-process.ts";
 
 // An operator's disk and configuration file of Gitaly's, driven as they are: `gitaly serve FILE`.
 const root = mkdtempSync(join(tmpdir(), "disk-"));

@@ -3,9 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { git } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 
 // The owner of a repository is stopped by a signal: its ports accept connections, but nothing answers. A long suspicion
 // time keeps it suspect for the whole test.

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { gitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { ask } from "../support/http-ask.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { ask } from "../support/http/http-ask.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
 
 const paths = Array.from({ length: 40 }, (_, i) => `team-${i % 7}/app-${i}.git`);
 

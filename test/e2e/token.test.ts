@@ -3,12 +3,12 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/gitaly-process.ts";
-import { basic } from "../support/http-users.ts";
-import { listenToGossip } from "../support/listen-to-gossip.ts";
-import { filesOfProcesses } from "../support/process-files.ts";
-import { until } from "../support/server-fixture.ts";
-import { git } from "../support/stock-git.ts";
+import { filesOfProcesses } from "../support/base/process-files.ts";
+import { git } from "../support/git/stock-git.ts";
+import { listenToGossip } from "../support/gossip/listen-to-gossip.ts";
+import { basic } from "../support/policy/http-users.ts";
+import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
+import { until } from "../support/server/server-fixture.ts";
 
 // Nodes with a token, as an operator runs them, one with a second process. The last test searches all that they and the commands have said.
 const secret = "correct-horse-battery-staple";

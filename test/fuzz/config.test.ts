@@ -5,7 +5,7 @@ import { CodedError } from "../../src/base/index.ts";
 import { loadConfig, showConfig } from "../../src/config/index.ts";
 import { keys } from "../../src/config/keys.ts";
 import { tomlIndex, tomlLines, tomlName } from "../../src/config/toml-lines.ts";
-import { configInput } from "../support/config-input.ts";
+import { configInput } from "../support/config/config-input.ts";
 
 const runs = { numRuns: 2000, interruptAfterTimeLimit: 10_000 };
 const names = [...Object.keys(keys), "auth", "storage", "git.config", "prometheus", "__proto__", "constructor", "a.b", "cluster"];

@@ -4,9 +4,9 @@ import { CodedError, neverAborted } from "../../src/base/index.ts";
 import { DnsSource, defaultDnsSourceOptions } from "../../src/db/discovery/dns/dns-source.ts";
 import { PatroniSource } from "../../src/db/discovery/patroni-source.ts";
 import { tidyServers } from "../../src/db/discovery/source.ts";
-import { ByteMutator } from "../support/byte-mutator.ts";
-import { SimClock } from "../support/sim-clock.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { SimClock } from "../support/base/sim-clock.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { ByteMutator } from "../support/project/byte-mutator.ts";
 
 const seed = 7;
 const rounds = 4000;

@@ -4,9 +4,9 @@ import { makeCompounds } from "../../src/gossip/codec/compound.ts";
 import { compressMessage } from "../../src/gossip/codec/compress.ts";
 import { codecLimits } from "../../src/gossip/codec/limits.ts";
 import { openPacket } from "../../src/gossip/codec/packet.ts";
-import { Fuzzer } from "../support/fuzzer.ts";
-import { HangWatch } from "../support/hang-watch.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { Fuzzer } from "../support/project/fuzzer.ts";
+import { HangWatch } from "../support/project/hang-watch.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 import { readCorpus } from "./gossip-corpus.ts";
 import { gossipTargets } from "./gossip-targets.ts";
 

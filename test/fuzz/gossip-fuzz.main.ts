@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { systemClock } from "../../src/base/index.ts";
-import { Fuzzer } from "../support/fuzzer.ts";
-import { HangWatch } from "../support/hang-watch.ts";
+import { Fuzzer } from "../support/project/fuzzer.ts";
+import { HangWatch } from "../support/project/hang-watch.ts";
 import { keepInput, readCorpus } from "./gossip-corpus.ts";
 import { gossipTargets } from "./gossip-targets.ts";
 

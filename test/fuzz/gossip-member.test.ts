@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../src/base/index.ts";
 import type { Source } from "../../src/gossip/codec/message.ts";
-import { Fuzzer, type FuzzTarget } from "../support/fuzzer.ts";
-import { HangWatch } from "../support/hang-watch.ts";
-import { sized, testSeed } from "../support/soak.ts";
-import { WireScene } from "../support/wire-scene.ts";
+import { WireScene } from "../support/gossip/wire-scene.ts";
+import { Fuzzer, type FuzzTarget } from "../support/project/fuzzer.ts";
+import { HangWatch } from "../support/project/hang-watch.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 import { readCorpus } from "./gossip-corpus.ts";
 import { gossipTargets } from "./gossip-targets.ts";
 

@@ -5,7 +5,7 @@ import { encodePacketMessage } from "../../src/gossip/codec/packet-message.ts";
 import { StreamReader } from "../../src/gossip/codec/stream.ts";
 import type { MembershipState } from "../../src/gossip/state.ts";
 import type { Effect, StateEvent } from "../../src/gossip/state-event.ts";
-import { aliveMessage, createState } from "../support/membership-state.ts";
+import { aliveMessage, createState } from "../support/gossip/membership-state.ts";
 
 const plain = { label: "", keys: [] };
 /** Creates the state of a node that knows one other node, with the names that the seeds contain. */

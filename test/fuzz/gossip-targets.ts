@@ -13,9 +13,9 @@ import { openPacket } from "../../src/gossip/codec/packet.ts";
 import { decodePacketMessage, encodePacketMessage } from "../../src/gossip/codec/packet-message.ts";
 import { encodePushPull } from "../../src/gossip/codec/push-pull-message.ts";
 import { StreamReader, sealStream } from "../../src/gossip/codec/stream.ts";
-import type { FuzzTarget } from "../support/fuzzer.ts";
-import { referenceLzwDecode } from "../support/reference-lzw.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { referenceLzwDecode } from "../support/gossip/reference-lzw.ts";
+import type { FuzzTarget } from "../support/project/fuzzer.ts";
 import { foldIntoState } from "./gossip-state-target.ts";
 
 const plain: Envelope = { label: "", keys: [] };

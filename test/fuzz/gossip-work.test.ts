@@ -7,9 +7,9 @@ import { lzwDecode, lzwEncode } from "../../src/gossip/codec/lzw.ts";
 import { openPacket } from "../../src/gossip/codec/packet.ts";
 import { encodePacketMessage } from "../../src/gossip/codec/packet-message.ts";
 import { StreamReader, sealStream } from "../../src/gossip/codec/stream.ts";
-import { aliveMessage, remoteNode } from "../support/membership-state.ts";
-import { simRandom } from "../support/sim-random.ts";
-import { WorkCounter } from "../support/work-counter.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { WorkCounter } from "../support/base/work-counter.ts";
+import { aliveMessage, remoteNode } from "../support/gossip/membership-state.ts";
 
 const plain = { label: "", keys: [] };
 const random = simRandom(1);

@@ -9,8 +9,8 @@ import { parsePasswords } from "../../src/policy/auth/http-password-file.ts";
 import { RelayCredentials } from "../../src/policy/auth/http-relay-credentials.ts";
 import { checkSite } from "../../src/policy/auth/http-site.ts";
 import { Webhook } from "../../src/policy/auth/http-webhook.ts";
-import { basic } from "../support/http-users.ts";
-import { repositoryTokens } from "../support/repository-tokens.ts";
+import { basic } from "../support/policy/http-users.ts";
+import { repositoryTokens } from "../support/policy/repository-tokens.ts";
 
 const runs = { numRuns: 3000, interruptAfterTimeLimit: 15_000 };
 const bytes = fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString("latin1"));

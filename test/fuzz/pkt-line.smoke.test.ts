@@ -4,7 +4,7 @@ import { CodedError } from "../../src/base/index.ts";
 import { encodePkt, type Pkt, PktReader } from "../../src/git/protocol/pkt-line.ts";
 import { PktScanner } from "../../src/git/protocol/pkt-scanner.ts";
 import { readPushRequest } from "../../src/git/push/push-request.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 
 const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 

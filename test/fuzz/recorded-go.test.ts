@@ -6,7 +6,7 @@ import { labelHeader, stripLabel } from "../../src/gossip/codec/label.ts";
 import { messageType } from "../../src/gossip/codec/message.ts";
 import { decodePacketMessage, encodePacketMessage } from "../../src/gossip/codec/packet-message.ts";
 import { StreamReader, sealStream } from "../../src/gossip/codec/stream.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { simRandom } from "../support/base/sim-random.ts";
 import { readNamedCorpus } from "./gossip-corpus.ts";
 
 /** Recorded packets and streams of a Go member (memberlist 0.7.0). Each layer is decoded and encoded again. */

@@ -14,9 +14,9 @@ import { frameOf } from "../../src/grpc/server/wire/message-reader.ts";
 import { readTreePageToken, writeTreePageToken } from "../../src/grpc/services/commit/tree-page-token.ts";
 import { pageTokenName } from "../../src/grpc/services/ref/page-token.ts";
 import { requestReader, serviceDefinitions } from "../../src/proto/index.ts";
-import { ByteMutator } from "../support/byte-mutator.ts";
-import { simRandom } from "../support/sim-random.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { ByteMutator } from "../support/project/byte-mutator.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 
 const runs = { seed: testSeed(), numRuns: sized({ ci: 200, soak: 20_000 }) };
 vi.setConfig({ testTimeout: sized({ ci: 60_000, soak: 900_000 }) });

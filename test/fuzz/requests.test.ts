@@ -9,8 +9,8 @@ import { pageToken, pageTokenName } from "../../src/grpc/services/ref/page-token
 import { ownerUrl, parseRepositoryUrl } from "../../src/http/server/repository-url.ts";
 import { compileRefPattern } from "../../src/operations/read/refs/ref-pattern.ts";
 import { resolveRevision } from "../../src/refs/index.ts";
-import { refViewOf } from "../support/git-fixture.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { refViewOf } from "../support/git/git-fixture.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 
 const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 const bytes = fc.uint8Array({ maxLength: 60 }).map((array) => Buffer.from(array).toString("latin1"));

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { CodedError, systemClock } from "../../src/base/index.ts";
 import { unframe } from "../../src/grpc/server/sidechannel/frames.ts";
 import { YamuxSession } from "../../src/network/index.ts";
-import { sized, testSeed } from "../support/soak.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 
 const runs = { seed: testSeed(), numRuns: sized({ ci: 1000, soak: 10_000 }) };
 const number = fc.oneof(fc.constantFrom(0, 1, 2, 3, 4, 0x40000, 0x40001, 0xffffffff), fc.nat(20));

@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { ApiScene } from "../support/api-scene.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { sized, testSeed } from "../support/soak.ts";
-import { createTreeRepo } from "../support/tree-repo.ts";
+import { createTreeRepo } from "../support/git/tree-repo.ts";
+import { ApiScene } from "../support/http/api-scene.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { sized, testSeed } from "../support/project/soak.ts";
 
 const program = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "schemathesis", "bin", "schemathesis");
 const { missing, required } = peerSuite(

@@ -4,17 +4,17 @@ import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
-import { crawl } from "../support/crawl.ts";
-import { freePort } from "../support/free-port.ts";
-import { GitLfsUser, gitLfsMissing } from "../support/git-lfs.ts";
-import { startGuardedNodes } from "../support/guarded-nodes.ts";
-import { ask } from "../support/http-ask.ts";
-import { nginxMissing, startNginx } from "../support/nginx.ts";
-import { startPagesNode } from "../support/pages-node.ts";
-import { PeerHome } from "../support/peer-home.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { listenHttp } from "../support/stub-http.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { crawl } from "../support/http/crawl.ts";
+import { ask } from "../support/http/http-ask.ts";
+import { nginxMissing, startNginx } from "../support/http/nginx.ts";
+import { startPagesNode } from "../support/http/pages-node.ts";
+import { listenHttp } from "../support/http/stub-http.ts";
+import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
+import { freePort } from "../support/network/free-port.ts";
+import { startGuardedNodes } from "../support/policy/guarded-nodes.ts";
+import { PeerHome } from "../support/project/peer-home.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("behind-nginx", nginxMissing() ?? gitLfsMissing());
 

@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { caseInsensitiveDisk, caseInsensitiveDiskMissing } from "../support/case-insensitive-disk.ts";
-import { GitLfsUser } from "../support/git-lfs.ts";
-import { gitaly, startGitaly, startServe } from "../support/gitaly-process.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { startPostgresCluster } from "../support/postgres-cluster.ts";
-import { git, runGit } from "../support/stock-git.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { caseInsensitiveDisk, caseInsensitiveDiskMissing } from "../support/base/case-insensitive-disk.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { GitLfsUser } from "../support/lfs/git-lfs.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { gitaly, startGitaly, startServe } from "../support/server/gitaly-process.ts";
 
 const { missing, required } = peerSuite("case-insensitive-disk", caseInsensitiveDiskMissing());
 

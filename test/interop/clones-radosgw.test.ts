@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { systemClock, systemRandom } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
-import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
-import { askForPacks } from "../support/uri-clone.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { askForPacks } from "../support/git/uri-clone.ts";
+import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
+import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 
 // Real signatures. storage-radosgw.test.ts fails where the server is required and absent.
 describe.skipIf(radosgwMissing() !== undefined)("clones that Ceph's S3 server serves", () => {

@@ -1,11 +1,11 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { gitaly } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
+import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 
 // The whole path on a real S3 server. storage-radosgw.test.ts fails where the server is required and absent.
 describe.skipIf(radosgwMissing() !== undefined)("three nodes on Ceph's S3 server", () => {

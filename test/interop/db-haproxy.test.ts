@@ -2,11 +2,11 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createLoadBalancer, type LoadBalancer, roleEndpoints } from "../../src/db/index.ts";
-import { type Haproxy, haproxyMissing, startHaproxy } from "../support/haproxy.ts";
-import { askOnce } from "../support/managed-node.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { type Haproxy, haproxyMissing, startHaproxy } from "../support/db/haproxy.ts";
+import { askOnce } from "../support/db/managed-node.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-haproxy", haproxyMissing());
 if (missing !== undefined && required) {

@@ -5,10 +5,10 @@ import type pg from "pg";
 import { describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { asPool, createLoadBalancer } from "../../src/db/index.ts";
-import { allUsable } from "../support/patient-database.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { allUsable } from "../support/db/patient-database.ts";
+import { type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const folder = join(packageRoot, "test", "interop", "orms");
 const uninstalled = existsSync(join(folder, "node_modules")) ? undefined : "run `npm ci --prefix test/interop/orms` first";

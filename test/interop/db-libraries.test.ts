@@ -5,12 +5,12 @@ import pg from "pg";
 import { beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { asPool, createLoadBalancer } from "../../src/db/index.ts";
-import { ormLoads, visitsTable } from "../support/orm-loads.ts";
-import { allUsable, patientDatabase } from "../support/patient-database.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { replayPaused } from "../support/replay-paused.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { ormLoads, visitsTable } from "../support/db/orm-loads.ts";
+import { allUsable, patientDatabase } from "../support/db/patient-database.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { replayPaused } from "../support/db/replay-paused.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 // Each file there is the everyday work of one library: migration, insert, transactions, nested ones, queries, streams.
 const folder = join(packageRoot, "test", "interop", "orms");

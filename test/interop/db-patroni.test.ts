@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LoadBalancer } from "../../src/db/index.ts";
-import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/failover-run.ts";
-import { failureOf } from "../support/failure-of.ts";
-import type { ManagedNode } from "../support/managed-node.ts";
-import { type PatroniCluster, patroniMissing, startPatroni } from "../support/patroni.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { until } from "../support/until.ts";
+import { failureOf } from "../support/base/failure-of.ts";
+import { until } from "../support/base/until.ts";
+import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/db/failover-run.ts";
+import type { ManagedNode } from "../support/db/managed-node.ts";
+import { type PatroniCluster, patroniMissing, startPatroni } from "../support/db/patroni.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-patroni", patroniMissing());
 if (missing !== undefined && required) {

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { createLoadBalancer } from "../../src/db/index.ts";
 import type { Logger } from "../../src/observability/index.ts";
-import { allUsable, patientDatabase } from "../support/patient-database.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { pgbouncerMissing, startPgbouncer } from "../support/pgbouncer.ts";
-import { type PostgresCluster, startPostgresCluster } from "../support/postgres-cluster.ts";
+import { allUsable, patientDatabase } from "../support/db/patient-database.ts";
+import { pgbouncerMissing, startPgbouncer } from "../support/db/pgbouncer.ts";
+import { type PostgresCluster, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-pgbouncer-prepared", pgbouncerMissing());
 if (missing !== undefined && required) {

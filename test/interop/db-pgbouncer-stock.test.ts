@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { CodedError } from "../../src/base/index.ts";
 import { asPool, createLoadBalancer, primaryOf } from "../../src/db/index.ts";
-import { DrivenClock } from "../support/driven-clock.ts";
-import { failureOf } from "../support/failure-of.ts";
-import { allUsable, patientDatabase } from "../support/patient-database.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { pgbouncerMissing, startPgbouncer } from "../support/pgbouncer.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { readPort } from "../support/reading-servers.ts";
-import { until } from "../support/until.ts";
+import { DrivenClock } from "../support/base/driven-clock.ts";
+import { failureOf } from "../support/base/failure-of.ts";
+import { until } from "../support/base/until.ts";
+import { allUsable, patientDatabase } from "../support/db/patient-database.ts";
+import { pgbouncerMissing, startPgbouncer } from "../support/db/pgbouncer.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { readPort } from "../support/db/reading-servers.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-pgbouncer-stock", pgbouncerMissing());
 if (missing !== undefined && required) {

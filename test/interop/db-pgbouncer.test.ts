@@ -4,11 +4,11 @@ import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { askOnce } from "../support/managed-node.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type Pgbouncer, pgbouncerMissing, startPgbouncer } from "../support/pgbouncer.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { askOnce } from "../support/db/managed-node.ts";
+import { type Pgbouncer, pgbouncerMissing, startPgbouncer } from "../support/db/pgbouncer.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-pgbouncer", pgbouncerMissing());
 if (missing !== undefined && required) {

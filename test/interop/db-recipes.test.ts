@@ -6,8 +6,8 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const libraries = join(packageRoot, "test", "interop", "orms");
 const page = readFileSync(join(packageRoot, "docs", "libraries", "orms.md"), "utf8");

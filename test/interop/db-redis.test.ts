@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { neverAborted } from "../../src/base/index.ts";
 import { connectRedis, createLoadBalancer, type LoadBalancer } from "../../src/db/index.ts";
 import { createMetrics, silentLogger } from "../../src/observability/index.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/postgres-cluster.ts";
-import { type RedisServer, redisMissing, startRedis } from "../support/redis-server.ts";
-import { startTcpFront } from "../support/tcp-front.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../support/db/postgres-cluster.ts";
+import { type RedisServer, redisMissing, startRedis } from "../support/db/redis-server.ts";
+import { startTcpFront } from "../support/network/tcp-front.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-redis", redisMissing());
 if (missing !== undefined && required) {

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { ComposeProcesses, composeFile, composeProgramsMissing } from "../support/compose-processes.ts";
-import { GitLfsUser } from "../support/git-lfs.ts";
-import { openNamespaces } from "../support/network-namespaces.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { ComposeProcesses, composeFile, composeProgramsMissing } from "../support/cluster/compose-processes.ts";
+import { openNamespaces } from "../support/cluster/network-namespaces.ts";
+import { GitLfsUser } from "../support/lfs/git-lfs.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("deploy-compose", composeProgramsMissing());
 const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");

@@ -2,9 +2,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { haproxyMissing } from "../support/haproxy.ts";
-import { PeerHome } from "../support/peer-home.ts";
-import { peerSuite } from "../support/peer-suite.ts";
+import { haproxyMissing } from "../support/db/haproxy.ts";
+import { PeerHome } from "../support/project/peer-home.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("deploy-haproxy", haproxyMissing());
 

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { loadConfig } from "../../src/config/index.ts";
-import { configInput } from "../support/config-input.ts";
-import { KubernetesApi, type KubernetesObject, kubernetesMissing } from "../support/kubernetes-api.ts";
-import { peerSuite } from "../support/peer-suite.ts";
+import { KubernetesApi, type KubernetesObject, kubernetesMissing } from "../support/cluster/kubernetes-api.ts";
+import { configInput } from "../support/config/config-input.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("deploy-kubernetes", kubernetesMissing());
 

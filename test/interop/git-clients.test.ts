@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { git } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git } from "../support/git/stock-git.ts";
+import { gitaly, removeDataDirs, startGitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
 
 // Implementations of git that are not git itself. Each clones, also with depth 1, fetches, and pushes a commit to a branch of its own.
 const cache = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "git-clients");

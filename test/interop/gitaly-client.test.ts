@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { contains, type ExpectedCall, historyFacts, readingCalls } from "../support/gitaly-calls.ts";
-import { buildGitalyClient, GitalyClientProgram, hasGo } from "../support/gitaly-client-program.ts";
-import { type GitalyProcess, removeDataDirs, startGitaly, startServe } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { contains, type ExpectedCall, historyFacts, readingCalls } from "../support/grpc/gitaly-calls.ts";
+import { buildGitalyClient, GitalyClientProgram, hasGo } from "../support/grpc/gitaly-client-program.ts";
+import { type GitalyProcess, removeDataDirs, startGitaly, startServe } from "../support/server/gitaly-process.ts";
 
 // Gitaly's own client for Go, with its sidechannels, against a cluster and a plain disk. It is what GitLab's programs use.
 if (!hasGo) process.stdout.write("gitaly-client: skipped: Go is not installed\n");

@@ -6,8 +6,8 @@ import { expect, test } from "vitest";
 import { packageRoot, systemClock } from "../../src/base/index.ts";
 import { noMetrics } from "../../src/observability/index.ts";
 import { createGrpcAccess, grpcToken } from "../../src/policy/auth/index.ts";
-import { startRpcNodes } from "../support/rpc-nodes.ts";
-import { toyServices } from "../support/toy-services.ts";
+import { startRpcNodes } from "../support/grpc/rpc-nodes.ts";
+import { toyServices } from "../support/grpc/toy-services.ts";
 
 // Our tokens against the package with which Gitaly and its clients make and check them.
 const program = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "gitaly-token");

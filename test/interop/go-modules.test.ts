@@ -2,11 +2,11 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { commitAll } from "../support/awkward-repo.ts";
-import { hasGo } from "../support/gitaly-client-program.ts";
-import { startPagesNode } from "../support/pages-node.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { TempRepo } from "../support/temp-repo.ts";
+import { commitAll } from "../support/git/awkward-repo.ts";
+import { TempRepo } from "../support/git/temp-repo.ts";
+import { hasGo } from "../support/grpc/gitaly-client-program.ts";
+import { startPagesNode } from "../support/http/pages-node.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("go-modules", hasGo ? undefined : "Go is not installed");
 const host = "git.example.com";

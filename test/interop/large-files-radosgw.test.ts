@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe } from "vitest";
 import { hugeFileCompliance } from "../compliance/huge-file.ts";
 import { largeFileCompliance } from "../compliance/large-files.ts";
-import { withoutDatabase } from "../support/gitaly-process.ts";
-import { startLargeFileNode } from "../support/large-file-scene.ts";
-import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { startLargeFileNode } from "../support/lfs/large-file-scene.ts";
+import { withoutDatabase } from "../support/server/gitaly-process.ts";
+import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 
 // Real signatures and a real copy inside the bucket. storage-radosgw.test.ts fails where the server is required and absent.
 describe.skipIf(radosgwMissing() !== undefined)("Ceph's S3 server", () => {

@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { PeerHome, programsMissing } from "../support/peer-home.ts";
-import { peerSuite } from "../support/peer-suite.ts";
+import { PeerHome, programsMissing } from "../support/project/peer-home.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("monitoring", programsMissing(["promtool"]));
 const recipe = (name: string) => readFile(join(packageRoot, "docs", "deploy", "monitoring", name), "utf8");

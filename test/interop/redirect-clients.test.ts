@@ -5,13 +5,13 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { methodRoute, serviceDefinitions } from "../../src/proto/index.ts";
-import { buildGitalyClient, GitalyClientProgram, hasGo, hasRuby, rubyCommand } from "../support/gitaly-client-program.ts";
-import { withoutDatabase } from "../support/gitaly-process.ts";
-import { makeHistory } from "../support/history.ts";
-import { ask } from "../support/http-ask.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git, runGit } from "../support/stock-git.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { makeHistory } from "../support/git/history.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { buildGitalyClient, GitalyClientProgram, hasGo, hasRuby, rubyCommand } from "../support/grpc/gitaly-client-program.ts";
+import { ask } from "../support/http/http-ask.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { withoutDatabase } from "../support/server/gitaly-process.ts";
 
 // What docs/clients gives to programs in Go and Ruby, against a cluster that loses a node.
 const run = promisify(execFile);

@@ -5,8 +5,8 @@ import { type Position, parseLsn } from "../../src/db/position/position.ts";
 import { connectRedis } from "../../src/db/sticking/connect-redis.ts";
 import { RedisStickingStore } from "../../src/db/sticking/redis-sticking-store.ts";
 import { silentLogger } from "../../src/observability/index.ts";
-import { redisMissing } from "../support/redis-server.ts";
-import { openRedisStickingStore } from "../support/redis-sticking-store.ts";
+import { redisMissing } from "../support/db/redis-server.ts";
+import { openRedisStickingStore } from "../support/db/redis-sticking-store.ts";
 
 const missing = redisMissing();
 const required = process.env["CI"] !== undefined && process.env["GITALY_TEST_PEERS"] === "1";

@@ -13,14 +13,14 @@ import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore, probeStore } from "../../src/storage/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
-import { type Azurite, azuriteMissing, startAzurite } from "../support/azurite.ts";
-import { createCertificate } from "../support/certificates.ts";
-import { failureOf } from "../support/failure-of.ts";
-import { gitaly, withoutDatabase } from "../support/gitaly-process.ts";
-import { checkLargeUpload } from "../support/large-upload.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { listenHttp } from "../support/stub-http.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { failureOf } from "../support/base/failure-of.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { listenHttp } from "../support/http/stub-http.ts";
+import { createCertificate } from "../support/network/certificates.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { gitaly, withoutDatabase } from "../support/server/gitaly-process.ts";
+import { type Azurite, azuriteMissing, startAzurite } from "../support/storage/azurite.ts";
+import { checkLargeUpload } from "../support/storage/large-upload.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 const { missing, required } = peerSuite("Azurite", azuriteMissing);
@@ -105,7 +105,7 @@ describe.skipIf(missing !== undefined && !required)("Azurite", () => {
     const checked = await gitaly(["check", "--data-dir", dir.path], { env: { ...withoutDatabase, ...env } });
     expect(checked.stdout + checked.stderr).toMatch(/unknown CA.*NODE_EXTRA_CA_CERTS/);
 
-    const program = ["--import", "tsx", join(packageRoot, "test/support/signed-transfer.main.ts")];
+    const program = ["--import", "tsx", join(packageRoot, "test/support/storage/signed-transfer.main.ts")];
     const { stdout } = await promisify(execFile)(process.execPath, program, { env: { ...env, NODE_EXTRA_CA_CERTS: tls.certificate } });
     expect(JSON.parse(stdout)).toEqual({ url: expect.stringContaining("skoid="), content: "hello" });
 

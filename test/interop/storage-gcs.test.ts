@@ -4,10 +4,10 @@ import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore } from "../../src/storage/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
-import { failureOf } from "../support/failure-of.ts";
-import { type FakeGcs, fakeGcsMissing, startFakeGcs } from "../support/fake-gcs-server.ts";
-import { checkLargeUpload } from "../support/large-upload.ts";
-import { peerSuite } from "../support/peer-suite.ts";
+import { failureOf } from "../support/base/failure-of.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { type FakeGcs, fakeGcsMissing, startFakeGcs } from "../support/storage/fake-gcs-server.ts";
+import { checkLargeUpload } from "../support/storage/large-upload.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 const { missing, required } = peerSuite("fake-gcs-server", fakeGcsMissing);

@@ -9,9 +9,9 @@ import { neverAborted, systemClock, systemRandom } from "../../src/base/index.ts
 import { noMetrics } from "../../src/observability/index.ts";
 import { openObjectStore, probeStore } from "../../src/storage/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
-import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { provenStorage, push, refsOf } from "../support/scratch-storage.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { type RadosGateway, radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
+import { provenStorage, push, refsOf } from "../support/storage/scratch-storage.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 const missing = radosgwMissing();

@@ -8,10 +8,10 @@ import { openObjectStore, probeStore } from "../../src/storage/index.ts";
 import { objectStoreCompliance } from "../compliance/object-store.ts";
 import { runStoreScenario } from "../compliance/store-scenario.ts";
 import { writeInEveryWay } from "../compliance/store-writes.ts";
-import { minioMissing, startMinio } from "../support/minio.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import type { S3Server } from "../support/s3-server.ts";
-import { seaweedfsMissing, startSeaweedfs } from "../support/seaweedfs.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
+import { minioMissing, startMinio } from "../support/storage/minio.ts";
+import type { S3Server } from "../support/storage/s3-server.ts";
+import { seaweedfsMissing, startSeaweedfs } from "../support/storage/seaweedfs.ts";
 
 const deps = { clock: systemClock, random: systemRandom, metrics: noMetrics };
 const minio = peerSuite("MinIO", minioMissing);

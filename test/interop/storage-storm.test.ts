@@ -3,13 +3,13 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
-import { gitaly } from "../support/gitaly-process.ts";
-import { radosgwMissing, startRadosgw } from "../support/radosgw.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { sized } from "../support/soak.ts";
-import { git, runGit } from "../support/stock-git.ts";
-import { type Acknowledged, runStormClient } from "../support/storm-client.ts";
-import { startTcpFront, type TcpFront } from "../support/tcp-front.ts";
+import { type Acknowledged, runStormClient } from "../support/client/storm-client.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
+import { startTcpFront, type TcpFront } from "../support/network/tcp-front.ts";
+import { sized } from "../support/project/soak.ts";
+import { gitaly } from "../support/server/gitaly-process.ts";
+import { radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 
 // Clients push and fetch while nodes are killed, paused, stopped and cut off from the store.
 // Four rounds have each kind of fault once; twelve have each kind on each node.

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { shuffle } from "../../src/base/index.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { simRandom } from "../support/base/sim-random.ts";
 import { type Change, changesOf } from "./changes.ts";
 import { type TestFile, TestSession, type TestSessionOptions } from "./test-session.ts";
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { packageRoot } from "../../src/base/index.ts";
-import { writtenTypeScript } from "../support/source-files.ts";
+import { writtenTypeScript } from "../support/project/source-files.ts";
 import { findUnseen, type Progress, type Verdict } from "./find-unseen.ts";
 
 interface Options {
@@ -26,24 +26,15 @@ function filesUnder(paths: readonly string[], wanted: (path: string) => boolean)
   return writtenTypeScript.filter((path) => wanted(path) && folders.some((folder) => path === folder || path.startsWith(`${folder}/`)));
 }
 
-/** The starts of the names of integration tests that cover a part, besides the part's own name. */
-const integrationTests: Readonly<Record<string, readonly string[]>> = {
-  edits: ["api-writes", "merge", "changes-through-hooks", "new-objects"],
-  hooks: ["gitlab-", "push-webhooks", "changes-through-hooks"],
-  lfs: ["large-file"],
-  maintenance: ["compaction"],
-  repository: ["standalone-", "compaction", "life-cycle", "linked-packs", "joint-pushes", "shared-fetches", "clones-from-store"],
-};
-
 /**
- * Finds the tests for the parts that contain `sources`: unit tests, integration tests, and compliance tests that are named after the part or
- * import it. Those of Gitaly's API are left out, because their nodes run in another process.
+ * Finds the tests for the parts that contain `sources`: their unit and integration tests, and compliance tests that are named after the part
+ * or import it. Those of Gitaly's API are left out, because their nodes run in another process.
  */
 function testsOfParts(sources: readonly string[]): string[] {
   const parts = [...new Set(sources.map((path) => path.split("/")[1] as string))];
   const concerns = (path: string, part: string) =>
     path.startsWith(`test/unit/${part}/`) ||
-    [`${part}-`, ...(integrationTests[part] ?? [])].some((name) => path.startsWith(`test/integration/${name}`)) ||
+    path.startsWith(`test/integration/${part}/`) ||
     path === `test/compliance/${part}.test.ts` ||
     (path.startsWith("test/compliance/") && readFileSync(join(packageRoot, path), "utf8").includes(`/src/${part}/`));
   return writtenTypeScript.filter((path) => path.endsWith(".test.ts") && parts.some((part) => concerns(path, part)));

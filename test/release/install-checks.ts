@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import type { ReadyFacts } from "../support/gitaly-process.ts";
-import { git } from "../support/stock-git.ts";
+import { git } from "../support/git/stock-git.ts";
+import type { ReadyFacts } from "../support/server/gitaly-process.ts";
 import { UserProject } from "./user-project.ts";
 
 export const installTimeoutMs = 900_000;

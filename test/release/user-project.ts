@@ -6,8 +6,8 @@ import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { type ReadyFacts, removeDataDirs } from "../support/gitaly-process.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
+import { type ReadyFacts, removeDataDirs } from "../support/server/gitaly-process.ts";
 
 const exec = promisify(execFile);
 const isRoot = process.getuid?.() === 0;

@@ -1,5 +1,5 @@
-import { soundNetwork, type Traffic } from "../support/sim-network.ts";
-import { soundTime } from "../support/sim-process.ts";
+import { soundNetwork, type Traffic } from "../support/gossip/sim-network.ts";
+import { soundTime } from "../support/gossip/sim-process.ts";
 import type { SimNode } from "./sim-node.ts";
 import { type Return, seedName, type World } from "./world.ts";
 

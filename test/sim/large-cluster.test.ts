@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { sized } from "../support/soak.ts";
+import { sized } from "../support/project/soak.ts";
 import { formCluster } from "./form-cluster.ts";
 import { SimCluster } from "./sim-cluster.ts";
 import type { SimNode } from "./sim-node.ts";

@@ -1,5 +1,5 @@
-import { soundNetwork } from "../support/sim-network.ts";
-import { simRandom } from "../support/sim-random.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { soundNetwork } from "../support/gossip/sim-network.ts";
 import { bounds } from "./bounds.ts";
 import { maxSpikeMs } from "./faults.ts";
 import { formCluster } from "./form-cluster.ts";

@@ -7,10 +7,10 @@ import {
   type MemberEvent,
   type MemberOptions,
 } from "../../src/gossip/index.ts";
-import { SimClock } from "../support/sim-clock.ts";
-import { SimNetwork } from "../support/sim-network.ts";
-import { simRandom } from "../support/sim-random.ts";
-import { SimTrace } from "../support/sim-trace.ts";
+import { SimClock } from "../support/base/sim-clock.ts";
+import { simRandom } from "../support/base/sim-random.ts";
+import { SimNetwork } from "../support/gossip/sim-network.ts";
+import { SimTrace } from "../support/gossip/sim-trace.ts";
 import type { Checker } from "./checkers/checker.ts";
 import { ConvergenceChecker } from "./checkers/convergence-checker.ts";
 import { FalseDeathChecker } from "./checkers/false-death-checker.ts";

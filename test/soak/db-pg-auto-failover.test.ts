@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LoadBalancer } from "../../src/db/index.ts";
-import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/failover-run.ts";
-import type { ManagedNode } from "../support/managed-node.ts";
-import { peerSuite } from "../support/peer-suite.ts";
-import { type AutoFailover, autoFailoverMissing, startAutoFailover } from "../support/pg-auto-failover.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { openClients, readOutageLimitMs, runThrough, writeOutageLimitMs } from "../support/db/failover-run.ts";
+import type { ManagedNode } from "../support/db/managed-node.ts";
+import { type AutoFailover, autoFailoverMissing, startAutoFailover } from "../support/db/pg-auto-failover.ts";
+import { peerSuite } from "../support/project/peer-suite.ts";
 
 const { missing, required } = peerSuite("db-pg-auto-failover", autoFailoverMissing());
 if (missing !== undefined && required) {

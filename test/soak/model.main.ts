@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
-import { runSeeds } from "../support/model/run-seeds.ts";
-import { testSeed } from "../support/soak.ts";
+import { testSeed } from "../support/project/soak.ts";
+import { runSeeds } from "../support/server/model/run-seeds.ts";
 
 const { values } = parseArgs({ options: { seed: { type: "string" }, minutes: { type: "string" }, sequences: { type: "string" } } });
 const [firstSeed, minutes, sequences] = [values.seed ?? testSeed(), values.minutes ?? 1, values.sequences ?? Infinity].map(Number);

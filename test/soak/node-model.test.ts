@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runSeeds } from "../support/model/run-seeds.ts";
-import { testSeed } from "../support/soak.ts";
+import { testSeed } from "../support/project/soak.ts";
+import { runSeeds } from "../support/server/model/run-seeds.ts";
 
 test("ten minutes of fresh sequences leave whole nodes equal to the model", async () => {
   const range = { firstSeed: testSeed(), sequences: Infinity, minutes: 10 };

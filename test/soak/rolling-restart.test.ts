@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
-import { ScratchCluster } from "../support/scratch-cluster.ts";
+import { type RestartLog, runRestartClient } from "../support/client/restart-clients.ts";
+import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 
 const nodes = 5;
 const clients = 50;

@@ -3,17 +3,17 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
-import { LeasedRepository, leaseStatus } from "../support/leased-repository.ts";
-import { MemoryObjectStore } from "../support/memory-object-store.ts";
-import { nodeClient } from "../support/node-client.ts";
+import { until } from "../support/base/until.ts";
+import { nodeClient } from "../support/client/node-client.ts";
+import { type RestartLog, runRestartClient } from "../support/client/restart-clients.ts";
+import { LeasedRepository, leaseStatus } from "../support/cluster/leased-repository.ts";
+import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { git } from "../support/git/stock-git.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
 import { advertisedRefs } from "../support/releases/fixture.ts";
 import { commitFile, workTree } from "../support/releases/scenario.ts";
-import { type RestartLog, runRestartClient } from "../support/restart-clients.ts";
-import { startS3Front } from "../support/s3-front.ts";
-import { type ClusterNode, ScratchCluster } from "../support/scratch-cluster.ts";
-import { git } from "../support/stock-git.ts";
-import { until } from "../support/until.ts";
+import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
+import { startS3Front } from "../support/storage/s3-front.ts";
 
 const previous = releases.at(-1) as (typeof releases)[number];
 

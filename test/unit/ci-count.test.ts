@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { tempDir } from "../support/temp-dir.ts";
+import { tempDir } from "../support/base/temp-dir.ts";
 
 interface Step {
   readonly kind?: string;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenLinks } from "../support/doc-links.ts";
+import { brokenLinks } from "../support/project/doc-links.ts";
 
 const guide = "# A guide\n\n## The `gitaly db` command, v2.0\n\n## Limits\n\n## Limits\n\n```sh\n# a comment\n```\n";
 

@@ -7,7 +7,7 @@ import { makePack, type NewObject } from "../../src/git/push/make-pack.ts";
 import { MutableTree } from "../../src/operations/write/files/mutable-tree.ts";
 import { TreeDraft } from "../../src/operations/write/files/tree-draft.ts";
 import { emptyRefTable, mergeUpdates, RefOverlay, RefStack, type RefView } from "../../src/refs/index.ts";
-import { readAll } from "../support/read-all.ts";
+import { readAll } from "../support/base/read-all.ts";
 
 // Long computations let the event loop run. Each test counts units of work between two turns of the loop.
 const count = 20_000;

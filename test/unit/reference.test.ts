@@ -4,10 +4,10 @@ import protobuf from "protobufjs";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
 import { protoDir } from "../../src/proto/index.ts";
-import { errorCodes } from "../support/error-codes.ts";
-import { rpcReference } from "../support/rpc-reference.ts";
-import { rpcNames } from "../support/services-fixture.ts";
-import { writtenTypeScript } from "../support/source-files.ts";
+import { rpcNames } from "../support/grpc/services-fixture.ts";
+import { errorCodes } from "../support/project/error-codes.ts";
+import { rpcReference } from "../support/project/rpc-reference.ts";
+import { writtenTypeScript } from "../support/project/source-files.ts";
 
 // Reference pages are generated from the sources; `UPDATE_REFERENCE=1 npm test` writes them.
 const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");

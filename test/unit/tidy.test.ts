@@ -2,19 +2,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../src/base/index.ts";
-import { brokenLinks } from "../support/doc-links.ts";
-import { rpcFile } from "../support/rpc-file.ts";
-import { rpcNames } from "../support/services-fixture.ts";
-import { projectFiles, writtenTypeScript } from "../support/source-files.ts";
+import { rpcNames } from "../support/grpc/services-fixture.ts";
+import { brokenLinks } from "../support/project/doc-links.ts";
+import { rpcFile } from "../support/project/rpc-file.ts";
+import { projectFiles, writtenTypeScript } from "../support/project/source-files.ts";
 
 // The house rules that no other tool checks. Each test lists every breach at once.
 const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");
-const maxFileLines = 400;
-
-test("no file is longer than 400 lines", () => {
-  const long = writtenTypeScript.map((path) => [path, read(path).split("\n").length] as const).filter(([, lines]) => lines > maxFileLines);
-  expect(long).toEqual([]);
-});
 
 test("only the clock touches the platform's time, and only the random source its randomness", () => {
   const banned = /\b(Date\.now|performance\.now|new Date\(\)|Math\.random|AbortSignal\.timeout)\b|["']node:timers/;

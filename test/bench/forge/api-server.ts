@@ -3,7 +3,7 @@ import { Client, type ClientDuplexStream, credentials, Metadata } from "@grpc/gr
 import { encodePktString } from "../../../src/git/protocol/pkt-line.ts";
 import { grpcToken } from "../../../src/policy/auth/index.ts";
 import { messageCodec } from "../../../src/proto/index.ts";
-import { BackchannelClient } from "../../support/backchannel-client.ts";
+import { BackchannelClient } from "../../support/grpc/backchannel-client.ts";
 import { packObjectCount } from "./pack-object-count.ts";
 
 /** The fields of all messages of a response. Lists and bytes are concatenated, because each server splits them differently. */

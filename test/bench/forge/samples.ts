@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import type { Random } from "../../../src/base/index.ts";
-import { git } from "../../support/stock-git.ts";
+import { git } from "../../support/git/stock-git.ts";
 
 /** So many of the default branch's newest commits stand for what users look at. */
 const recentCount = 200;

@@ -1,8 +1,8 @@
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
-import { makeHistory } from "../../support/history.ts";
-import { simRandom } from "../../support/sim-random.ts";
-import { git } from "../../support/stock-git.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { makeHistory } from "../../support/git/history.ts";
+import { git } from "../../support/git/stock-git.ts";
 import type { ApiServer } from "./api-server.ts";
 import { Samples } from "./samples.ts";
 

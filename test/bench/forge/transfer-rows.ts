@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { encodePktString } from "../../../src/git/protocol/pkt-line.ts";
-import { jane } from "../../support/operation-user.ts";
+import { jane } from "../../support/grpc/operation-user.ts";
 import type { ApiServer, Response } from "./api-server.ts";
 import type { GitRun, Row, Trial } from "./row.ts";
 import type { Samples } from "./samples.ts";

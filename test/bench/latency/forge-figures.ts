@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
-import { ScratchCluster } from "../../support/scratch-cluster.ts";
-import { startPermissiveGitlab } from "../../support/stub-gitlab.ts";
+import { ScratchCluster } from "../../support/cluster/scratch-cluster.ts";
+import { startPermissiveGitlab } from "../../support/hooks/stub-gitlab.ts";
 import { type Figure, pairwise, timed } from "../figures.ts";
 import { ApiServer } from "../forge/api-server.ts";
 import { compareRows, serverBaseline } from "../forge/compare.ts";

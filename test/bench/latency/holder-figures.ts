@@ -1,6 +1,6 @@
-import { nodeClient } from "../../support/node-client.ts";
-import { PushedRepository } from "../../support/pushed-repository.ts";
-import { ScratchCluster } from "../../support/scratch-cluster.ts";
+import { nodeClient } from "../../support/client/node-client.ts";
+import { ScratchCluster } from "../../support/cluster/scratch-cluster.ts";
+import { PushedRepository } from "../../support/grpc/pushed-repository.ts";
 import { type Figure, figureAlone, median, timed } from "../figures.ts";
 import { startSlowStore } from "../slow-store.ts";
 

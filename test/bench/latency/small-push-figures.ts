@@ -1,7 +1,7 @@
 import { GitalyClient } from "../../../src/client/index.ts";
+import { ScratchCluster } from "../../support/cluster/scratch-cluster.ts";
+import { git } from "../../support/git/stock-git.ts";
 import { workTree } from "../../support/releases/scenario.ts";
-import { ScratchCluster } from "../../support/scratch-cluster.ts";
-import { git } from "../../support/stock-git.ts";
 import { type Figure, pairwise } from "../figures.ts";
 import { repositoryPaths, runLoad } from "../load.ts";
 import { startSlowStore } from "../slow-store.ts";

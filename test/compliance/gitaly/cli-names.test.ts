@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
 
 const name = "déjà-vu-à-la-française";
 

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { RepositoryMessage } from "../../support/gitaly-scene.ts";
-import { jane } from "../../support/operation-user.ts";
-import { type Files, forUsersOfEachNode, type UserScene } from "../../support/user-scene.ts";
+import { type Files, forUsersOfEachNode, type UserScene } from "../../support/cli/user-scene.ts";
+import type { RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
+import { jane } from "../../support/grpc/operation-user.ts";
 
 const attributes = `[attr]prose text eol=crlf
 *.txt text

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from "vitest";
-import { onEachKindOfNode, type RepositoryMessage } from "../../support/gitaly-scene.ts";
-import { TempRepo } from "../../support/temp-repo.ts";
+import { TempRepo } from "../../support/git/temp-repo.ts";
+import { onEachKindOfNode, type RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
 
 const bytes = (text: string) => Buffer.from(text);
 const patterns = [bytes("refs/")];

@@ -1,12 +1,12 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { contains, historyFacts, readingCalls } from "../../support/gitaly-calls.ts";
-import { GitalyCaller, type RepositoryMessage } from "../../support/gitaly-scene.ts";
-import { HeldGit } from "../../support/held-git.ts";
-import { startPagesNode } from "../../support/pages-node.ts";
-import { tempDir } from "../../support/temp-dir.ts";
-import { TempRepo } from "../../support/temp-repo.ts";
-import { until } from "../../support/until.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
+import { HeldGit } from "../../support/git/held-git.ts";
+import { TempRepo } from "../../support/git/temp-repo.ts";
+import { contains, historyFacts, readingCalls } from "../../support/grpc/gitaly-calls.ts";
+import { GitalyCaller, type RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
+import { startPagesNode } from "../../support/http/pages-node.ts";
 
 // What holds for all calls that read a repository. The repositories have SHA-256 ids, since those of most other tests have not.
 const work = await TempRepo.create({ objectFormat: "sha256" });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
 
 const unimplemented = () => Promise.reject(new CodedError("not_built_yet", "unknown method"));
 

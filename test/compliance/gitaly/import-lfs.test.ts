@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
 
 const tracked = { ".gitattributes": "*.bin filter=lfs -text\n" };
 const oidOf = (content: string) => createHash("sha256").update(content).digest("hex");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
 
 forUsersOfEachNode((open) => {
   test("an import, also a dry run, names a protected branch that it would rewind, and mirrors again once that is lifted", async () => {

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { jane } from "../../support/operation-user.ts";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
+import { jane } from "../../support/grpc/operation-user.ts";
 
 const bytes = (text: string) => Buffer.from(text);
 const oidOf = (content: string) => createHash("sha256").update(content).digest("hex");

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { forUsersOfEachNode } from "../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../support/cli/user-scene.ts";
 
 const content = "the content of the LFS object";
 const oid = createHash("sha256").update(content).digest("hex");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { jane } from "../../support/operation-user.ts";
-import { type Files, forUsersOfEachNode, type UserScene } from "../../support/user-scene.ts";
+import { type Files, forUsersOfEachNode, type UserScene } from "../../support/cli/user-scene.ts";
+import { jane } from "../../support/grpc/operation-user.ts";
 
 const text = (first: string, last: string) => `${first}\n2\n3\n4\n5\n6\n7\n8\n${last}\n`;
 const filesWith = (paths: readonly string[], content: string): Files => Object.fromEntries(paths.map((path) => [path, content]));

@@ -1,8 +1,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { runGit } from "../../support/stock-git.ts";
-import { forUsersOfEachNode, type UserScene } from "../../support/user-scene.ts";
+import { forUsersOfEachNode, type UserScene } from "../../support/cli/user-scene.ts";
+import { runGit } from "../../support/git/stock-git.ts";
 
 /** Authors that a push accepts. */
 const pushable = [

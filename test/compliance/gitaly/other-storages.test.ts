@@ -1,10 +1,10 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { change, commitRequests, create } from "../../support/file-changes.ts";
-import { refsOn } from "../../support/git-remote.ts";
-import { GitalyCaller, type RepositoryMessage } from "../../support/gitaly-scene.ts";
-import { jane } from "../../support/operation-user.ts";
-import { type OtherStorage, startOtherStorage } from "../../support/other-storage.ts";
+import { refsOn } from "../../support/git/git-remote.ts";
+import { change, commitRequests, create } from "../../support/grpc/file-changes.ts";
+import { GitalyCaller, type RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
+import { jane } from "../../support/grpc/operation-user.ts";
+import { type OtherStorage, startOtherStorage } from "../../support/grpc/other-storage.ts";
 
 const service = "gitaly.RepositoryService";
 const operations = "gitaly.OperationService";

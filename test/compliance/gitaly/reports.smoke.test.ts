@@ -3,8 +3,8 @@ import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../support/gitaly-scene.ts";
-import { TempRepo } from "../../support/temp-repo.ts";
+import { TempRepo } from "../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../support/grpc/gitaly-scene.ts";
 
 // Inputs from reports of Gitaly's users. Each of them once made a forge fail.
 const bytes = (text: string) => Buffer.from(text, "latin1");

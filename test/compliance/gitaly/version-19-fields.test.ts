@@ -3,9 +3,9 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../support/gitaly-scene.ts";
-import { jane as user } from "../../support/operation-user.ts";
-import { TempRepo } from "../../support/temp-repo.ts";
+import { TempRepo } from "../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../support/grpc/operation-user.ts";
 
 const bytes = (text: string) => Buffer.from(text);
 const invalid = status.INVALID_ARGUMENT;

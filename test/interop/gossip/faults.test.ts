@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import { sendForged } from "../../support/forged-packet.ts";
-import { buildGoAgent } from "../../support/go-agent.ts";
-import { type GossipPeer, until } from "../../support/gossip-peer.ts";
-import { MixedCluster } from "../../support/mixed-cluster.ts";
-import type { OurPeer } from "../../support/our-peer.ts";
+import { sendForged } from "../../support/gossip/forged-packet.ts";
+import { buildGoAgent } from "../../support/gossip/go-agent.ts";
+import { type GossipPeer, until } from "../../support/gossip/gossip-peer.ts";
+import { MixedCluster } from "../../support/gossip/mixed-cluster.ts";
+import type { OurPeer } from "../../support/gossip/our-peer.ts";
 
 // Faults in clusters of Go members and ours, as seen by both. steady.test.ts fails if the agent is required and missing.
 vi.setConfig({ maxConcurrency: 16 });

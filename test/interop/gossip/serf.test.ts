@@ -1,8 +1,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../../support/gossip-peer.ts";
-import { SerfAgent, type SerfMember, serfMissing } from "../../support/serf-agent.ts";
-import { SerfPeer, type SerfTags, serfMeta } from "../../support/serf-peer.ts";
+import { until } from "../../support/gossip/gossip-peer.ts";
+import { SerfAgent, type SerfMember, serfMissing } from "../../support/gossip/serf-agent.ts";
+import { SerfPeer, type SerfTags, serfMeta } from "../../support/gossip/serf-peer.ts";
 
 // Two agents of HashiCorp's serf, as Debian ships it, and two of our members, which add serf's user state through hooks.
 const missing = serfMissing();

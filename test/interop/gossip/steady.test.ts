@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import type { MemberRecord } from "../../../src/gossip/index.ts";
-import { buildGoAgent } from "../../support/go-agent.ts";
-import { type GossipPeer, until } from "../../support/gossip-peer.ts";
-import { MixedCluster, type MixedClusterOptions, type SixPeers } from "../../support/mixed-cluster.ts";
-import { sized } from "../../support/soak.ts";
+import { buildGoAgent } from "../../support/gossip/go-agent.ts";
+import { type GossipPeer, until } from "../../support/gossip/gossip-peer.ts";
+import { MixedCluster, type MixedClusterOptions, type SixPeers } from "../../support/gossip/mixed-cluster.ts";
+import { sized } from "../../support/project/soak.ts";
 
 // Two members of HashiCorp's memberlist and four of ours, with every combination of label, compression, encryption and version.
 vi.setConfig({ maxConcurrency: 16 });

@@ -1,5 +1,5 @@
 import { describe, type ExpectStatic, test } from "vitest";
-import type { HostCluster } from "../../support/host-cluster.ts";
+import type { HostCluster } from "../../support/cluster/host-cluster.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("addresses of hosts");

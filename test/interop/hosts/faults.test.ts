@@ -1,7 +1,7 @@
 import { describe, type ExpectStatic, test } from "vitest";
-import type { HostCluster } from "../../support/host-cluster.ts";
-import type { Host } from "../../support/hosts.ts";
-import { sized } from "../../support/soak.ts";
+import type { HostCluster } from "../../support/cluster/host-cluster.ts";
+import type { Host } from "../../support/cluster/hosts.ts";
+import { sized } from "../../support/project/soak.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("faults between hosts");

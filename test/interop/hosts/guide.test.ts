@@ -2,7 +2,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../../src/base/index.ts";
-import { whenReady } from "../../support/host-cluster.ts";
+import { whenReady } from "../../support/cluster/host-cluster.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("the cluster guide");

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll } from "vitest";
-import { type Backends, HostCluster, startBackends } from "../../support/host-cluster.ts";
-import { hostsMissing } from "../../support/hosts.ts";
-import { peerSuite } from "../../support/peer-suite.ts";
-import { radosgwMissing } from "../../support/radosgw.ts";
+import { type Backends, HostCluster, startBackends } from "../../support/cluster/host-cluster.ts";
+import { hostsMissing } from "../../support/cluster/hosts.ts";
+import { peerSuite } from "../../support/project/peer-suite.ts";
+import { radosgwMissing } from "../../support/storage/radosgw.ts";
 
 /** Starts the backends once for a test file. `skip` is true where the tests cannot run and need not. */
 export function hostsSuite(name: string): { readonly skip: boolean; readonly open: (hosts?: number) => Promise<HostCluster> } {

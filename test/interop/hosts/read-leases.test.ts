@@ -1,7 +1,7 @@
 import { describe, test } from "vitest";
-import type { HostCluster } from "../../support/host-cluster.ts";
-import { LeasedRepository, leaseStatus } from "../../support/leased-repository.ts";
-import { nodeClient } from "../../support/node-client.ts";
+import { nodeClient } from "../../support/client/node-client.ts";
+import type { HostCluster } from "../../support/cluster/host-cluster.ts";
+import { LeasedRepository, leaseStatus } from "../../support/cluster/leased-repository.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("read leases between hosts");

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, test } from "vitest";
-import type { HostCluster } from "../../support/host-cluster.ts";
-import type { Host, HostProcess } from "../../support/hosts.ts";
-import { readAll } from "../../support/read-all.ts";
-import { sized } from "../../support/soak.ts";
-import { until } from "../../support/until.ts";
+import { readAll } from "../../support/base/read-all.ts";
+import { until } from "../../support/base/until.ts";
+import type { HostCluster } from "../../support/cluster/host-cluster.ts";
+import type { Host, HostProcess } from "../../support/cluster/hosts.ts";
+import { sized } from "../../support/project/soak.ts";
 import { hostsSuite } from "./hosts-suite.ts";
 
 const { skip, open } = hostsSuite("faults under load");

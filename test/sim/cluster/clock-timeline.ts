@@ -1,6 +1,6 @@
 import type { Random } from "../../../src/base/index.ts";
-import type { SimClock } from "../../support/sim-clock.ts";
-import type { SimProcess as ProcessClock } from "../../support/sim-process.ts";
+import type { SimClock } from "../../support/base/sim-clock.ts";
+import type { SimProcess as ProcessClock } from "../../support/gossip/sim-process.ts";
 import type { SimNode } from "../sim-node.ts";
 import type { SimProcess, Timeline } from "../storage/schedule.ts";
 

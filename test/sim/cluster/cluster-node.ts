@@ -25,7 +25,7 @@ import {
   SweepMarks,
 } from "../../../src/storage/index.ts";
 import { ManagedStore } from "../../../src/storage/managed/managed-store.ts";
-import { provenStorage, withChangeMarks } from "../../support/scratch-storage.ts";
+import { provenStorage, withChangeMarks } from "../../support/storage/scratch-storage.ts";
 import { Client } from "../storage/client.ts";
 import { hourMs, type Scene } from "../storage/scene.ts";
 import { SimStore } from "../storage/sim-store.ts";

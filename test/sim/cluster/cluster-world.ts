@@ -2,7 +2,7 @@ import { abortable, CodedError, type Random } from "../../../src/base/index.ts";
 import type { LocalMember } from "../../../src/gossip/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
 import type { Recall } from "../../../src/storage/index.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 import { bounds } from "../bounds.ts";
 import { gossipPort, SimCluster, type SimNode } from "../sim-cluster.ts";
 import { checkResponses } from "../storage/check-responses.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sized, testSeed } from "../../support/soak.ts";
+import { sized, testSeed } from "../../support/project/soak.ts";
 import { runHistoryJob } from "../storage/history-job.ts";
 import { commandOf, runHistory } from "../storage/run-history.ts";
 import { clusterThemes } from "./cluster-plan.ts";

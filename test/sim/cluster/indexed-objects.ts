@@ -1,4 +1,4 @@
-import type { MemoryObjectStore } from "../../support/memory-object-store.ts";
+import type { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 type Objects = MemoryObjectStore["objects"];
 type Stored = NonNullable<ReturnType<Objects["get"]>>;

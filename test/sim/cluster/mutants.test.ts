@@ -1,4 +1,4 @@
-import { sized } from "../../support/soak.ts";
+import { sized } from "../../support/project/soak.ts";
 import { edit, type Mutant } from "../storage/mutants.ts";
 import { testMutants } from "../storage/test-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";

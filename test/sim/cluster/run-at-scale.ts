@@ -1,7 +1,7 @@
 import { firstGeneration } from "../../../src/storage/records/first-generation.ts";
 import { encodeGeneration, newestRecordFormat } from "../../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 import type { Scene } from "../storage/scene.ts";
 import { chooseClusterPlan } from "./cluster-plan.ts";
 import { ClusterWorld } from "./cluster-world.ts";

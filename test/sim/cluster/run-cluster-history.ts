@@ -1,4 +1,4 @@
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 import { type Fault, wholeClusterFaults } from "../faults.ts";
 import { textOf } from "../job.ts";
 import type { Scene } from "../storage/scene.ts";

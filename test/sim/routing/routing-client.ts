@@ -1,6 +1,6 @@
 import { type Clock, CodedError, neverAborted, type Random } from "../../../src/base/index.ts";
 import { type CallInfo, GitalyClient } from "../../../src/client/index.ts";
-import type { SimNetwork } from "../../support/sim-network.ts";
+import type { SimNetwork } from "../../support/gossip/sim-network.ts";
 import type { RoutingNode } from "./routing-node.ts";
 import { SimConnection } from "./sim-connection.ts";
 

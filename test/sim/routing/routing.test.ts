@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sized, testSeed } from "../../support/soak.ts";
+import { sized, testSeed } from "../../support/project/soak.ts";
 import { runRoutings } from "./routing-job.ts";
 
 const seeds = sized({ ci: 2, soak: 20 });

@@ -1,8 +1,8 @@
 import { encodeNodeMeta, type NodeState } from "../../../src/cluster/membership/node-meta.ts";
 import type { Ring, Site } from "../../../src/ring/index.ts";
 import { ringKey } from "../../../src/routing/index.ts";
-import { soundNetwork } from "../../support/sim-network.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { soundNetwork } from "../../support/gossip/sim-network.ts";
 import { bounds } from "../bounds.ts";
 import { type Fault, maxSpikeMs, plainFaults, wholeClusterFaults } from "../faults.ts";
 import { hostOf, SimCluster, type SimNode } from "../sim-cluster.ts";

@@ -1,7 +1,7 @@
 import { Duplex } from "node:stream";
 import { type Client, connectivityState, Metadata, status } from "@grpc/grpc-js";
 import { type Clock, CodedError, type Random, sharedAbortController } from "../../../src/base/index.ts";
-import type { SimNetwork } from "../../support/sim-network.ts";
+import type { SimNetwork } from "../../support/gossip/sim-network.ts";
 import type { RoutingNode } from "./routing-node.ts";
 
 export interface SimConnectionDeps {

@@ -1,4 +1,4 @@
-import { sized } from "../../support/soak.ts";
+import { sized } from "../../support/project/soak.ts";
 import { mutants } from "./mutants.ts";
 import { testMutants } from "./test-mutants.ts";
 

@@ -1,5 +1,5 @@
 import { artifactKey, artifactName, changeMarksPrefix } from "../../../src/storage/records/keys.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 import { checkResponses } from "./check-responses.ts";
 import { Client } from "./client.ts";
 import { choosePlan } from "./plan.ts";

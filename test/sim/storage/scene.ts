@@ -1,7 +1,7 @@
 import { CodedError, type Random, sharedAbortController } from "../../../src/base/index.ts";
 import type { LocalPack } from "../../../src/refs/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import type { MemoryObjectStore } from "../../support/memory-object-store.ts";
+import type { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import { Coverage } from "./coverage.ts";
 import { Ledger } from "./ledger.ts";
 import { formatPack, type Objects } from "./objects.ts";

@@ -1,6 +1,6 @@
 import type { Clock, Random } from "../../../src/base/index.ts";
-import { settle } from "../../support/settle.ts";
-import { sleepOnTimer } from "../../support/sleep-on-timer.ts";
+import { settle } from "../../support/base/settle.ts";
+import { sleepOnTimer } from "../../support/base/sleep-on-timer.ts";
 
 /** A simulated process. After a crash none of its code runs again, but what it sent may still arrive. */
 export interface SimProcess {

@@ -1,6 +1,6 @@
 import { abortable, CodedError, neverAborted, type Random } from "../../../src/base/index.ts";
 import type { ByteRange, CreateResult, ListPage, ListRequest, ObjectStore, ObjectStream, PutBody } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Ledger } from "./ledger.ts";
 import type { SimProcess, Timeline } from "./schedule.ts";

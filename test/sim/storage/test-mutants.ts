@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 import { runJobs } from "../job-pool.ts";
 import type { HistoryJob, HistoryJobResult } from "./history-job.ts";
 import type { Mutant } from "./mutants.ts";

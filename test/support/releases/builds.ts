@@ -4,8 +4,8 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { packageRoot } from "../../../src/base/index.ts";
-import { type GitalyProcess, startGitaly } from "../gitaly-process.ts";
-import { tempDir } from "../temp-dir.ts";
+import { tempDir } from "../base/temp-dir.ts";
+import { type GitalyProcess, startGitaly } from "../server/gitaly-process.ts";
 
 const run = promisify(execFile);
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageRoot } from "../../../src/base/index.ts";
-import { git } from "../stock-git.ts";
+import { git } from "../git/stock-git.ts";
 
 /** What a release reported about the data that it wrote. */
 export interface Manifest {

@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { GitLfsUser } from "../git-lfs.ts";
-import { git } from "../stock-git.ts";
+import { git } from "../git/stock-git.ts";
+import { GitLfsUser } from "../lfs/git-lfs.ts";
 import { advertisedRefs, type Extras, fixtureUser, type Manifest } from "./fixture.ts";
 
 /** A running cluster, as its users reach it. */

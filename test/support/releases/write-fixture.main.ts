@@ -8,10 +8,10 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
 import { hashSync } from "bcrypt";
-import { type GitalyProcess, removeDataDirs } from "../gitaly-process.ts";
-import { git } from "../stock-git.ts";
-import { listenHttp } from "../stub-http.ts";
-import { until } from "../until.ts";
+import { until } from "../base/until.ts";
+import { git } from "../git/stock-git.ts";
+import { listenHttp } from "../http/stub-http.ts";
+import { type GitalyProcess, removeDataDirs } from "../server/gitaly-process.ts";
 import { type Build, releaseBuild, releases } from "./builds.ts";
 import {
   advertisedRefs,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Backoff, backoffMs, neverAborted, systemRandom, withJitter } from "../../../src/base/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 const fixed = (value: number) => ({ ...systemRandom, float: () => value });
 

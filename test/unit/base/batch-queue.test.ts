@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { BatchQueue } from "../../../src/base/index.ts";
-import { deferred } from "../../support/deferred.ts";
+import { deferred } from "../../support/base/deferred.ts";
 
 const options = { maxBatchSize: 3, maxWaiting: 4 };
 

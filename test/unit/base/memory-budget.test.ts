@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { CodedError, MemoryBudget } from "../../../src/base/index.ts";
-import { testSeed } from "../../support/soak.ts";
+import { testSeed } from "../../support/project/soak.ts";
 
 const mebibyte = 1024 ** 2;
 const busy = expect.objectContaining({ code: "limit_exceeded", retryAfterMs: 5000 });

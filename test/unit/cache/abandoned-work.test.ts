@@ -5,10 +5,10 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { PinnedDirs } from "../../../src/cache/pinned-dirs.ts";
 import { Trash } from "../../../src/cache/trash.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { CacheFixture, packFiles } from "../../support/cache-fixture.ts";
-import { deferred } from "../../support/deferred.ts";
-import { simRandom } from "../../support/sim-random.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 // Aborted work may complete all the same, while a new caller has started it again.
 

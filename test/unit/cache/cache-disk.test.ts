@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { CacheDisk, type DiskSpace } from "../../../src/cache/cache-disk.ts";
 import { Trash } from "../../../src/cache/trash.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 const mib = 1024 ** 2;
 

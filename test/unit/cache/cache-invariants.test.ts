@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { packArtifacts } from "../../../src/cache/hydrate.ts";
 import type { RepositoryPin } from "../../../src/cache/index.ts";
-import { CacheFixture, packFiles } from "../../support/cache-fixture.ts";
+import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 type Step = { readonly do: "commit" | "replace" | "lease" | "release"; readonly repository: number; readonly sizeBytes: number };
 

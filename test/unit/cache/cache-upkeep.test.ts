@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock } from "../../../src/base/index.ts";
 import type { RepositoryCache } from "../../../src/cache/index.ts";
-import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
-import { deferred } from "../../support/deferred.ts";
-import { type FakeRepositoryStorage, fakeId, type PackFiles } from "../../support/fake-repository-storage.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache/cache-fixture.ts";
+import { type FakeRepositoryStorage, fakeId, type PackFiles } from "../../support/storage/fake-repository-storage.ts";
 
 let fixture: CacheFixture;
 let storage: FakeRepositoryStorage;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryCache } from "../../../src/cache/index.ts";
-import { CacheFixture, packFiles } from "../../support/cache-fixture.ts";
+import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 let fixture: CacheFixture;
 beforeEach(async () => {

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { abortable, CodedError, neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryCache } from "../../../src/cache/index.ts";
-import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
-import { deferred } from "../../support/deferred.ts";
-import { RangedStore, repositoryOfSize } from "../../support/ranged-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
-import { until } from "../../support/until.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { until } from "../../support/base/until.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache/cache-fixture.ts";
+import { RangedStore, repositoryOfSize } from "../../support/storage/ranged-store.ts";
+import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 const mib = 1024 ** 2;
 

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import { CacheFixture, packFiles, packOf, readPacks } from "../../support/cache-fixture.ts";
+import { CacheFixture, packFiles, packOf, readPacks } from "../../support/cache/cache-fixture.ts";
 
 test("an only copy survives eviction, a discard and a restart, until every repository has released it", async () => {
   await using fixture = await CacheFixture.create();

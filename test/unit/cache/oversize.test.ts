@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { until } from "../../support/until.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { until } from "../../support/base/until.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache/cache-fixture.ts";
 
 let fixture: CacheFixture;
 beforeEach(async () => {

@@ -5,7 +5,7 @@ import { neverAborted, systemRandom } from "../../../src/base/index.ts";
 import { PinnedDirs } from "../../../src/cache/pinned-dirs.ts";
 import { Trash } from "../../../src/cache/trash.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("if the disk is full while a directory is built, the error says when to try again, and no file is left", async () => {
   await using temp = await tempDir();

@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../../src/base/index.ts";
-import { CacheFixture, packFiles } from "../../support/cache-fixture.ts";
+import { CacheFixture, packFiles } from "../../support/cache/cache-fixture.ts";
 
 test("a purge keeps what the store has, reports a file that a request reads, and removes it with its links once that has ended", async () => {
   await using fixture = await CacheFixture.create();

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
-import { deferred } from "../../support/deferred.ts";
-import type { FakeRepositoryStorage } from "../../support/fake-repository-storage.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache/cache-fixture.ts";
+import type { FakeRepositoryStorage } from "../../support/storage/fake-repository-storage.ts";
 
 let fixture: CacheFixture;
 let storage: FakeRepositoryStorage;

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Artifact } from "../../../src/storage/index.ts";
-import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache-fixture.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { until } from "../../support/until.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { until } from "../../support/base/until.ts";
+import { CacheFixture, packFiles, packOf, readPacks as read } from "../../support/cache/cache-fixture.ts";
 
 const files = packFiles("a", 1024 ** 2);
 /** A whole second, which `utimes` restores exactly. */

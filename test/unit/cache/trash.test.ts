@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Trash } from "../../../src/cache/trash.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a discarded path is free at once, and its files are removed in the background", async () => {
   await using dir = await tempDir();

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { checkLoadable } from "../../../src/catalog/embedded/binaries.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test.each([
   ["whose dynamic loader is missing, as on Alpine,", "#!/lib/no-such-loader.so\n"],

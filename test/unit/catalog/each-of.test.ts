@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { eachOf } from "../../../src/catalog/reconcile/each-of.ts";
-import { failureOf } from "../../support/failure-of.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
 
 test("results are in the order of the items, and no more calls run at a time than allowed", async () => {
   let running = 0;

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { defaultPlacement, type Placement, sharedAbortController } from "../../../src/base/index.ts";
 import { Placements } from "../../../src/catalog/placements.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const placed: Placement = { ...defaultPlacement, replicas: 3 };
 const minuteMs = 60_000;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import type { CliDeps } from "../../../src/cli/index.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
 
 type Rebuild = CliDeps["rebuildCatalog"];
 

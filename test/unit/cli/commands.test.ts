@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
-import { fakeConnect, fakeRepository, fakeStatus } from "../../support/fake-cluster.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
+import { fakeConnect, fakeRepository, fakeStatus } from "../../support/cli/fake-cluster.ts";
 
 test("status shows the node's checks, for scripts and for people", async () => {
   const checks = [

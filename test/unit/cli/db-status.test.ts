@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { DatabaseServer__Output } from "../../../src/proto/gen/gitaly_gossip/v1/DatabaseServer.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 const primary: DatabaseServer__Output = {
   host: "[::1]:5432",

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import type { RunHook } from "../../../src/cli/db/run-hook.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
 
 const server = (name: string) => ({ name, host: name.split(":")[0] as string, port: Number(name.split(":")[1]) });
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import type { CliClient } from "../../../src/cli/client.ts";
 import type { DrainResponse__Output } from "../../../src/proto/gen/gitaly_gossip/v1/DrainResponse.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 type Step = DrainResponse__Output["step"];
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
 
 test.each([
   ["keygen", 32],

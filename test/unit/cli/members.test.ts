@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
-import { fakeConnect, fakeMember, fakeStatus } from "../../support/fake-cluster.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
+import { fakeConnect, fakeMember, fakeStatus } from "../../support/cli/fake-cluster.ts";
 
 const members = [
   fakeMember("a", { zone: "eu", weight: 2 }),

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import type { CliClient } from "../../../src/cli/client.ts";
 import type { PreviewRingRequest } from "../../../src/proto/gen/gitaly_gossip/v1/PreviewRingRequest.ts";
 import type { PreviewRingResponse__Output } from "../../../src/proto/gen/gitaly_gossip/v1/PreviewRingResponse.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 const moves = [
   { relativePath: "big.git", sizeBytes: "3145728", from: ["n1"], to: ["n4"] },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cliReference, referencePage } from "../../support/reference-pages.ts";
+import { cliReference, referencePage } from "../../support/project/reference-pages.ts";
 
 test("docs/reference/cli.md is what the commands say", () => {
   const { committed, wanted } = referencePage("cli.md", cliReference());

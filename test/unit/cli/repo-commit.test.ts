@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { UserCommitFilesRequest } from "../../../src/proto/gen/gitaly/UserCommitFilesRequest.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 const words = ["repo", "commit", "a.git", "--branch", "main", "--message", "Text of a commit"];
 const author = ["--author", "Ann Lee <ann@example.com>"];

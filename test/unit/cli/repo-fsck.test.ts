@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import type { CliClient } from "../../../src/cli/client.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
-import { fakeConnect, fakeRepository } from "../../support/fake-cluster.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
+import { fakeConnect, fakeRepository } from "../../support/cli/fake-cluster.ts";
 
 const notFound = new CodedError("not_found", "repository not found");
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 test("a commit with a malformed date is listed with the date that git shows", async () => {
   const author = { name: Buffer.from("a"), date: { seconds: "9223371974719179007" } };

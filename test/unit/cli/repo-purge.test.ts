@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 const line = `repo purge a.git ${"a".repeat(40)}`;
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { SetPlacementRequest } from "../../../src/proto/gen/gitaly_gossip/v1/SetPlacementRequest.ts";
 import type { SetSymbolicRefRequest } from "../../../src/proto/gen/gitaly_gossip/v1/SetSymbolicRefRequest.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 test("repo set changes the default branch, and says when there is no such branch", async () => {
   const set: unknown[] = [];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { CliClient } from "../../../src/cli/client.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect, fakeMember } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect, fakeMember } from "../../support/cli/fake-cluster.ts";
 
 /** `a.git` belongs to n1 and n2, all others to n2. */
 function cluster(problem = "") {

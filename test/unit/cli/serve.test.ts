@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import type { CliConfigInput } from "../../../src/cli/index.ts";
-import { fakeServer, runFakeCli, StandingClock } from "../../support/fake-cli.ts";
+import { fakeServer, runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
 
 test("a ready node prints its name, its places and the next commands, and a signal drains it", async () => {
   const calls: string[] = [];

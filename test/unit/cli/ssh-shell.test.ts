@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseGitCommand, parseLfsCommand } from "../../../src/cli/ssh-shell/git-command.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 test.each([
   ["git-upload-pack 'group/app.git'", "upload-pack", "group/app.git"],

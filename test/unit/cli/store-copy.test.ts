@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { abortable } from "../../../src/base/index.ts";
 import type { CliDeps } from "../../../src/cli/context.ts";
-import { runFakeCli, StandingClock } from "../../support/fake-cli.ts";
+import { runFakeCli, StandingClock } from "../../support/cli/fake-cli.ts";
 
 const counts = { folders: 4, foldersDone: 1, copied: 7, copiedBytes: 2048, deleted: 2, damaged: 0 };
 

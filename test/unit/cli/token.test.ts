@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
 
 test("token create prints the token alone, for a script, or with its facts as JSON", async () => {
   const asked: unknown[] = [];

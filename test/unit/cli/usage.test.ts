@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { packageRoot } from "../../../src/base/index.ts";
 import { createProgram } from "../../../src/cli/program.ts";
 import { keys } from "../../../src/config/keys.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
 
 test("--version prints the version of the package and nothing else", async () => {
   const { version } = JSON.parse(readFileSync(join(packageRoot, "package.json"), "utf8")) as { version: string };

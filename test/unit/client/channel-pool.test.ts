@@ -3,8 +3,8 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { parseAddress } from "../../../src/client/address.ts";
 import { ChannelPool } from "../../../src/client/channel-pool.ts";
 import { defaultClientOptions } from "../../../src/client/client-options.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a node that refused the connection is avoided for a while", async () => {
   await using dir = await tempDir();

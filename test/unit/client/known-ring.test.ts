@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { KnownRing } from "../../../src/client/known-ring.ts";
 import { Ring } from "../../../src/ring/index.ts";
-import { ringMessageOf } from "../../support/ring-message.ts";
+import { ringMessageOf } from "../../support/client/ring-message.ts";
 
 const names = ["n1", "n2", "n3", "n4", "n5", "n6"];
 const path = "default\0group/project.git";

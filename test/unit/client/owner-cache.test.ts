@@ -3,7 +3,7 @@ import { parseAddress } from "../../../src/client/address.ts";
 import { type KnownNodes, noNodes } from "../../../src/client/known-nodes.ts";
 import { KnownRing } from "../../../src/client/known-ring.ts";
 import { OwnerCache } from "../../../src/client/owner-cache.ts";
-import { ringMessageOf } from "../../support/ring-message.ts";
+import { ringMessageOf } from "../../support/client/ring-message.ts";
 
 const owner = (host: string): KnownNodes => ({ owners: [{ address: parseAddress(`${host}:1`), zone: "" }], ownerCount: 1, fallbacks: [] });
 const [a, b] = [owner("a"), owner("b")];

@@ -3,9 +3,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { type Address, parseAddress } from "../../../src/client/address.ts";
 import { OwnerCache } from "../../../src/client/owner-cache.ts";
 import { RingWatch } from "../../../src/client/ring-watch.ts";
-import { ringMessageOf } from "../../support/ring-message.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { ringMessageOf } from "../../support/client/ring-message.ts";
 
 /** A watch whose streams the test scripts: each call gets the next function. */
 function watchOf(...streams: ((signal: AbortSignal) => AsyncIterable<object>)[]) {

@@ -1,7 +1,7 @@
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { startRawServer } from "../../support/raw-grpc-server.ts";
+import { startRawServer } from "../../support/client/raw-grpc-server.ts";
 
 test("a single message ends a request stream at once, for a server that responds only then, as Gitaly does", async () => {
   const CreateBundleFromRefList = (call: ServerDuplexStream<object, object>) =>

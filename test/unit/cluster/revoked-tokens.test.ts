@@ -4,9 +4,9 @@ import { RevokedTokens } from "../../../src/cluster/index.ts";
 import { checkEnforced } from "../../../src/grpc/services/cluster/check-enforced.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../src/routing/index.ts";
-import { memberInfo, memberView } from "../../support/member-view.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../support/cluster/member-view.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 const dayMs = 86_400_000;
 const digest = (digit: string) => digit.repeat(64);

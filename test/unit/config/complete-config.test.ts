@@ -3,7 +3,7 @@ import { completeConfig, loadConfig, type ServerConfig } from "../../../src/conf
 import { type KeyName, keys } from "../../../src/config/keys.ts";
 import { fieldOf } from "../../../src/config/program/fields.ts";
 import { StaticSource } from "../../../src/db/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const complete = (config: unknown) => completeConfig(config as ServerConfig, "/home/u");
 const problems = (config: unknown) => problemsOf(() => complete(config)).map((line) => line.replace("bad_config  ", ""));

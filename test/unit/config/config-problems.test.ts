@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../src/config/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const load = (given: Parameters<typeof configInput>[0]) => loadConfig(configInput(given));
 const problems = (given: Parameters<typeof configInput>[0]) => problemsOf(() => load(given));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { loadConfig, showConfig } from "../../../src/config/index.ts";
 import { envName, keys } from "../../../src/config/keys.ts";
 import { defaultLoadBalancerOptions } from "../../../src/db/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const load = (toml: string, env: Record<string, string> = {}) => loadConfig(configInput({ toml, env })).database;
 const secret = "sixteen bytes or more";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../src/config/index.ts";
 import { envName, keys } from "../../../src/config/keys.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const url = { GITALY_DATABASE_URL: "postgres://u@h/d" };
 const prefix = "database.discovery.";

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { completeConfig, loadConfig, showConfig } from "../../../src/config/index.ts";
 import { describeHttpAccess } from "../../../src/server/describe-http-access.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const load = (toml: string, env: Record<string, string> = {}) => loadConfig(configInput({ toml, env: { HOME: "/home/ann", ...env } }));
 const joins = (address: string) => `cluster.join_addrs = ["${address}"]`;

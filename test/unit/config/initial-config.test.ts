@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { systemRandom } from "../../../src/base/index.ts";
 import { initialConfig, loadClientConfig, loadConfig } from "../../../src/config/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
-import { runFakeCli } from "../../support/fake-cli.ts";
-import { fakeConnect } from "../../support/fake-cluster.ts";
+import { runFakeCli } from "../../support/cli/fake-cli.ts";
+import { fakeConnect } from "../../support/cli/fake-cluster.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const flags = { "object-storage": "s3://bucket/git?region=eu-1", database: ["postgres://db/git", "postgres://replica/git"] };
 const named = { GITALY_CONFIG_FILE: "gitaly.toml" };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { configurationReference, referencePage } from "../../support/reference-pages.ts";
+import { configurationReference, referencePage } from "../../support/project/reference-pages.ts";
 
 test("docs/reference/configuration.md is what the table of keys says", () => {
   const { committed, wanted } = referencePage("configuration.md", configurationReference());

@@ -1,7 +1,7 @@
 import { parse } from "smol-toml";
 import { expect, test } from "vitest";
 import { loadConfig, showConfig } from "../../../src/config/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 test("says of each value where it came from", () => {
   const toml = '\n[cluster]\nreplicas = 3\nzone = "eu"';

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadConfig, showConfig } from "../../../src/config/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const key = "-----BEGIN PRIVATE KEY-----\\nMIGH\\n-----END PRIVATE KEY-----\\n";
 const load = (toml: string) => loadConfig(configInput({ toml }));

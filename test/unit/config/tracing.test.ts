@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../src/config/index.ts";
-import { configInput, problemsOf } from "../../support/config-input.ts";
+import { configInput, problemsOf } from "../../support/config/config-input.ts";
 
 const load = (toml: string) => loadConfig(configInput({ toml })).tracing;
 

@@ -4,8 +4,8 @@ import { defaultListOptions } from "../../../src/db/discovery/discovery-options.
 import { createLoadBalancer, createLoadBalancers, type DiscoveryOptions, Switches } from "../../../src/db/index.ts";
 import { defaultLoadBalancerOptions } from "../../../src/db/options.ts";
 import { MemoryStickingStore } from "../../../src/db/sticking/memory-sticking-store.ts";
-import { failureOf } from "../../support/failure-of.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 const primary = "postgres://u@127.0.0.1:1/x";
 const defaults = { ...defaultLoadBalancerOptions, primary };

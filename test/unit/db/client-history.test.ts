@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenPromises, longestGapMs, type ReadEvent, type WriteEvent } from "../../support/client-history.ts";
+import { brokenPromises, longestGapMs, type ReadEvent, type WriteEvent } from "../../support/db/client-history.ts";
 
 // The checker of the failover tests must itself detect violations.
 const write = (value: number, more: Partial<WriteEvent> = {}): WriteEvent => ({

@@ -9,8 +9,8 @@ import { PrimaryShedError } from "../../../src/db/overload/primary-shed-error.ts
 import { RetryBudget } from "../../../src/db/overload/retry-budget.ts";
 import { Session } from "../../../src/db/session.ts";
 import { createMetrics } from "../../../src/observability/index.ts";
-import { certain, fakeHost, ofPool, refused, replicaState, scene, serverError } from "../../support/executor-scene.ts";
-import { failureOf } from "../../support/failure-of.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { certain, fakeHost, ofPool, refused, replicaState, scene, serverError } from "../../support/db/executor-scene.ts";
 
 describe("a write", () => {
   test("that was never sent is repeated at once, then after at most 2, 4 and 8 seconds", async () => {

@@ -6,7 +6,7 @@ import type { NodeRecord } from "../../../src/gossip/node-record.ts";
 import { NodeTable } from "../../../src/gossip/node-table.ts";
 import { pushPullScale } from "../../../src/gossip/periodic.ts";
 import { remainingSuspicionMs, suspicionBounds } from "../../../src/gossip/suspicion.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 test.each([
   [5, 1000],

@@ -12,7 +12,7 @@ import type { PacketMessage, PushPullMessage, StreamMessage } from "../../../src
 import { openPacket, sealPacket } from "../../../src/gossip/codec/packet.ts";
 import { encodePacketMessage } from "../../../src/gossip/codec/packet-message.ts";
 import { StreamReader, sealStream } from "../../../src/gossip/codec/stream.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const random = simRandom(1);
 const none = new Uint8Array();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LimitedWarnings } from "../../../src/gossip/limited-warnings.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 test("each kind of warning is logged once a minute, with the number of suppressed ones", async () => {
   const clock = new SimClock();

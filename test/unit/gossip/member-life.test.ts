@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
-import type { ScriptedPeer } from "../../support/scripted-peer.ts";
-import { WireScene } from "../../support/wire-scene.ts";
+import type { ScriptedPeer } from "../../support/gossip/scripted-peer.ts";
+import { WireScene } from "../../support/gossip/wire-scene.ts";
 
 /** Answers pings and push/pulls. Its view contains only itself. */
 function answerAll(peer: ScriptedPeer): void {

@@ -10,7 +10,7 @@ import { messageType, type PacketMessage, type StreamMessage } from "../../../sr
 import { openPacket } from "../../../src/gossip/codec/packet.ts";
 import { decodePacketMessage, encodePacketMessage } from "../../../src/gossip/codec/packet-message.ts";
 import { StreamReader, sealStream } from "../../../src/gossip/codec/stream.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const random = simRandom(1);
 const none = new Uint8Array();

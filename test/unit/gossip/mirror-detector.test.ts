@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { Acks } from "../../../src/gossip/acks.ts";
 import type { PacketMessage } from "../../../src/gossip/codec/message.ts";
-import type { ScriptedPeer } from "../../support/scripted-peer.ts";
-import { simRandom } from "../../support/sim-random.ts";
-import { WireScene } from "../../support/wire-scene.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import type { ScriptedPeer } from "../../support/gossip/scripted-peer.ts";
+import { WireScene } from "../../support/gossip/wire-scene.ts";
 
 /** Answers pings, and indirect pings with a nack after `nackMs`, or not at all. */
 function help(scene: WireScene, peer: ScriptedPeer, nackMs?: number): void {

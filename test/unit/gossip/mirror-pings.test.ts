@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { PacketMessage, PushPullMessage, Source } from "../../../src/gossip/codec/message.ts";
-import { remoteNode } from "../../support/membership-state.ts";
-import { WireScene } from "../../support/wire-scene.ts";
+import { remoteNode } from "../../support/gossip/membership-state.ts";
+import { WireScene } from "../../support/gossip/wire-scene.ts";
 
 const none = new Uint8Array();
 const noSource: Source = { address: none, port: 0, node: "" };

@@ -3,8 +3,8 @@ import type { DeadMessage, SuspectMessage } from "../../../src/gossip/codec/mess
 import type { MembershipState } from "../../../src/gossip/state.ts";
 import type { Effect, StateEvent } from "../../../src/gossip/state-event.ts";
 import { SuspicionTimers } from "../../../src/gossip/suspicion-timers.ts";
-import { aliveMessage as alive, createState, remoteNode as remote } from "../../support/membership-state.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { aliveMessage as alive, createState, remoteNode as remote } from "../../support/gossip/membership-state.ts";
 
 const suspect = (node: string, incarnation: number, from = "n9"): SuspectMessage => ({ type: "suspect", node, incarnation, from });
 const dead = (node: string, incarnation: number, from = "n9"): DeadMessage => ({ type: "dead", node, incarnation, from });

@@ -10,8 +10,8 @@ import { createKeyRing } from "../../../src/gossip/key-ring.ts";
 import { PacketIo } from "../../../src/gossip/packet-io.ts";
 import type { Transport } from "../../../src/gossip/transport.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const to = { host: "10.0.0.2", port: 7946 };
 const plain: Envelope = { label: "", keys: [] };

@@ -11,9 +11,9 @@ import { ProbeHelper } from "../../../src/gossip/probe-helper.ts";
 import { Prober } from "../../../src/gossip/prober.ts";
 import type { StreamAnswer } from "../../../src/gossip/push-pull.ts";
 import { noMetrics } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { SimNetwork } from "../../support/sim-network.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { SimNetwork } from "../../support/gossip/sim-network.ts";
 
 const self = "10.0.0.1";
 const source = { address: Uint8Array.of(10, 0, 0, 1), port: 7946, node: "n1" };

@@ -9,8 +9,8 @@ import type { MemberHooks } from "../../../src/gossip/hooks.ts";
 import { PushPull } from "../../../src/gossip/push-pull.ts";
 import type { GossipStream, Transport } from "../../../src/gossip/transport.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const envelope = { label: "", keys: [] };
 const random = simRandom(1);

@@ -3,8 +3,8 @@ import { CodedError } from "../../../src/base/index.ts";
 import { formatAddress, type GossipAddress } from "../../../src/gossip/address.ts";
 import type { NodeRecord } from "../../../src/gossip/node-record.ts";
 import { Rejoiner } from "../../../src/gossip/rejoin.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const record = (index: number, state: NodeRecord["state"]): NodeRecord => ({
   name: `n${index}`,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { AliveMessage, DeadMessage, SuspectMessage } from "../../../src/gossip/codec/message.ts";
 import type { MembershipState } from "../../../src/gossip/state.ts";
 import type { Effect, StateEvent } from "../../../src/gossip/state-event.ts";
-import { aliveMessage as alive, createState, remoteNode as remote, testVersions } from "../../support/membership-state.ts";
+import { aliveMessage as alive, createState, remoteNode as remote, testVersions } from "../../support/gossip/membership-state.ts";
 
 const none = new Uint8Array();
 const addressB = Uint8Array.of(10, 0, 0, 3);

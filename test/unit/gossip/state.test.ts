@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { AliveMessage, DeadMessage, NodeState, PushNodeState, SuspectMessage } from "../../../src/gossip/codec/message.ts";
 import type { MembershipState } from "../../../src/gossip/state.ts";
 import type { Effect, StateEvent } from "../../../src/gossip/state-event.ts";
-import { createState } from "../../support/membership-state.ts";
+import { createState } from "../../support/gossip/membership-state.ts";
 
 const versions = Uint8Array.of(1, 5, 2, 0, 0, 0);
 const none = new Uint8Array();

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { formatAddress } from "../../../src/gossip/address.ts";
 import { Strangers } from "../../../src/gossip/strangers.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 function create(exchangeMs: number) {
   const clock = new SimClock();

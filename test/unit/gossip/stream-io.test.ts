@@ -10,8 +10,8 @@ import { LimitedWarnings } from "../../../src/gossip/limited-warnings.ts";
 import { StreamIo } from "../../../src/gossip/stream-io.ts";
 import type { GossipStream, Transport } from "../../../src/gossip/transport.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const random = simRandom(1);
 const plain: Envelope = { label: "", keys: [] };

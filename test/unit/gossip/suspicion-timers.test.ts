@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { SuspicionTimers } from "../../../src/gossip/suspicion-timers.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { SimNetwork } from "../../support/sim-network.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { SimNetwork } from "../../support/gossip/sim-network.ts";
 
 const host = "10.0.0.1";
 

@@ -4,7 +4,7 @@ import { HookCalls } from "../../../src/gossip/hook-calls.ts";
 import type { MemberHooks } from "../../../src/gossip/hooks.ts";
 import { UserState } from "../../../src/gossip/user-state.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 const bytes = (text: string) => new Uint8Array(Buffer.from(text));
 const text = (state: Uint8Array) => Buffer.from(state).toString("latin1");

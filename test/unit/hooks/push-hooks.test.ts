@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { neverAborted, requesterOf, systemClock, systemRandom, unknownCaller } from "../../../src/base/index.ts";
 import { Hooks, type Outbox, type OutboxEntry, PushHooks, parseOutboxEntry } from "../../../src/hooks/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { deferred } from "../../support/deferred.ts";
+import { deferred } from "../../support/base/deferred.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 

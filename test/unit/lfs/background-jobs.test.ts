@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { BackgroundJobs } from "../../../src/lfs/background-jobs.ts";
-import { deferred } from "../../support/deferred.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 test("a client that waits too long is asked to come back, and then learns how the work ended", async () => {
   const clock = new SimClock();

@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { LfsService } from "../../../src/lfs/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a copy within one repository does not open its LFS store", async () => {
   await using dir = await tempDir();

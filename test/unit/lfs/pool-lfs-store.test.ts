@@ -6,9 +6,9 @@ import { neverAborted, systemClock, systemRandom } from "../../../src/base/index
 import type { LfsStore } from "../../../src/lfs/lfs-store.ts";
 import { poolLfsStores } from "../../../src/lfs/pool-lfs-store.ts";
 import type { StoreHealth } from "../../../src/storage/index.ts";
-import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { type MemoryFault, MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 const name = { storageName: "default", relativePath: "a" };
 const content = Buffer.from("content");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { UploadSpool } from "../../../src/lfs/upload-spool.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 const content = Buffer.from("0123456789");
 const incoming = { lfsStoreId: "a".repeat(32), oid: createHash("sha256").update(content).digest("hex"), sizeBytes: 10 };

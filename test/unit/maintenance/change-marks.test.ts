@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { ChangeTracker, changedRepositories, type Generation, lfsUploadsPrefix, trackedStore } from "../../../src/storage/index.ts";
 import { artifactKey, artifactName } from "../../../src/storage/records/keys.ts";
-import { deferred } from "../../support/deferred.ts";
-import { localPack, provenStorage, push } from "../../support/scratch-storage.ts";
-import { settle } from "../../support/settle.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { dayMs, hourMs, SweepScene } from "../../support/sweep-scene.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { settle } from "../../support/base/settle.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { dayMs, hourMs, SweepScene } from "../../support/maintenance/sweep-scene.ts";
+import { localPack, provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 const empty = new Uint8Array();
 const poolsListed = (scene: SweepScene) => scene.requests.splice(0).filter(({ op, key }) => op === "list" && key.endsWith("/p/")).length;

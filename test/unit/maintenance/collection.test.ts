@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { sweepOfAllPools } from "../../support/sweep-parts.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";
 
 const minute = 60_000;
 

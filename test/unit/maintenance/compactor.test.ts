@@ -3,9 +3,9 @@ import { CodedError } from "../../../src/base/index.ts";
 import { Compactor } from "../../../src/maintenance/index.ts";
 import { type Logger, noMetrics, silentLogger } from "../../../src/observability/index.ts";
 import type { RepackOptions, RepositoryHousekeeping, StoredVersion } from "../../../src/repository/index.ts";
-import { deferred } from "../../support/deferred.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const minute = 60_000;
 

@@ -3,11 +3,11 @@ import { abortable, CodedError } from "../../../src/base/index.ts";
 import { reportWrite } from "../../../src/cluster/index.ts";
 import { StandbyNotifier } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { packFiles } from "../../support/cache-fixture.ts";
-import { deferred } from "../../support/deferred.ts";
-import { FakeRepositoryStorage } from "../../support/fake-repository-storage.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { packFiles } from "../../support/cache/cache-fixture.ts";
+import { FakeRepositoryStorage } from "../../support/storage/fake-repository-storage.ts";
 
 function setUp(respond: (node: string, signal: AbortSignal) => Promise<void> = async () => {}) {
   const [clock, storage, metrics] = [new SimClock(), new FakeRepositoryStorage(), createMetrics()];

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { type Clock, CodedError, neverAborted, systemClock } from "../../../src/base/index.ts";
 import { ExpirySweep, GarbageSweep } from "../../../src/maintenance/index.ts";
 import { createMetrics, noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { sweepOfAllPools } from "../../support/sweep-parts.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";
 
 function expiry(remove: (path: string) => Promise<void>) {
   const paths = Array.from({ length: 20 }, (_, i) => String(i));

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted, sharedAbortController } from "../../../src/base/index.ts";
 import { UseLog, type UseLogDeps } from "../../../src/maintenance/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 function scene(publish: UseLogDeps["publish"] = async () => {}) {
   const clock = new SimClock();

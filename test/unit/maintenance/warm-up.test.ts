@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { chooseWarmUp, type WantedRepository, WarmUp, type WarmUpDeps } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { deferred } from "../../support/deferred.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 const repositories = (...sizes: number[]): WantedRepository[] => sizes.map((sizeBytes, i) => ({ path: `${i}.git`, sizeBytes }));
 

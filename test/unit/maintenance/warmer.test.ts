@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted, sharedAbortController } from "../../../src/base/index.ts";
 import { type WarmedRepository, Warmer, type WarmerDeps, type WarmerOptions } from "../../../src/maintenance/index.ts";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { deferred } from "../../support/deferred.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 function warmer(fetch: WarmerDeps["fetch"], options: Partial<WarmerOptions> = {}) {
   const clock = new SimClock();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { certificateExpiry } from "../../../src/network/index.ts";
-import { createCertificate } from "../../support/certificates.ts";
+import { createCertificate } from "../../support/network/certificates.ts";
 
 const at = (text: string) => Date.parse(text);
 const valid = (from: string, to: string) => createCertificate({ from: new Date(from), to: new Date(to) }).certificate;

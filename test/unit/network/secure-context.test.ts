@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { secureContextOf } from "../../../src/network/index.ts";
-import { createCertificate } from "../../support/certificates.ts";
+import { createCertificate } from "../../support/network/certificates.ts";
 
 test("clients with the same certificates share a context, whatever name they expect", () => {
   const { certificate: ca } = createCertificate();

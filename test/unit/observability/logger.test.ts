@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { createLogger } from "../../../src/observability/index.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("lines stand in their order, and an error is in the file at once with all lines before it", async () => {
   await using dir = await tempDir();

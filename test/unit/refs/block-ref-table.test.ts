@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { BlockRefTable, mergedText, type RefEntry, RefStack, visibleRefs } from "../../../src/refs/index.ts";
-import { refTableOf } from "../../support/ref-tables.ts";
+import { refTableOf } from "../../support/refs/ref-tables.ts";
 
 const oid = (digit: string) => digit.repeat(40);
 const numbered = (prefix: string, count: number, digit = "1") =>

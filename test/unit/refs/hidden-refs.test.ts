@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { hiddenRefMatcher, noSymbolicRefs, type RefView, visibleRefs, withoutHidden } from "../../../src/refs/index.ts";
-import { refTableOf } from "../../support/ref-tables.ts";
+import { refTableOf } from "../../support/refs/ref-tables.ts";
 
 test.each([
   ["refs/a", "refs/a", true],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { changedProtection, forbiddenUpdates, isProtected, type PushRestrictions } from "../../../src/refs/index.ts";
-import { refUpdate } from "../../support/scratch-storage.ts";
+import { refUpdate } from "../../support/storage/scratch-storage.ts";
 
 const full = (name: string) => `refs/heads/${name}`;
 

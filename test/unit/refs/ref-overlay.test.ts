@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { runSteps } from "../../../src/base/index.ts";
 import { applyUpdates, emptyRefTable, mergeUpdates, RefOverlay, type RefView } from "../../../src/refs/index.ts";
 import { SortedNames } from "../../../src/refs/sorted-names.ts";
-import { simRandom } from "../../support/sim-random.ts";
-import { sized, testSeed } from "../../support/soak.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { sized, testSeed } from "../../support/project/soak.ts";
 
 const [zero, oid] = ["0".repeat(40), "1".repeat(40)];
 const conflict = (a: string, b: string) => a.startsWith(`${b}/`) || b.startsWith(`${a}/`);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { RepositoryView } from "../../../src/git/index.ts";
 import { resolveRevision } from "../../../src/refs/index.ts";
-import { refViewOf } from "../../support/git-fixture.ts";
+import { refViewOf } from "../../support/git/git-fixture.ts";
 
 const [one, two, three, four] = ["1", "2", "3", "4"].map((digit) => digit.repeat(40)) as [string, string, string, string];
 const view: RepositoryView = {

@@ -6,7 +6,7 @@ import type { CheckedPush, Git } from "../../../src/git/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { packsToStore } from "../../../src/repository/clustered/first-push.ts";
 import { ScratchDirs } from "../../../src/repository/clustered/scratch-dirs.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a first push is stored as it arrived if the disk fails at its repack", async () => {
   await using dir = await tempDir();

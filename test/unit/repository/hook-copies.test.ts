@@ -5,9 +5,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import type { RepositoryPin } from "../../../src/cache/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { HookCopies } from "../../../src/repository/custom-hooks/hook-copies.ts";
-import { StandingClock } from "../../support/fake-cli.ts";
-import { tempDir } from "../../support/temp-dir.ts";
-import { until } from "../../support/until.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
+import { StandingClock } from "../../support/cli/fake-cli.ts";
 
 async function openCopies(sizeBytes = 1) {
   const dir = await tempDir();

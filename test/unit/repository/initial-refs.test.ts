@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { maxPushChanges } from "../../../src/git/index.ts";
 import { initialRefs } from "../../../src/repository/initial-refs.ts";
-import { refUpdate } from "../../support/scratch-storage.ts";
+import { refUpdate } from "../../support/storage/scratch-storage.ts";
 
 const branches = (count: number) => Array.from({ length: count }, (_, i) => refUpdate(`${i} 0 1`));
 

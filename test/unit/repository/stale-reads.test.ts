@@ -5,10 +5,10 @@ import { noMetrics } from "../../../src/observability/index.ts";
 import { StaleReads } from "../../../src/repository/clustered/stale-reads.ts";
 import type { Generation } from "../../../src/storage/index.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/managed/managed-store.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push } from "../../support/scratch-storage.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 const never = new Promise<never>(() => {});
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { withRelease } from "../../../src/repository/with-release.ts";
-import { collect } from "../../support/services-fixture.ts";
+import { collect } from "../../support/grpc/services-fixture.ts";
 
 function setUp() {
   const seen = { released: 0, left: 0 };

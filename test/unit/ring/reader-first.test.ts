@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readerFirst } from "../../../src/ring/index.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const owner = (name: string, zone: string) => ({ name, zone });
 const owners = [owner("a", "eu"), owner("b", "us"), owner("c", "eu"), owner("d", "us")];

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { shuffle } from "../../../src/base/index.ts";
 import { Ring, type Site, xxh3 } from "../../../src/ring/index.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
 
 const sites = (weights: number[]): Site[] => weights.map((weight, i) => ({ name: `gitaly-${i + 1}:8075`, weight }));
 const keys = (count: number) => Array.from({ length: count }, (_, i) => `default\0group-${i % 97}/repo-${i}.git`);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { defaultPlacement } from "../../../src/base/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import { decide, type Intent, type MemberInfo, type MemberStatus, type MemberView, ringKey } from "../../../src/routing/index.ts";
-import { memberInfo } from "../../support/member-view.ts";
+import { memberInfo } from "../../support/cluster/member-view.ts";
 
 const repository = { storageName: "default", relativePath: "group/app.git" };
 const read: Intent = { kind: "read", aware: true, hops: 0, placement: defaultPlacement };

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { ReadSpread } from "../../../src/routing/index.ts";
-import { memberInfo } from "../../support/member-view.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { memberInfo } from "../../support/cluster/member-view.ts";
 
 function given(spread: ReadSpread, weights: Record<string, number>, reads: number): Record<string, number> {
   const members = Object.entries(weights).map(([name, weight]) => memberInfo(name, { weight }));

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../src/config/index.ts";
 import { describeAccess } from "../../../src/server/describe-access.ts";
-import { configInput } from "../../support/config-input.ts";
+import { configInput } from "../../support/config/config-input.ts";
 
 const key = Buffer.alloc(32, 1).toString("base64");
 

@@ -2,9 +2,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createMetrics, silentLogger } from "../../../src/observability/index.ts";
 import { DiskWatch, disksOf } from "../../../src/server/disk-watch.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { tempDir } from "../../support/temp-dir.ts";
-import { until } from "../../support/until.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 
 const gibibyte = 1024 ** 3;
 const settings = { cache: { dir: undefined, maxBytes: 1, minFreeBytes: 0, maxAnswerBytes: 0 }, storages: [] };

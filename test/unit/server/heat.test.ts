@@ -4,7 +4,7 @@ import { meteredReads, ownerCounts } from "../../../src/cluster/load/open-heat-w
 import { ReadMeter } from "../../../src/maintenance/index.ts";
 import { Ring } from "../../../src/ring/index.ts";
 import { ownersOf } from "../../../src/routing/index.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 const ring = new Ring(["a", "b", "c", "d"].map((name) => ({ name, weight: 1, zone: name < "c" ? "eu" : "us" })));

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { systemClock } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import { gitlabOptions, openHooks } from "../../../src/server/open-hooks.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 test("a directory of hooks that is not there, or has hooks outside PHASE.d, is in the log, because pushes would slip past its hooks", async () => {
   await using dir = await tempDir();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../../src/base/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const dayMs = 24 * 3_600_000;
 

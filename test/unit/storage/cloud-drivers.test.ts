@@ -12,9 +12,9 @@ import { openGcsStore } from "../../../src/storage/drivers/gcs.ts";
 import { parseGcsUrl } from "../../../src/storage/drivers/gcs-url.ts";
 import { importPeer } from "../../../src/storage/drivers/import-peer.ts";
 import { type ProbedRepositoryStorage, redactStoreUrl } from "../../../src/storage/index.ts";
-import { failureOf } from "../../support/failure-of.ts";
-import { readAll } from "../../support/read-all.ts";
-import { listenHttp } from "../../support/stub-http.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { readAll } from "../../support/base/read-all.ts";
+import { listenHttp } from "../../support/http/stub-http.ts";
 
 const deps = { clock: systemClock, random: systemRandom };
 const body = Buffer.from("x");

@@ -5,10 +5,10 @@ import { noMetrics } from "../../../src/observability/index.ts";
 import { type Generation, LfsObjects, lfsObjectKey, type ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
 import { artifactKey, encodeRepositoryPath, markersCheckedKey, slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, provenStorage, push } from "../../support/scratch-storage.ts";
-import { sweepOfAllPools } from "../../support/sweep-parts.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { sweepOfAllPools } from "../../support/maintenance/sweep-parts.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 const hour = 3_600_000;
 let nowMs: number;

@@ -2,9 +2,9 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { encodeRepositoryPath } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const hour = 3_600_000;
 let nowMs: number;

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { abortable, neverAborted, systemClock } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { deferred } from "../../support/deferred.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { overtake, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const create = (storage: ProbedRepositoryStorage) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
 

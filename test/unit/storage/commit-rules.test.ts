@@ -3,9 +3,9 @@ import { CodedError, neverAborted, systemClock } from "../../../src/base/index.t
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { GenerationReader } from "../../../src/storage/records/generation-reader.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, oid, overtake, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, oid, overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const create = (storage: ProbedRepositoryStorage) => storage.create("a", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);
 

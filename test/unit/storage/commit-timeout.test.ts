@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../src/base/index.ts";
 import { withCommitTimeout } from "../../../src/storage/commit/commit-timeout.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
 
 /** Runs work that waits until it is aborted, then calls `afterwards`, then fails with the reason. */
 async function failureOf(caller: AbortController, clock: SimClock, afterwards: () => void): Promise<unknown> {

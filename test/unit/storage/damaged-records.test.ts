@@ -2,8 +2,8 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const settings = { objectFormat: "sha1", head: "refs/heads/main" } as const;
 const corrupt = { code: "corrupt", message: expect.stringContaining("gitaly repo fsck --repair") };

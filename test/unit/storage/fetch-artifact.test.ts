@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Artifact } from "../../../src/storage/index.ts";
-import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, provenStorage, push } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { type MemoryFault, MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 async function setUp() {
   const dir = await tempDir();

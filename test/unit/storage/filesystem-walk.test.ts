@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { fileOfKey } from "../../../src/storage/drivers/filesystem-layout.ts";
 import { type WalkRange, walkStore } from "../../../src/storage/drivers/filesystem-walk.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 const slot = (n: number) => (2 ** 53 - n).toString(16).padStart(14, "0");
 

@@ -7,7 +7,7 @@ import { openFilesystemStore } from "../../../src/storage/drivers/filesystem.ts"
 import { fileOfKey } from "../../../src/storage/drivers/filesystem-layout.ts";
 import { readOrCreateClusterId } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
 
 const deps = { clock: systemClock, random: systemRandom };
 

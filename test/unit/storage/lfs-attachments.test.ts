@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { attachmentKey, lfsObjectKey } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 const path = "a.git";
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { findObject, type ListRequest } from "../../../src/storage/index.ts";
 import { fillPage } from "../../../src/storage/managed/fill-page.ts";
-import { QuirkyOrderStore } from "../../support/s3-front-quirks.ts";
+import { QuirkyOrderStore } from "../../support/storage/s3-front-quirks.ts";
 
 test("a page is filled from short and empty ones, and never asks for more than it has room for", async () => {
   const pages = [[], ["a/"], [], ["b/", "c/"], ["d/"]];

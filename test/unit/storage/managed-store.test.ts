@@ -3,9 +3,9 @@ import { CodedError, neverAborted, systemClock } from "../../../src/base/index.t
 import { createMetrics } from "../../../src/observability/index.ts";
 import type { ObjectStore } from "../../../src/storage/index.ts";
 import { defaultManagedStoreOptions, ManagedStore, type ManagedStoreOptions } from "../../../src/storage/managed/managed-store.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 const never = new Promise<never>(() => {});
 

@@ -4,9 +4,9 @@ import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/i
 import { encodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push } from "../../support/scratch-storage.ts";
-import { SimClock } from "../../support/sim-clock.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 const create = (storage: ProbedRepositoryStorage) =>
   storage.create("a/b.git", { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);

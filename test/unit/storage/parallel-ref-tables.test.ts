@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 test.each([
   ["a cold node", 0],

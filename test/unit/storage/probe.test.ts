@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { CodedError, neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { type ListRequest, type ObjectStore, probeStore } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 const probe = (store: ObjectStore) =>
   probeStore({ store, clock: systemClock, random: systemRandom }, { probeTimeoutMs: 10_000 }, neverAborted);

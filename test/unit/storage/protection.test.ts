@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { encodeRepositoryPath, slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const path = "a.git";
 const protectMain = { protect: ["refs/heads/main"], unprotect: [] };

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { openPublicObjects } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 const artifact = { name: "a.0.b.c.pack", sizeBytes: 5 };
 

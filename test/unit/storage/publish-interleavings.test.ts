@@ -3,10 +3,10 @@ import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { oid, provenStorage } from "../../support/scratch-storage.ts";
-import { simRandom } from "../../support/sim-random.ts";
-import { StepScheduler } from "../../support/step-scheduler.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { type MemoryFault, MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { oid, provenStorage } from "../../support/storage/scratch-storage.ts";
+import { StepScheduler } from "../../support/storage/step-scheduler.ts";
 
 const seeds = 60;
 /** The machine may be busy with other tests. */

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, RepositoryStorageOptions } from "../../../src/storage/index.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 

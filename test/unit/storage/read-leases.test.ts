@@ -4,9 +4,9 @@ import { leaseChecks } from "../../../src/cluster/index.ts";
 import { contentDigest, type Generation, leaseFormat } from "../../../src/storage/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { deferred } from "../../support/deferred.ts";
-import { type LeaseNode, LeaseScene } from "../../support/lease-scene.ts";
-import { provenStorage, push } from "../../support/scratch-storage.ts";
+import { deferred } from "../../support/base/deferred.ts";
+import { type LeaseNode, LeaseScene } from "../../support/storage/lease-scene.ts";
+import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 let scene: LeaseScene;
 let holder: LeaseNode;

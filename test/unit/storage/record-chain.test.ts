@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { RecordChain } from "../../../src/storage/records/record-chain.ts";
-import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/memory-object-store.ts";
+import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/storage/memory-object-store.ts";
 
 const never = neverAborted;
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../src/base/index.ts";
 import { decodeGeneration } from "../../../src/storage/records/generation-codec.ts";
 import { slotKey } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const settings = { objectFormat: "sha1", head: "refs/heads/main" } as const;
 

@@ -6,8 +6,8 @@ import { checksumFormat, decodeGeneration, encodeGeneration, newestRecordFormat 
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { withChecksum } from "../../../src/storage/records/record-checksum.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const main = "refs/heads/main";
 const newest = async (storage: ProbedRepositoryStorage) => (await storage.newest("a", neverAborted)) as Generation;

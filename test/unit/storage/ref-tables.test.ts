@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { RefTables } from "../../../src/storage/artifacts/ref-tables.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const tableReads = (store: MemoryObjectStore) => store.requests.filter(({ op, key }) => op === "open" && key.endsWith(".refs")).length;
 const branches = (from: number, count: number, before = "0", after = "1") =>

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { RepositoryScan } from "../../../src/storage/index.ts";
 import { decodeRepositoryPath, encodeRepositoryPath } from "../../../src/storage/records/keys.ts";
-import { failureOf } from "../../support/failure-of.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push } from "../../support/scratch-storage.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push } from "../../support/storage/scratch-storage.ts";
 
 const scanOf = (store: MemoryObjectStore) => new RepositoryScan({ store, clock: systemClock, random: systemRandom });
 const longPath = `group/${"x".repeat(160)}.git`;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, oid, provenStorage, push, refsOf, refUpdate } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, oid, provenStorage, push, refsOf, refUpdate } from "../../support/storage/scratch-storage.ts";
 
 const create = (storage: ProbedRepositoryStorage, path = "a/b.git") =>
   storage.create(path, { objectFormat: "sha1", head: "refs/heads/main" }, neverAborted);

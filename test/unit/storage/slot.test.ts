@@ -5,8 +5,8 @@ import { GenerationReader } from "../../../src/storage/records/generation-reader
 import { slotKey } from "../../../src/storage/records/keys.ts";
 import { fillSlot } from "../../../src/storage/records/slot.ts";
 import { successor } from "../../../src/storage/records/successor.ts";
-import { type MemoryFault, MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage } from "../../support/scratch-storage.ts";
+import { type MemoryFault, MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage } from "../../support/storage/scratch-storage.ts";
 
 /** What fills the second slot of a repository in `store`. */
 async function nextSlot(store: MemoryObjectStore, clock: Clock = systemClock) {

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { CodedError, neverAborted, startDeadline } from "../../../src/base/index.ts";
 import { createMetrics } from "../../../src/observability/index.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../src/storage/managed/managed-store.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { SimClock } from "../../support/sim-clock.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 function probed(respond: (key: string) => Promise<undefined>) {
   const clock = new SimClock();

@@ -4,9 +4,9 @@ import { applyUpdates, emptyRefTable, RefStack } from "../../../src/refs/index.t
 import { hasManyRefTables, newestToMerge, storeRefs, tablesToFold } from "../../../src/storage/artifacts/store-refs.ts";
 import type { TableMerge } from "../../../src/storage/artifacts/table-merge.ts";
 import type { Generation } from "../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { provenStorage, push, refsOf, refUpdate } from "../../support/scratch-storage.ts";
-import { simRandom } from "../../support/sim-random.ts";
+import { simRandom } from "../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { provenStorage, push, refsOf, refUpdate } from "../../support/storage/scratch-storage.ts";
 
 const artifact = (sizeBytes: number) => ({ name: `${sizeBytes}`, sizeBytes });
 

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { abortable, type Clock, neverAborted } from "../../../src/base/index.ts";
 import { silentLogger } from "../../../src/observability/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
-import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/memory-object-store.ts";
-import { overtake, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
+import { type MemoryFault, MemoryObjectStore, type StoreOp } from "../../support/storage/memory-object-store.ts";
+import { overtake, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 /** A clock on which pauses take no time and timers fire when the test calls `fire`. */
 function handClock(): Clock & { fire: () => void } {

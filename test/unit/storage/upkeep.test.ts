@@ -4,9 +4,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { emptyRefTable, type LocalPack } from "../../../src/refs/index.ts";
 import type { Generation, ProbedRepositoryStorage } from "../../../src/storage/index.ts";
 import { artifactsOf } from "../../../src/storage/records/generation-artifacts.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { localPack, provenStorage, push, refsOf } from "../../support/scratch-storage.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push, refsOf } from "../../support/storage/scratch-storage.ts";
 
 const hour = 3_600_000;
 let nowMs: number;

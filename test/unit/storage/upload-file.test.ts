@@ -5,8 +5,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { uploadFile } from "../../../src/storage/artifacts/artifacts.ts";
 import { artifactKey, parseArtifactName } from "../../../src/storage/records/keys.ts";
-import { MemoryObjectStore } from "../../support/memory-object-store.ts";
-import { tempDir } from "../../support/temp-dir.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../support/storage/memory-object-store.ts";
 
 const scope = { poolId: "a".repeat(32), repoId: "b".repeat(32), gcEpoch: 1, txid: "c".repeat(32) };
 

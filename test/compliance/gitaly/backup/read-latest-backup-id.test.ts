@@ -3,7 +3,7 @@ import { utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, inject, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const service = "gitaly.BackupService";
 

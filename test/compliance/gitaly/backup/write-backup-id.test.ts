@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, inject, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.BackupService/WriteBackupID";
 

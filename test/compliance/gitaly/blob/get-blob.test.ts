@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { filesOfProcesses } from "../../../support/process-files.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
-import { until } from "../../../support/until.ts";
+import { filesOfProcesses } from "../../../support/base/process-files.ts";
+import { until } from "../../../support/base/until.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.BlobService/GetBlob";
 const join = (messages: Message[]) => Buffer.concat(messages.map(({ data }) => data));

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createTreeRepo, listWithGit } from "../../../support/tree-repo.ts";
+import { createTreeRepo, listWithGit } from "../../../support/git/tree-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.BlobService/GetBlobs";
 const types: Record<string, string> = { blob: "BLOB", tree: "TREE", commit: "COMMIT" };

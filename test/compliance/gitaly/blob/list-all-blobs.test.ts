@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createTreeRepo } from "../../../support/tree-repo.ts";
+import { createTreeRepo } from "../../../support/git/tree-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.BlobService/ListAllBlobs";
 

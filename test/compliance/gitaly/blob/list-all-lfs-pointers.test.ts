@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createLfsRepo } from "../../../support/lfs-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { createLfsRepo } from "../../../support/lfs/lfs-repo.ts";
 
 const method = "gitaly.BlobService/ListAllLFSPointers";
 

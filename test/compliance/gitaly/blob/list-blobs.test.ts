@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import type { TempRepo } from "../../../support/temp-repo.ts";
-import { createTreeRepo } from "../../../support/tree-repo.ts";
+import type { TempRepo } from "../../../support/git/temp-repo.ts";
+import { createTreeRepo } from "../../../support/git/tree-repo.ts";
+import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.BlobService/ListBlobs";
 

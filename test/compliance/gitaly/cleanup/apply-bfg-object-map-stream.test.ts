@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { refsOf, refsOn } from "../../../support/git-remote.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { refsOf, refsOn } from "../../../support/git/git-remote.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.CleanupService/ApplyBfgObjectMapStream";
 

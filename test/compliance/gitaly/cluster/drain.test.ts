@@ -4,8 +4,8 @@ import { type ClientRequest, request } from "node:http";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { GitalyClient } from "../../../../src/client/index.ts";
-import { readAll } from "../../../support/read-all.ts";
-import { ServerFixture, type ServerNode } from "../../../support/server-fixture.ts";
+import { readAll } from "../../../support/base/read-all.ts";
+import { ServerFixture, type ServerNode } from "../../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly_gossip.v1.ClusterService/FindMissingLfsObjects";
 const oids = Array.from({ length: 20 }, (_, at) => createHash("sha256").update(`${at}`).digest("hex"));

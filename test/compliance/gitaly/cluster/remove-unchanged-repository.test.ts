@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
-import { forUsersOfEachNode } from "../../../support/user-scene.ts";
+import { forUsersOfEachNode } from "../../../support/cli/user-scene.ts";
 
 const method = "gitaly_gossip.v1.ClusterService/RemoveUnchangedRepository";
 const exists = "gitaly.RepositoryService/RepositoryExists";

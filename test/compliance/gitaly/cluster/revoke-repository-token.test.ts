@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { startGuardedNodes } from "../../../support/guarded-nodes.ts";
-import { basic } from "../../../support/http-users.ts";
-import { until } from "../../../support/until.ts";
+import { until } from "../../../support/base/until.ts";
+import { startGuardedNodes } from "../../../support/policy/guarded-nodes.ts";
+import { basic } from "../../../support/policy/http-users.ts";
 
 test("a token that one node revokes ends on both, without a database, and another of the same repository stays valid", async () => {
   await using nodes = await startGuardedNodes(async () => ({

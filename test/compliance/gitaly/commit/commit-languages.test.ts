@@ -2,8 +2,8 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.CommitService/CommitLanguages";
 

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { PublishedHistory } from "../../../support/published-history.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/CommitStats";
 

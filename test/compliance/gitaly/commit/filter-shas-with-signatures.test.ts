@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { writeCommit } from "../../../support/history-repo.ts";
-import { PublishedHistory } from "../../../support/published-history.ts";
+import { writeCommit } from "../../../support/git/history-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/FilterShasWithSignatures";
 const headers = "gpgsig -----BEGIN SSH SIGNATURE-----\n U1\n -----END SSH SIGNATURE-----\n";

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { commitIds, PublishedHistory } from "../../../support/published-history.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { commitIds, PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/FindCommits";
 const bytes = (text: string) => Buffer.from(text, "latin1");

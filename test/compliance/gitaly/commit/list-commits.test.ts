@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { historyStartSeconds } from "../../../support/history-repo.ts";
-import { commitIds, PublishedHistory } from "../../../support/published-history.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { historyStartSeconds } from "../../../support/git/history-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { commitIds, PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/ListCommits";
 const at = (minute: number) => ({ seconds: String(historyStartSeconds + minute * 60) });

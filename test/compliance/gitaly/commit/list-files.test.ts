@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { filesOfProcesses } from "../../../support/process-files.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
-import { createTreeRepo, listWithGit, rawName } from "../../../support/tree-repo.ts";
-import { until } from "../../../support/until.ts";
+import { filesOfProcesses } from "../../../support/base/process-files.ts";
+import { until } from "../../../support/base/until.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { createTreeRepo, listWithGit, rawName } from "../../../support/git/tree-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.CommitService/ListFiles";
 

@@ -2,10 +2,10 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { writeCommit } from "../../../support/history-repo.ts";
-import { PublishedHistory } from "../../../support/published-history.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { writeCommit } from "../../../support/git/history-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/ListLastCommitsForTree";
 

@@ -1,10 +1,10 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { filesOfProcesses } from "../../../support/process-files.ts";
-import { PublishedHistory } from "../../../support/published-history.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
-import { until } from "../../../support/until.ts";
+import { filesOfProcesses } from "../../../support/base/process-files.ts";
+import { until } from "../../../support/base/until.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { PublishedHistory } from "../../../support/grpc/published-history.ts";
 
 const method = "gitaly.CommitService/RawBlame";
 

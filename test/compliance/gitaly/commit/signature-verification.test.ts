@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { agentFlags } from "../../../../src/git/processes/command-table.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { writeCommit } from "../../../support/history-repo.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { writeCommit } from "../../../support/git/history-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.CommitService/GetCommitSignatures";
 const seconds = 1_700_000_000;

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { type GitalyCaller, type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type GitalyCaller, type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.ConflictsService/ListConflictFiles";
 const bytes = (text: string) => Buffer.from(text, "latin1");

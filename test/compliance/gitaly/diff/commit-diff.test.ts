@@ -1,10 +1,10 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type ChangedRepo, createChangedRepo, oddName, patchesOf } from "../../../support/changed-repo.ts";
-import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { filesOfProcesses } from "../../../support/process-files.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
-import { until } from "../../../support/until.ts";
+import { filesOfProcesses } from "../../../support/base/process-files.ts";
+import { until } from "../../../support/base/until.ts";
+import { type ChangedRepo, createChangedRepo, oddName, patchesOf } from "../../../support/git/changed-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.DiffService/CommitDiff";
 

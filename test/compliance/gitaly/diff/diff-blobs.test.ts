@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { createChangedRepo, patchesOf } from "../../../support/changed-repo.ts";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { createChangedRepo, patchesOf } from "../../../support/git/changed-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.DiffService/DiffBlobs";
 

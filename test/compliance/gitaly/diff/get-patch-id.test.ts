@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { createChangedRepo } from "../../../support/changed-repo.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { createChangedRepo } from "../../../support/git/changed-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.DiffService/GetPatchID";
 

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { createChangedRepo } from "../../../support/changed-repo.ts";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { createChangedRepo } from "../../../support/git/changed-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.DiffService/RawDiff";
 

@@ -2,9 +2,9 @@ import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
 import { walkRepos } from "../../../../src/grpc/services/internal-gitaly/walk-repos.ts";
 import { catalogEntry } from "../../../../src/repository/clustered/catalog-entry.ts";
-import { GitalyCaller } from "../../../support/gitaly-scene.ts";
-import { startPagesNode } from "../../../support/pages-node.ts";
-import { collect, fakeGeneration, ServicesFixture } from "../../../support/services-fixture.ts";
+import { GitalyCaller } from "../../../support/grpc/gitaly-scene.ts";
+import { collect, fakeGeneration, ServicesFixture } from "../../../support/grpc/services-fixture.ts";
+import { startPagesNode } from "../../../support/http/pages-node.ts";
 
 const method = "gitaly.InternalGitaly/WalkRepos";
 

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { poolCalls, poolFor } from "../../../support/object-pools.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { poolCalls, poolFor } from "../../../support/grpc/object-pools.ts";
 
 onEachKindOfNode((node) => {
   const { call, codeOf, pooled } = poolCalls(node);

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { poolCalls, poolFor } from "../../../support/object-pools.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { poolCalls, poolFor } from "../../../support/grpc/object-pools.ts";
 
 onEachKindOfNode((node) => {
   const { call, codeOf, poolOf, pooled } = poolCalls(node);

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { type GitalyCaller, type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { jane as user } from "../../../support/operation-user.ts";
-import { randomHistory } from "../../../support/random-history.ts";
-import { simRandom } from "../../../support/sim-random.ts";
-import type { TempRepo } from "../../../support/temp-repo.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { randomHistory } from "../../../support/git/random-history.ts";
+import type { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type GitalyCaller, type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../../support/grpc/operation-user.ts";
 
 const bytes = (text: string) => Buffer.from(text, "latin1");
 

@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { type Change, change, commitRequests, create } from "../../../support/file-changes.ts";
-import { onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { jane } from "../../../support/operation-user.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Change, change, commitRequests, create } from "../../../support/grpc/file-changes.ts";
+import { onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
+import { jane } from "../../../support/grpc/operation-user.ts";
 
 const method = "gitaly.OperationService/UserCommitFiles";
 const bytes = (text: string) => Buffer.from(text, "latin1");

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { jane as user } from "../../../support/operation-user.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../../support/grpc/operation-user.ts";
 
 const method = "gitaly.OperationService/UserCreateBranch";
 const bytes = (text: string) => Buffer.from(text, "latin1");

@@ -2,9 +2,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { jane as user } from "../../../support/operation-user.ts";
-import { partedRepo } from "../../../support/parted-repo.ts";
+import { partedRepo } from "../../../support/git/parted-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../../support/grpc/operation-user.ts";
 
 const method = "gitaly.OperationService/UserMergeBranch";
 const bytes = (text: string) => Buffer.from(text, "latin1");

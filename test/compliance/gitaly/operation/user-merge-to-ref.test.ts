@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { jane as user } from "../../../support/operation-user.ts";
-import { partedRepo } from "../../../support/parted-repo.ts";
+import { partedRepo } from "../../../support/git/parted-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../../support/grpc/operation-user.ts";
 
 const method = "gitaly.OperationService/UserMergeToRef";
 const bytes = (text: string) => Buffer.from(text, "latin1");

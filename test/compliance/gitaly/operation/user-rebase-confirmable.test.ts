@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { jane as user } from "../../../support/operation-user.ts";
-import { type PartedRepo, partedRepo } from "../../../support/parted-repo.ts";
-import type { TempRepo } from "../../../support/temp-repo.ts";
+import { type PartedRepo, partedRepo } from "../../../support/git/parted-repo.ts";
+import type { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { jane as user } from "../../../support/grpc/operation-user.ts";
 
 const method = "gitaly.OperationService/UserRebaseConfirmable";
 const bytes = (text: string) => Buffer.from(text, "latin1");

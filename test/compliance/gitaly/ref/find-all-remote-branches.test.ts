@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createRefRepo } from "../../../support/ref-repo.ts";
+import { createRefRepo } from "../../../support/git/ref-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RefService/FindAllRemoteBranches";
 

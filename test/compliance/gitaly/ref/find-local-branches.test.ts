@@ -1,9 +1,9 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { createRefs } from "../../../support/raw-push.ts";
-import { createRefRepo, listRefsWithGit } from "../../../support/ref-repo.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { createRefs } from "../../../support/git/raw-push.ts";
+import { createRefRepo, listRefsWithGit } from "../../../support/git/ref-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RefService/FindLocalBranches";
 

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { createRefRepo, signature } from "../../../support/ref-repo.ts";
-import type { TempRepo } from "../../../support/temp-repo.ts";
+import { createRefRepo, signature } from "../../../support/git/ref-repo.ts";
+import type { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RefService/FindTag";
 

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { type Message, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createRefRepo, signature } from "../../../support/ref-repo.ts";
+import { createRefRepo, signature } from "../../../support/git/ref-repo.ts";
+import { type Message, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RefService/GetTagSignatures";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { createRefRepo, listRefsWithGit } from "../../../support/ref-repo.ts";
+import { createRefRepo, listRefsWithGit } from "../../../support/git/ref-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RefService/ListTagNamesContainingCommit";
 

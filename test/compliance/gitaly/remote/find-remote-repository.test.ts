@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { startRemote } from "../../../support/git-remote.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { startRemote } from "../../../support/git/git-remote.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RemoteService/FindRemoteRepository";
 

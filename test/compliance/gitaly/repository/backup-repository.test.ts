@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { parse } from "smol-toml";
 import { expect, inject, test } from "vitest";
-import { backupsOf } from "../../../support/backup-scene.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { archiveOf, entry } from "../../../support/hook-archives.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { backupsOf } from "../../../support/backup/backup-scene.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { archiveOf, entry } from "../../../support/hooks/hook-archives.ts";
 
 const service = "gitaly.RepositoryService";
 const sink = inject("gitalyBackups");

@@ -1,8 +1,8 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { refsOn, startRemote } from "../../../support/git-remote.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { listenHttp } from "../../../support/stub-http.ts";
+import { refsOn, startRemote } from "../../../support/git/git-remote.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { listenHttp } from "../../../support/http/stub-http.ts";
 
 const method = "gitaly.RepositoryService/FetchRemote";
 

@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { partedRepo } from "../../../support/parted-repo.ts";
+import { partedRepo } from "../../../support/git/parted-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RepositoryService/FetchSourceBranch";
 const bytes = (text: string) => Buffer.from(text, "latin1");

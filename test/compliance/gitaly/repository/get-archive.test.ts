@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { filesOfProcesses } from "../../../support/process-files.ts";
-import { readZip } from "../../../support/read-zip.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
-import { until } from "../../../support/until.ts";
+import { filesOfProcesses } from "../../../support/base/process-files.ts";
+import { readZip } from "../../../support/base/read-zip.ts";
+import { until } from "../../../support/base/until.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { type Message, onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RepositoryService/GetArchive";
 const large = randomBytes(400_000);

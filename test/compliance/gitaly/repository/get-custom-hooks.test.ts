@@ -1,7 +1,7 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { archiveOf, entry, storedHooks } from "../../../support/hooks/hook-archives.ts";
 
 const [get, set] = ["gitaly.RepositoryService/GetCustomHooks", "gitaly.RepositoryService/SetCustomHooks"];
 

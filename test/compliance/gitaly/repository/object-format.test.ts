@@ -1,6 +1,6 @@
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
 
 const method = "gitaly.RepositoryService/ObjectFormat";
 

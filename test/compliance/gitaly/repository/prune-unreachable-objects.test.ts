@@ -2,9 +2,9 @@ import { readdir, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { GitalyCaller, onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { startPagesNode } from "../../../support/pages-node.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { GitalyCaller, onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { startPagesNode } from "../../../support/http/pages-node.ts";
 
 const method = "gitaly.RepositoryService/PruneUnreachableObjects";
 
@@ -16,7 +16,7 @@ onEachKindOfNode((node) => {
   });
 });
 
-// test/integration/grace-period.test.ts has the same for a cluster.
+// test/integration/maintenance/grace-period.test.ts has the same for a cluster.
 test("a standalone node drops unreachable objects, except those of the last 30 minutes", async () => {
   await using started = await startPagesNode("plain disk");
   await using work = await TempRepo.create();

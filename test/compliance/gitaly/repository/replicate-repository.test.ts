@@ -1,10 +1,10 @@
 import { status } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
-import { commitRequests, create } from "../../../support/file-changes.ts";
-import { refsOn } from "../../../support/git-remote.ts";
-import { GitalyCaller } from "../../../support/gitaly-scene.ts";
-import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
-import { type OtherStorage, startOtherStorage } from "../../../support/other-storage.ts";
+import { refsOn } from "../../../support/git/git-remote.ts";
+import { commitRequests, create } from "../../../support/grpc/file-changes.ts";
+import { GitalyCaller } from "../../../support/grpc/gitaly-scene.ts";
+import { type OtherStorage, startOtherStorage } from "../../../support/grpc/other-storage.ts";
+import { archiveOf, entry, storedHooks } from "../../../support/hooks/hook-archives.ts";
 
 const service = "gitaly.RepositoryService";
 const method = `${service}/ReplicateRepository`;

@@ -2,11 +2,11 @@ import { mkdir, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, inject, test } from "vitest";
-import { backupsOf, stateOf } from "../../../support/backup-scene.ts";
-import { refsOn } from "../../../support/git-remote.ts";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { backupsOf, stateOf } from "../../../support/backup/backup-scene.ts";
+import { refsOn } from "../../../support/git/git-remote.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { archiveOf, entry, storedHooks } from "../../../support/hooks/hook-archives.ts";
 
 const service = "gitaly.RepositoryService";
 const method = `${service}/RestoreRepository`;

@@ -3,10 +3,10 @@ import { readFile, readlink, stat, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { onEachKindOfNode } from "../../../support/gitaly-scene.ts";
-import { archiveOf, entry, storedHooks } from "../../../support/hook-archives.ts";
-import { writeHook } from "../../../support/hook-scenes.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode } from "../../../support/grpc/gitaly-scene.ts";
+import { archiveOf, entry, storedHooks } from "../../../support/hooks/hook-archives.ts";
+import { writeHook } from "../../../support/hooks/hook-scenes.ts";
 
 const [get, set] = ["gitaly.RepositoryService/GetCustomHooks", "gitaly.RepositoryService/SetCustomHooks"];
 const namesIn = (input: Buffer) => execFileSync("tar", ["-t"], { input, encoding: "utf8" }).trim().split("\n");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { encodePktString } from "../../../../src/git/protocol/pkt-line.ts";
-import { onEachKindOfNode, type RepositoryMessage } from "../../../support/gitaly-scene.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
+import { onEachKindOfNode, type RepositoryMessage } from "../../../support/grpc/gitaly-scene.ts";
 
 const service = "gitaly.SmartHTTPService";
 const zero = "0".repeat(40);

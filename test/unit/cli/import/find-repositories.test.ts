@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { findRepositories } from "../../../../src/cli/repo/import/find-repositories.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 function makeGitDir(path: string): void {
   for (const name of ["objects", "refs"]) mkdirSync(join(path, name), { recursive: true });

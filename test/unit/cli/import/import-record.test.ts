@@ -2,7 +2,7 @@ import { appendFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ImportRecord } from "../../../../src/cli/repo/import/import-record.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const pair = { relativePath: "a.git", source: { name: "/src/a.git" } };
 const digest = "a".repeat(32);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../../../src/base/index.ts";
 import { gitOutput, runGit } from "../../../../src/cli/repo/import/run-git.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 /** A directory in which `git` is a shell script. */
 async function scriptedGit(script: string) {

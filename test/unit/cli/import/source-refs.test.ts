@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted, systemClock } from "../../../../src/base/index.ts";
 import { readSourceRefs } from "../../../../src/cli/repo/import/source-refs.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
 
 const git = { clock: systemClock, env: process.env };
 const read = (gitDir: string) => readSourceRefs(gitDir, git, neverAborted);

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { CacheWatch } from "../../../../src/cluster/health/cache-watch.ts";
 import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { deferred } from "../../../support/deferred.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { deferred } from "../../../support/base/deferred.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 test("a full cache and a frozen disk both show in the status, and a frozen disk gets one check at a time", async () => {
   const clock = new SimClock();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { StoreWatch } from "../../../../src/cluster/health/store-watch.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 let clock: SimClock;
 let stop: AbortController;

@@ -2,8 +2,8 @@ import { afterEach, expect, test } from "vitest";
 import { Withdrawal } from "../../../../src/cluster/health/withdrawal.ts";
 import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 let stop = new AbortController();
 afterEach(() => stop.abort());

@@ -5,8 +5,8 @@ import { JoinLoop } from "../../../../src/cluster/joining/join-loop.ts";
 import { type PeerResponse, type QueryPeersDeps, queryOnce, queryPeer } from "../../../../src/cluster/joining/query-peers.ts";
 import type { JoinAddress } from "../../../../src/config/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
 const answer: PeerResponse = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LoadMeter, type Machine } from "../../../../src/cluster/load/load-meter.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 /** The first lines of /proc/stat of a real machine. */
 const stat = (cpu: string, blocked: number) => `cpu  ${cpu}

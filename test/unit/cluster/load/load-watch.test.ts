@@ -5,8 +5,8 @@ import type { NodeLoad } from "../../../../src/cluster/membership/membership.ts"
 import { NodeStatus } from "../../../../src/cluster/node-status.ts";
 import { createMetrics, type LogFields, silentLogger } from "../../../../src/observability/index.ts";
 import type { MemberInfo } from "../../../../src/routing/index.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 const idle: LoadFigures = { processor: 0, runQueue: 0, eventLoop: 0, disk: 0, packs: 0 };
 

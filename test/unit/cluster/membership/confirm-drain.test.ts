@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { startDeadline } from "../../../../src/base/index.ts";
 import { confirmDrain } from "../../../../src/cluster/membership/confirm-drain.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 test("a drain is confirmed over gossip's TCP port or over gRPC, and names the live peers that confirm neither", async () => {
   const clock = new SimClock();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { liveNodes } from "../../../../src/cluster/membership/live-nodes.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 test("live nodes are counted, always including this one and never including members of other software", () => {
   expect(liveNodes(memberView("a", [], []))).toBe(1);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { type DecidedRing, firstDecided } from "../../../../src/cluster/membership/ring-settings.ts";
 import { settleRing } from "../../../../src/cluster/membership/settle-ring.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 test("missing ring settings become the defaults after a minute with peers, and never while the node is alone", async () => {
   const clock = new SimClock();

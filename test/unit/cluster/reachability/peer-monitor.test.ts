@@ -7,9 +7,9 @@ import type { PeerNetwork } from "../../../../src/cluster/reachability/peer-netw
 import { endpointsMessage, resultsOf } from "../../../../src/cluster/reachability/probe-messages.ts";
 import { ProbeResponder } from "../../../../src/cluster/reachability/probe-responder.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 let stop = sharedAbortController();
 afterEach(() => stop.abort());

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { clusterFactsOf, readClusterFile, writeClusterFile } from "../../../../src/cluster/state/cluster-file.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const facts = {
   clusterId: "00112233445566778899aabbccddeeff",

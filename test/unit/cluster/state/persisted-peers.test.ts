@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { persistPeers, readPersistedPeers } from "../../../../src/cluster/state/persisted-peers.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 let dir: string;
 let stop: AbortController;

@@ -4,8 +4,8 @@ import { type HandOverDeps, handOver, successors } from "../../../../src/cluster
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { Ring } from "../../../../src/ring/index.ts";
 import { ringKey } from "../../../../src/routing/index.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 const names = ["a", "b", "c"];
 const members = [...names.map((name) => memberInfo(name)), memberInfo("d", { status: "warming" })];

@@ -3,9 +3,9 @@ import { sharedAbortController } from "../../../../src/base/index.ts";
 import { MemberViews } from "../../../../src/cluster/membership/member-view.ts";
 import { whenWarm } from "../../../../src/cluster/takeover/when-warm.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { deferred } from "../../../support/deferred.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { deferred } from "../../../support/base/deferred.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 const members = ["a", "b"].map((name) => memberInfo(name));
 

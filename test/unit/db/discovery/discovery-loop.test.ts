@@ -4,8 +4,8 @@ import { DiscoveryLoop, type DiscoveryLoopOptions, defaultDiscoveryLoopOptions }
 import type { SnapshotStore } from "../../../../src/db/discovery/snapshot-file.ts";
 import type { DiscoveredServer, DiscoveryAnswer, DiscoverySource } from "../../../../src/db/discovery/source.ts";
 import { createMetrics, type LogFields, type Logger } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 const server = (host: string): DiscoveredServer => ({ host, port: 5432 });
 const some = [server("a"), server("b"), server("c")];

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { addressInHosts, Nameserver, type NameserverDeps } from "../../../../src/db/discovery/dns/nameserver.ts";
-import { failureOf } from "../../../support/failure-of.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { failureOf } from "../../../support/base/failure-of.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const hosts = "# a comment\n127.0.0.1\tlocalhost\n10.0.0.7  dns.example DNS2 # 10.0.0.8 dns3\nbad dns4\n";
 

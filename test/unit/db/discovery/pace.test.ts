@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { defaultPaceOptions, waitAfterAnswerMs, waitAfterFailureMs } from "../../../../src/db/discovery/pace.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 const waits = (wait: () => number) => Array.from({ length: 500 }, wait);
 const random = simRandom(1);

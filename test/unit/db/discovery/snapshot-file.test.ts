@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { systemRandom } from "../../../../src/base/index.ts";
 import { SnapshotFile } from "../../../../src/db/discovery/snapshot-file.ts";
 import type { DiscoveredServer } from "../../../../src/db/discovery/source.ts";
-import { failureOf } from "../../../support/failure-of.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { failureOf } from "../../../support/base/failure-of.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const servers: DiscoveredServer[] = [
   { host: "10.0.0.1", port: 5432, role: "replica", name: "one" },

@@ -4,9 +4,9 @@ import type { DiscoveryOptions } from "../../../../src/db/discovery/discovery-op
 import type { DiscoveredServer, DiscoverySource } from "../../../../src/db/discovery/source.ts";
 import { prepareDiscovery } from "../../../../src/db/discovery/start-discovery.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const deps = (clock = new SimClock()) => ({ clock, random: simRandom(1), logger: silentLogger, metrics: noMetrics });
 const server: DiscoveredServer = { host: "10.0.0.1", port: 5432, role: "primary" };

@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
 import { ConnectionPool, type PooledConnection } from "../../../../src/db/hosts/connection-pool.ts";
 import type { RoleClient } from "../../../../src/db/hosts/role-client.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 class FakeClient extends EventEmitter {
   ended = false;

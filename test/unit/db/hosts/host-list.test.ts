@@ -3,7 +3,7 @@ import { neverAborted, systemClock } from "../../../../src/base/index.ts";
 import { defaultHostOptions, Host } from "../../../../src/db/hosts/host.ts";
 import { HostList, type HostSnapshot, noReplicaReason, pickReplica, type ReplicaState } from "../../../../src/db/hosts/host-list.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 const made: Host[] = [];
 afterEach(() => Promise.all(made.splice(0).map((host) => host.close())));

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { type Clock, neverAborted } from "../../../../src/base/index.ts";
 import { patiently } from "../../../../src/db/hosts/patience.ts";
-import { failureOf } from "../../../support/failure-of.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { failureOf } from "../../../support/base/failure-of.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const after = async <T>(clock: SimClock, ms: number, value: T): Promise<T> => {
   await clock.sleep(ms, neverAborted);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type FactsRow, factsOf, factsSql, reachedPosition, writtenPosition } from "../../../../src/db/hosts/server-facts.ts";
-import { primaryFacts, standbyFacts, subscriberFacts } from "../../../support/server-facts.ts";
+import { primaryFacts, standbyFacts, subscriberFacts } from "../../../support/db/server-facts.ts";
 
 const row: FactsRow = {
   in_recovery: true,

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ServerFacts } from "../../../../src/db/hosts/server-facts.ts";
 import { type Candidate, decideTopology, type Topology } from "../../../../src/db/hosts/topology.ts";
-import { primaryFacts, standbyFacts, subscriberFacts } from "../../../support/server-facts.ts";
+import { primaryFacts, standbyFacts, subscriberFacts } from "../../../support/db/server-facts.ts";
 
 const server = (name: string, facts: ServerFacts | undefined, given: Partial<Candidate> = {}): Candidate => ({
   name,

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { ServerFacts } from "../../../../src/db/hosts/server-facts.ts";
 import { defaultLagOptions, judge, type KnownPrimary, type Verdict } from "../../../../src/db/hosts/verdict.ts";
 import { WalHistory } from "../../../../src/db/hosts/wal-history.ts";
-import { standbyFacts, subscriberFacts } from "../../../support/server-facts.ts";
+import { standbyFacts, subscriberFacts } from "../../../support/db/server-facts.ts";
 
 const MiB = 1024n * 1024n;
 const limits = { ...defaultLagOptions, ignoreReplicationLagTime: false, doubleReplicationLagTime: false };

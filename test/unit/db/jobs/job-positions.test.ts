@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { CodedError, neverAborted } from "../../../../src/base/index.ts";
 import { type CheckedDatabase, checkJob, type JobOptions, jobBinding } from "../../../../src/db/jobs/job-positions.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const positions = { main: { position: "1:1:0/5", source: "primary" } };
 

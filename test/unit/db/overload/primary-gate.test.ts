@@ -5,8 +5,8 @@ import type { Permit } from "../../../../src/db/overload/permit.ts";
 import { PrimaryGate, type ReadKind } from "../../../../src/db/overload/primary-gate.ts";
 import { PrimaryShedError } from "../../../../src/db/overload/primary-shed-error.ts";
 import { createMetrics } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 /** A gate for a pool of ten: eight connections for reads, two of them for fall-back reads. */
 function scene(given: Partial<OverloadOptions> = {}) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { RetryBudget } from "../../../../src/db/overload/retry-budget.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 test("retries are limited to a tenth of the requests, in addition to the number that is always allowed", async () => {
   const clock = new SimClock();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { type Position, parseLsn } from "../../../../src/db/position/position.ts";
 import { PositionTokens } from "../../../../src/db/sticking/position-tokens.ts";
 import { TokenStickingStore } from "../../../../src/db/sticking/token-sticking-store.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const secret = "a secret of 16 bytes or more";
 const at = (lsn: string, timeline = 1): Position => ({ systemId: "7412345678901234567", timeline, lsn: parseLsn(lsn) });

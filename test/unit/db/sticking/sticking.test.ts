@@ -6,8 +6,8 @@ import { MemoryStickingStore } from "../../../../src/db/sticking/memory-sticking
 import { defaultStickingOptions, Sticking } from "../../../../src/db/sticking/sticking.ts";
 import { WriteBatch } from "../../../../src/db/sticking/write-positions.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { deferred } from "../../../support/deferred.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { deferred } from "../../../support/base/deferred.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const sessionWith = (...keys: string[]) =>
   Object.assign(new Session({ keys, token: undefined, required: [] }), { unpublished: true, acknowledged: true });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type Position, unknownPosition } from "../../../../src/db/position/position.ts";
 import { WritePositions } from "../../../../src/db/sticking/write-positions.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const at = (lsn: bigint): Position => ({ systemId: "1", timeline: 1, lsn });
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { openRequest } from "../../../../src/git/fetch/clone-request.ts";
 import { encodePkt } from "../../../../src/git/protocol/pkt-line.ts";
-import { readAll } from "../../../support/read-all.ts";
+import { readAll } from "../../../support/base/read-all.ts";
 
 const [one, two] = ["1".repeat(40), "2".repeat(40)];
 const start = ["command=fetch", "agent=git/2.39.5", "object-format=sha1", "|"];

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { readFetchRequest } from "../../../../src/git/fetch/fetch-request.ts";
 import { encodePkt } from "../../../../src/git/protocol/pkt-line.ts";
-import { readAll } from "../../../support/read-all.ts";
+import { readAll } from "../../../support/base/read-all.ts";
 
 const want = `want ${"1".repeat(40)}`;
 const have = `have ${"2".repeat(40)}`;

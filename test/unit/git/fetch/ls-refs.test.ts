@@ -3,7 +3,7 @@ import { lsRefs } from "../../../../src/git/fetch/ls-refs.ts";
 import type { RepositoryView } from "../../../../src/git/index.ts";
 import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
 import type { RefEntry } from "../../../../src/refs/index.ts";
-import { refViewOf } from "../../../support/git-fixture.ts";
+import { refViewOf } from "../../../support/git/git-fixture.ts";
 
 const oid = "1".repeat(40);
 const peeled = "2".repeat(40);

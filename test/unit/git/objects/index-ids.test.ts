@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { IndexIds, idsInIndex } from "../../../../src/git/objects/index-ids.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 test("a search for many ids reads each bucket of the index once", async () => {
   await using dir = await tempDir();

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ObjectDraft } from "../../../../src/git/objects/object-draft.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const fileOf = ({ objectDir }: ObjectDraft, oid: string) => join(objectDir, oid.slice(0, 2), oid.slice(2));
 

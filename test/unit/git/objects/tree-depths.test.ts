@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { maxTreeDepth, type ReadTrees, TreeDepths } from "../../../../src/git/objects/tree-depths.ts";
-import { nestedTrees, type RawObject, rawObject, treeWith } from "../../../support/oversized-requests.ts";
+import { nestedTrees, type RawObject, rawObject, treeWith } from "../../../support/grpc/oversized-requests.ts";
 
 const blob = rawObject("blob", "");
 const last = (trees: readonly RawObject[]) => trees.at(-1) as RawObject;

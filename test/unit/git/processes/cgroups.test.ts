@@ -6,7 +6,7 @@ import { systemRandom } from "../../../../src/base/index.ts";
 import { Cgroups, type CgroupsOptions } from "../../../../src/git/processes/cgroups.ts";
 import { confine } from "../../../../src/git/processes/resource-limits.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 const parent = `gitaly-${process.pid}`;
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { attribute, linkSignals, neverAborted, sharedAbortController, startDeadline } from "../../../../src/base/index.ts";
 import { FairPermits } from "../../../../src/git/processes/fair-permits.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 function request(client: string, repository: string): AbortController {
   const controller = sharedAbortController();

@@ -2,7 +2,7 @@ import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { GitProgram } from "../../../../src/git/processes/git-program.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 let dir: { readonly path: string } & AsyncDisposable;
 const at = (...parts: string[]) => join(dir.path, ...parts);

@@ -10,7 +10,7 @@ import {
 } from "../../../../src/git/processes/process-gate.ts";
 import type { ChildExit, EndStage, SpawnedChild, Spawner, SpawnRequest } from "../../../../src/git/processes/spawner.ts";
 import { noMetrics } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 /** Starts children that end at the stage `diesAt`. */
 class FakeSpawner implements Spawner {

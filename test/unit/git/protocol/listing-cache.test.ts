@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { cachedListing, cacheListing, maxListingBytes } from "../../../../src/git/protocol/listing-cache.ts";
-import { refTableOf } from "../../../support/ref-tables.ts";
+import { refTableOf } from "../../../support/refs/ref-tables.ts";
 
 test("large listings share one memory limit, and do not evict small ones", () => {
   const [a, b, c] = [refTableOf([]), refTableOf([]), refTableOf([])];

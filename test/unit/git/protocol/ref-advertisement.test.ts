@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { RepositoryView } from "../../../../src/git/index.ts";
 import { advertiseRefs } from "../../../../src/git/protocol/ref-advertisement.ts";
 import type { RefEntry } from "../../../../src/refs/index.ts";
-import { refViewOf } from "../../../support/git-fixture.ts";
+import { refViewOf } from "../../../support/git/git-fixture.ts";
 
 const oid = "1".repeat(40);
 const peeled = "2".repeat(40);

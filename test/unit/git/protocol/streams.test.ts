@@ -5,7 +5,7 @@ import { abortOnReturn } from "../../../../src/git/protocol/abort-on-return.ts";
 import { untilAborted } from "../../../../src/git/protocol/until-aborted.ts";
 import { MessageQueue } from "../../../../src/git/push/message-queue.ts";
 import { progressFilter, pumpProgress } from "../../../../src/git/push/push-progress.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const never = new Promise<void>(() => {});
 

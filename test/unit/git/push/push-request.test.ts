@@ -6,7 +6,7 @@ import { encodePkt, PktReader } from "../../../../src/git/protocol/pkt-line.ts";
 import { planPush, spreadRefusals } from "../../../../src/git/push/push-plan.ts";
 import { pushReport } from "../../../../src/git/push/push-report.ts";
 import { readPushRequest, type WireRequest } from "../../../../src/git/push/push-request.ts";
-import { refViewOf } from "../../../support/git-fixture.ts";
+import { refViewOf } from "../../../support/git/git-fixture.ts";
 
 const zero = "0".repeat(40);
 const one = "1".repeat(40);

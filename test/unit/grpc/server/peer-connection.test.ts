@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { dial, openSession } from "../../../../src/grpc/server/relay/peer-connection.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 test("the session to a member that does not respond to pings ends", async () => {
   const silent = createServer((socket) => socket.resume().on("error", () => {})).listen(0, "127.0.0.1");

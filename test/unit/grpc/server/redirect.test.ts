@@ -9,8 +9,8 @@ import { CallLimits, noCallLimits } from "../../../../src/policy/limits/index.ts
 import { methodRoute } from "../../../../src/proto/index.ts";
 import { Ring } from "../../../../src/ring/index.ts";
 import type { MemberInfo, MemberView } from "../../../../src/routing/index.ts";
-import { memberOf } from "../../../support/rpc-nodes.ts";
-import { testPipeline } from "../../../support/test-pipeline.ts";
+import { memberOf } from "../../../support/grpc/rpc-nodes.ts";
+import { testPipeline } from "../../../support/policy/test-pipeline.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { CatalogToken } from "../../../../src/catalog/index.ts";
 import { createRepository } from "../../../../src/grpc/services/repository/create-repository.ts";
-import { repositoryMessage, ServicesFixture } from "../../../support/services-fixture.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { repositoryMessage, ServicesFixture } from "../../../support/grpc/services-fixture.ts";
 
 /** Creates a repository for a caller that sends `consistency`. Returns the queries of the catalog, and the trailers. */
 function scene(consistency: readonly string[] | undefined, { opens = true, settles = true } = {}) {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { serviceDefinitions } from "../../../../src/proto/index.ts";
-import { rpcNames } from "../../../support/services-fixture.ts";
+import { rpcNames } from "../../../support/grpc/services-fixture.ts";
 
 test("every handler has its RPC in the .proto files, and our own services are complete", () => {
   const defined = Object.entries(serviceDefinitions).flatMap(([service, methods]) =>

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { MemoryBudget } from "../../../../src/base/index.ts";
 import { readBody } from "../../../../src/http/api/request-body.ts";
-import { sized, testSeed } from "../../../support/soak.ts";
+import { sized, testSeed } from "../../../support/project/soak.ts";
 
 const mebibyte = 1024 * 1024;
 

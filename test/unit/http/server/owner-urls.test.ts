@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { defaultPlacement } from "../../../../src/base/index.ts";
 import { remoteOwners } from "../../../../src/http/server/owner-urls.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
 
 const request = {
   name: { storageName: "default", relativePath: "group/a b.git" },

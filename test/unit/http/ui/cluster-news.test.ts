@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import type { ClusterSnapshot } from "../../../../src/http/ui/index.ts";
 import { clusterEvents } from "../../../../src/http/ui/node/cluster-events.ts";
-import { clusterNode } from "../../../support/cluster-node.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { clusterNode } from "../../../support/http/cluster-node.ts";
 
 const snapshot: ClusterSnapshot = { self: "a", clusterId: "c", replicas: 1, nodes: [clusterNode("a")], database: [], events: [] };
 

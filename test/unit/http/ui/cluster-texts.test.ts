@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ClusterNode } from "../../../../src/http/ui/index.ts";
 import { checkSummaries, formatPercent, nodeState, pageOnNode, ringHealth } from "../../../../src/http/ui/node/cluster-texts.ts";
-import { clusterNode, nodeReport } from "../../../support/cluster-node.ts";
+import { clusterNode, nodeReport } from "../../../support/http/cluster-node.ts";
 
 const silent = { isResponding: false, report: undefined };
 const unasked = { isResponding: undefined, report: undefined };

@@ -2,8 +2,8 @@ import { expect, test, vi } from "vitest";
 import { CodedError, sharedAbortController } from "../../../../src/base/index.ts";
 import { HeatWatch, type HeatWatchDeps } from "../../../../src/maintenance/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
 
 /** A node that owns `a.git` among five, which 16 calls read at once from the start. */
 function scene(more: Partial<HeatWatchDeps> = {}) {

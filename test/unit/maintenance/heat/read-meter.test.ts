@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ReadMeter } from "../../../../src/maintenance/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 async function pass(clock: SimClock, meter: ReadMeter, seconds: number): Promise<ReadonlyMap<string, number>> {
   for (let i = 0; i < seconds; i++) {

@@ -2,7 +2,7 @@ import type { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import { systemClock } from "../../../../src/base/index.ts";
 import { YamuxSession, type YamuxStream } from "../../../../src/network/index.ts";
-import { duplexPair } from "../../../support/duplex-pair.ts";
+import { duplexPair } from "../../../support/gossip/duplex-pair.ts";
 
 type Options = Partial<ConstructorParameters<typeof YamuxSession>[0]>;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { decodeText } from "../../../../src/operations/read/index.ts";
-import { encodeText } from "../../../support/encode-text.ts";
+import { encodeText } from "../../../support/base/encode-text.ts";
 
 test.each([
   ["GBK", "你好"],

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { maxBufferedBlobBytes } from "../../../../src/operations/read/blobs/read-blob.ts";
 import { readBlobRange } from "../../../../src/operations/read/blobs/read-blob-range.ts";
-import { readAll } from "../../../support/read-all.ts";
+import { readAll } from "../../../support/base/read-all.ts";
 
 const chunkBytes = 65_536;
 const content = randomBytes(maxBufferedBlobBytes + chunkBytes);

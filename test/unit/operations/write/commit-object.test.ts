@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { objectIdOf } from "../../../../src/git/index.ts";
 import { commitObject } from "../../../../src/operations/write/commit-object.ts";
 import { checkSignature } from "../../../../src/operations/write/signature.ts";
-import { runGit } from "../../../support/stock-git.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { runGit } from "../../../support/git/stock-git.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
 
 const date = "1700000000 +0800";
 const jane = { name: "Jane Doe", email: "janedoe@gitlab.com", date };

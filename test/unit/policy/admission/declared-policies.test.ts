@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { operations } from "../../../../src/http/api/operations.ts";
 import { historyPages } from "../../../../src/http/ui/repository/history-pages.tsx";
 import { treePages } from "../../../../src/http/ui/repository/tree-pages.tsx";
-import { rpcNames } from "../../../support/services-fixture.ts";
+import { rpcNames } from "../../../support/grpc/services-fixture.ts";
 
 test("an operation of the JSON API requires write access unless its method is GET", () => {
   for (const { id, method, policy } of operations) expect(policy.access, id).toBe(method === "GET" ? "read" : "write");

@@ -4,8 +4,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { CodedError } from "../../../../src/base/index.ts";
 import { createMetrics, type LogFields, type Logger, silentLogger } from "../../../../src/observability/index.ts";
 import { type AuditEvent, FileAuditLog } from "../../../../src/policy/audit/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 let dir: Awaited<ReturnType<typeof tempDir>>;
 let file: string;

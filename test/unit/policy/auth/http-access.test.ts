@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted, systemClock, systemRandom } from "../../../../src/base/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { HttpAccess } from "../../../../src/policy/auth/index.ts";
-import { openAccess } from "../../../support/http-users.ts";
-import { repositoryTokens } from "../../../support/repository-tokens.ts";
+import { openAccess } from "../../../support/policy/http-users.ts";
+import { repositoryTokens } from "../../../support/policy/repository-tokens.ts";
 
 test("a token that somebody gives for a user's name as well is not kept as a name", async () => {
   const tokens = repositoryTokens(["the key that signs tokens"], systemClock);

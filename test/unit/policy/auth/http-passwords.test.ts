@@ -2,7 +2,7 @@ import { hash } from "bcrypt";
 import { expect, test } from "vitest";
 import { neverAborted, systemRandom } from "../../../../src/base/index.ts";
 import { Passwords } from "../../../../src/policy/auth/http-passwords.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 async function scene(users: Readonly<Record<string, string>>, cost = 4) {
   const hashes = new Map<string, string>();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
-import { repositoryTokens } from "../../../support/repository-tokens.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { repositoryTokens } from "../../../support/policy/repository-tokens.ts";
 
 const clock = new SimClock();
 const grant = { repositoryId: "0123456789abcdef0123456789abcdef", write: false, expiresAtMs: clock.now() + 60_000 };

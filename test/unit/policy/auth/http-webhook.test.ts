@@ -4,7 +4,7 @@ import { silentLogger } from "../../../../src/observability/index.ts";
 import type { AuthRequest } from "../../../../src/policy/auth/http-authenticator.ts";
 import type { HttpPostResponse } from "../../../../src/policy/auth/http-client.ts";
 import { Webhook, type WebhookOptions } from "../../../../src/policy/auth/http-webhook.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const repository = { storageName: "default", relativePath: "a.git" };
 const reads: AuthRequest = { access: "read", repository, credentials: { user: "ada", password: "x" }, address: "10.0.0.1" };

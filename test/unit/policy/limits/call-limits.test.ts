@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted, sharedAbortController } from "../../../../src/base/index.ts";
 import { createMetrics } from "../../../../src/observability/index.ts";
 import { CallLimits, type CallLimitsOptions, noCallLimits } from "../../../../src/policy/limits/index.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
 
 const method = "gitaly.SmartHTTPService/PostUploadPack";
 const labels = 'system="gitaly",grpc_service="gitaly.SmartHTTPService",grpc_method="PostUploadPack"';

@@ -3,8 +3,8 @@ import { neverAborted } from "../../../../src/base/index.ts";
 import type { RepositoryPin } from "../../../../src/cache/index.ts";
 import { acquireToPush } from "../../../../src/repository/clustered/acquire-to-push.ts";
 import type { Pack } from "../../../../src/storage/index.ts";
-import { fakeGeneration } from "../../../support/services-fixture.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { fakeGeneration } from "../../../support/grpc/services-fixture.ts";
 
 const artifact = { name: "p", sizeBytes: 1 };
 const pack: Pack = { pack: artifact, index: artifact, objectCount: 1 };

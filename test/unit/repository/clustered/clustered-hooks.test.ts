@@ -5,8 +5,8 @@ import { Hooks } from "../../../../src/hooks/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { type ClusteredHooksDeps, clusteredHooks } from "../../../../src/repository/clustered/clustered-hooks.ts";
 import { QuarantineRegistry } from "../../../../src/repository/quarantine-registry.ts";
-import { pusher } from "../../../support/hook-scenes.ts";
-import { memberInfo, memberView } from "../../../support/member-view.ts";
+import { memberInfo, memberView } from "../../../support/cluster/member-view.ts";
+import { pusher } from "../../../support/hooks/hook-scenes.ts";
 
 test.each([
   [{ version: "0.2.0" }, quarantinePath("0123", "n1")],

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { HistorySteps } from "../../../../src/repository/clustered/history-steps.ts";
 import type { StoredVersion } from "../../../../src/repository/index.ts";
-import { deferred } from "../../../support/deferred.ts";
+import { deferred } from "../../../support/base/deferred.ts";
 
 const version = (generation: number): StoredVersion => ({ relativePath: "a", generation, packs: [], manyRefTables: false });
 

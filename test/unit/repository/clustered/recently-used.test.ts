@@ -4,8 +4,8 @@ import type { RecentRepository } from "../../../../src/catalog/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { findRecentlyUsed, type IsWanted, type RecentlyUsedDeps } from "../../../../src/repository/index.ts";
 import type { Generation } from "../../../../src/storage/index.ts";
-import { fakeGeneration } from "../../../support/services-fixture.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { fakeGeneration } from "../../../support/grpc/services-fixture.ts";
 
 const dayMs = 86_400_000;
 

@@ -5,8 +5,8 @@ import { noMetrics, silentLogger } from "../../../../src/observability/index.ts"
 import type { RefUpdate } from "../../../../src/refs/index.ts";
 import { StoredOutbox } from "../../../../src/repository/clustered/stored-outbox.ts";
 import { createRepositoryStorage, type ProbedRepositoryStorage } from "../../../../src/storage/index.ts";
-import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
-import { readAll } from "../../../support/read-all.ts";
+import { readAll } from "../../../support/base/read-all.ts";
+import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
 
 const zero = "0".repeat(40);
 const [one, two] = ["1".repeat(40), "2".repeat(40)];

@@ -6,7 +6,7 @@ import { neverAborted, systemRandom } from "../../../../src/base/index.ts";
 import type { HookFile } from "../../../../src/repository/custom-hooks/custom-hooks.ts";
 import type { FoundRepository } from "../../../../src/repository/standalone/disk-access.ts";
 import { diskCustomHooks } from "../../../../src/repository/standalone/disk-custom-hooks.ts";
-import { TempRepo } from "../../../support/temp-repo.ts";
+import { TempRepo } from "../../../support/git/temp-repo.ts";
 
 const name = { storageName: "default", relativePath: "a.git" };
 const file = (path: string, text = "text"): HookFile => ({ path, type: "file", mode: 0o755, content: Buffer.from(text) });

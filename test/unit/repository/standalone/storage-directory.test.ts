@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { systemRandom } from "../../../../src/base/index.ts";
 import { StorageDirectory } from "../../../../src/repository/standalone/storage-directory.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
 
 test("a storage takes reads and writes while it is checked again", async () => {
   await using dir = await tempDir();

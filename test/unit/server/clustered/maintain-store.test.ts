@@ -3,10 +3,10 @@ import { neverAborted } from "../../../../src/base/index.ts";
 import { noMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import { maintainStore } from "../../../../src/server/clustered/maintain-store.ts";
 import { defaultManagedStoreOptions, ManagedStore } from "../../../../src/storage/managed/managed-store.ts";
-import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
-import { provenStorage } from "../../../support/scratch-storage.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
+import { provenStorage } from "../../../support/storage/scratch-storage.ts";
 
 async function setUp() {
   const clock = new SimClock();

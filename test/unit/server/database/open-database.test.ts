@@ -7,10 +7,10 @@ import type { LoadBalancer } from "../../../../src/db/index.ts";
 import { createMetrics, silentLogger } from "../../../../src/observability/index.ts";
 import { CloseStack } from "../../../../src/server/close-stack.ts";
 import { openDatabase } from "../../../../src/server/database/open-database.ts";
-import { configInput } from "../../../support/config-input.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
+import { configInput } from "../../../support/config/config-input.ts";
 
 test("a node tries again to open its embedded database, and reports each failure, until it stops", async () => {
   await using dir = await tempDir();

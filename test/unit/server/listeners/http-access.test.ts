@@ -2,8 +2,8 @@ import { hostname } from "node:os";
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../../src/config/index.ts";
 import { openHttpAccess } from "../../../../src/server/listeners/http-access.ts";
-import { configInput } from "../../../support/config-input.ts";
-import { accessDeps } from "../../../support/http-users.ts";
+import { configInput } from "../../../support/config/config-input.ts";
+import { accessDeps } from "../../../support/policy/http-users.ts";
 
 test("a node answers to every name that it announces or that its operator gives it", async () => {
   const flags = { "advertise-host": "node-1", "advertise-http": "https://git.example.com/base" };

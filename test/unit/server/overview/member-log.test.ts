@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { MemberInfo } from "../../../../src/routing/index.ts";
 import { MemberLog, memberChanges } from "../../../../src/server/overview/member-log.ts";
-import { memberInfo } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo } from "../../../support/cluster/member-view.ts";
 
 test.each<[string, MemberInfo[], MemberInfo[], string[]]>([
   ["a new member", [], [memberInfo("a", { status: "warming" })], ["a is warming up"]],

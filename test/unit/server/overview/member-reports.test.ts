@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { onAbort } from "../../../../src/base/index.ts";
 import { MemberReports } from "../../../../src/server/overview/member-reports.ts";
-import { memberInfo } from "../../../support/member-view.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { memberInfo } from "../../../support/cluster/member-view.ts";
 
 const members = [
   memberInfo("a"),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadConfig } from "../../../../src/config/index.ts";
 import { childProcessConfig } from "../../../../src/server/processes/process-config.ts";
-import { configInput } from "../../../support/config-input.ts";
+import { configInput } from "../../../support/config/config-input.ts";
 
 const first = { dataDir: "/data", port: 8075 };
 const third = (flags: Record<string, string>, toml = "") => {

@@ -5,13 +5,13 @@ import { CodedError, neverAborted } from "../../../../src/base/index.ts";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import type { GitalyServer } from "../../../../src/server/gitaly-server.ts";
 import { ProcessGroup } from "../../../../src/server/processes/process-group.ts";
-import { deferred } from "../../../support/deferred.ts";
-import { failureOf } from "../../../support/failure-of.ts";
-import { ScriptedProcess } from "../../../support/scripted-process.ts";
-import { readFacts } from "../../../support/server-fixture.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { deferred } from "../../../support/base/deferred.ts";
+import { failureOf } from "../../../support/base/failure-of.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
+import { ScriptedProcess } from "../../../support/server/scripted-process.ts";
+import { readFacts } from "../../../support/server/server-fixture.ts";
 
 /** The first node of a group. The test says when it can serve and when it closes. */
 function firstNode() {

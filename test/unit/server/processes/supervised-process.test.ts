@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { silentLogger } from "../../../../src/observability/index.ts";
 import { SupervisedProcess } from "../../../../src/server/processes/supervised-process.ts";
-import { ScriptedProcess } from "../../../support/scripted-process.ts";
-import { SimClock } from "../../../support/sim-clock.ts";
-import { simRandom } from "../../../support/sim-random.ts";
+import { SimClock } from "../../../support/base/sim-clock.ts";
+import { simRandom } from "../../../support/base/sim-random.ts";
+import { ScriptedProcess } from "../../../support/server/scripted-process.ts";
 
 function setUp() {
   const clock = new SimClock();

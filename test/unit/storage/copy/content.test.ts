@@ -4,9 +4,9 @@ import { artifactsOf, attachmentKey, type Generation, LfsObjects, lfsLocksPrefix
 import { forksPrefix } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { encodeGeneration } from "../../../../src/storage/records/generation-codec.ts";
 import { artifactKey, encodeRepositoryPath, markerName, slotKey } from "../../../../src/storage/records/keys.ts";
-import { before, CopyScene, contentOf, packKey } from "../../../support/copy-scene.ts";
-import { deferred } from "../../../support/deferred.ts";
-import { overtake, provenStorage } from "../../../support/scratch-storage.ts";
+import { deferred } from "../../../support/base/deferred.ts";
+import { before, CopyScene, contentOf, packKey } from "../../../support/storage/copy-scene.ts";
+import { overtake, provenStorage } from "../../../support/storage/scratch-storage.ts";
 
 let scene: CopyScene;
 let app: Generation;

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { type Generation, readClusterId, readStoreIdentity } from "../../../../src/storage/index.ts";
-import { before, CopyScene, contentOf } from "../../../support/copy-scene.ts";
-import { damage, kindOf } from "../../../support/damage/key-kinds.ts";
-import type { MemoryObjectStore } from "../../../support/memory-object-store.ts";
-import { overtake } from "../../../support/scratch-storage.ts";
+import { before, CopyScene, contentOf } from "../../../support/storage/copy-scene.ts";
+import { damage, kindOf } from "../../../support/storage/damage/key-kinds.ts";
+import type { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
+import { overtake } from "../../../support/storage/scratch-storage.ts";
 
 let scene: CopyScene;
 let app: Generation;

@@ -4,9 +4,9 @@ import { neverAborted, systemClock, systemRandom } from "../../../../src/base/in
 import type { Generation } from "../../../../src/storage/index.ts";
 import { lfsObjectKey } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { LfsObjects } from "../../../../src/storage/lfs/lfs-objects.ts";
-import { MemoryObjectStore } from "../../../support/memory-object-store.ts";
-import { localPack, provenStorage, push } from "../../../support/scratch-storage.ts";
-import { tempDir } from "../../../support/temp-dir.ts";
+import { tempDir } from "../../../support/base/temp-dir.ts";
+import { MemoryObjectStore } from "../../../support/storage/memory-object-store.ts";
+import { localPack, provenStorage, push } from "../../../support/storage/scratch-storage.ts";
 
 const day = 24 * 3_600_000;
 const sha = (text: string) => createHash("sha256").update(text).digest("hex");

@@ -6,7 +6,7 @@ import type { ListedObject } from "../../../../src/storage/index.ts";
 import { lfsObjectKey, lfsPrefix, lfsUploadsPrefix, type PoolIncarnation } from "../../../../src/storage/lfs/lfs-keys.ts";
 import { LfsObjects } from "../../../../src/storage/lfs/lfs-objects.ts";
 import { type PoolMember, unneededLfsObjects } from "../../../../src/storage/lfs/unneeded-lfs-objects.ts";
-import { QuirkyOrderStore } from "../../../support/s3-front-quirks.ts";
+import { QuirkyOrderStore } from "../../../support/storage/s3-front-quirks.ts";
 
 const poolId = "f".repeat(32);
 const lifeOf = (n: number): PoolIncarnation => ({ poolId, repoId: n.toString(16).padStart(32, "0") });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { authenticateLargeFiles } from "../../../../../src/grpc/services/cluster/authenticate-large-files.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const credentialsOf = (authorization = "") =>
   Buffer.from(authorization.replace(/^Basic /, ""), "base64")

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { bootstrap } from "../../../../../src/grpc/services/cluster/bootstrap.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("a node without a store reports that it has none, and one with a store sends the settings", async () => {
   const { deps, call } = { deps: new ServicesFixture().deps, call: new ServicesFixture().call() };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { checkCopies } from "../../../../../src/grpc/services/cluster/check-copies.ts";
 import type { Generation, StoreRepair } from "../../../../../src/storage/index.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test.each([false, true])("CheckCopies touches only requested artifacts of the newest generation (repair: %s)", async (repair) => {
   const fixture = new ServicesFixture();

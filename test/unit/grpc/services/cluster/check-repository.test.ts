@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CodedError } from "../../../../../src/base/index.ts";
 import { checkRepository } from "../../../../../src/grpc/services/cluster/check-repository.ts";
 import type { StoreRepair } from "../../../../../src/storage/index.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const repository = repositoryMessage("a.git");
 

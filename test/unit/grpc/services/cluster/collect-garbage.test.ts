@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { collectGarbage } from "../../../../../src/grpc/services/cluster/collect-garbage.ts";
-import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("the pool of the repository is collected, also after the repository was removed", async () => {
   const fixture = new ServicesFixture();

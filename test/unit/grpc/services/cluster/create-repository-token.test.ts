@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createRepositoryToken } from "../../../../../src/grpc/services/cluster/create-repository-token.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const hour = String(3_600_000);
 

@@ -3,8 +3,8 @@ import { neverAborted } from "../../../../../src/base/index.ts";
 import type { PeerNetwork } from "../../../../../src/cluster/reachability/peer-network.ts";
 import { ProbeResponder } from "../../../../../src/cluster/reachability/probe-responder.ts";
 import { dialBack } from "../../../../../src/grpc/services/cluster/dial-back.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
-import { SimClock } from "../../../../support/sim-clock.ts";
+import { SimClock } from "../../../../support/base/sim-clock.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const endpoints = { name: "n2", grpcAddress: "n2:1", grpcTls: false, httpUrl: "http://n2:2", gossipAddress: "n2:3", supportsProbe: false };
 

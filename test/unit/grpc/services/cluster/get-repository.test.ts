@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { getRepository } from "../../../../../src/grpc/services/cluster/get-repository.ts";
-import { fakeMember, fakeView, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("the response describes the newest generation, with or without a catalog", async () => {
   const fixture = new ServicesFixture();

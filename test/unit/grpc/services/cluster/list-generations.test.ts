@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { listGenerations } from "../../../../../src/grpc/services/cluster/list-generations.ts";
-import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const repository = repositoryMessage("a.git");
 

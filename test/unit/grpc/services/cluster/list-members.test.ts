@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { listMembers } from "../../../../../src/grpc/services/cluster/list-members.ts";
-import { fakeMember, fakeView, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("every member is listed with its status, whether it is on the ring or not", async () => {
   const fixture = new ServicesFixture();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CodedError } from "../../../../../src/base/index.ts";
 import { listRepositories } from "../../../../../src/grpc/services/cluster/list-repositories.ts";
 import { catalogEntry } from "../../../../../src/repository/clustered/catalog-entry.ts";
-import { collect, fakeGeneration, fakeMember, fakeView, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, fakeGeneration, fakeMember, fakeView, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 function fixtureWith(paths: readonly string[]): ServicesFixture {
   const fixture = new ServicesFixture();

@@ -4,8 +4,8 @@ import { previewRing } from "../../../../../src/grpc/services/cluster/preview-ri
 import type { PreviewRingRequest__Output } from "../../../../../src/proto/gen/gitaly_gossip/v1/PreviewRingRequest.ts";
 import { catalogEntry } from "../../../../../src/repository/clustered/catalog-entry.ts";
 import { Ring } from "../../../../../src/ring/index.ts";
-import { memberInfo, memberView } from "../../../../support/member-view.ts";
-import { collect, fakeGeneration, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { memberInfo, memberView } from "../../../../support/cluster/member-view.ts";
+import { collect, fakeGeneration, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const names = ["n1", "n2", "n3"];
 const paths = Array.from({ length: 2500 }, (_, i) => `g/${String(i).padStart(5, "0")}.git`);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { probe } from "../../../../../src/grpc/services/cluster/probe.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("a node says its name at once, and whether it can serve once it gossips", async () => {
   const fixture = new ServicesFixture();

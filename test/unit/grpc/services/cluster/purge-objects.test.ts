@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { purgeObjects } from "../../../../../src/grpc/services/cluster/purge-objects.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "a".repeat(40);
 

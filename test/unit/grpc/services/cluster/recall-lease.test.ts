@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { recallLease } from "../../../../../src/grpc/services/cluster/recall-lease.ts";
-import { LeaseScene } from "../../../../support/lease-scene.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
+import { LeaseScene } from "../../../../support/storage/lease-scene.ts";
 
 test("a node confirms the recall of its own lease only, and then probes the store", async () => {
   const scene = new LeaseScene();

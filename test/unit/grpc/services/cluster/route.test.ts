@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { defaultPlacement } from "../../../../../src/base/index.ts";
 import { route } from "../../../../../src/grpc/services/cluster/route.ts";
 import { ringKey } from "../../../../../src/routing/index.ts";
-import { fakeMember, fakeView, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const members = ["n1", "n2", "n3", "n4"].map((name) => fakeMember(name, { zone: `zone-${name}` }));
 

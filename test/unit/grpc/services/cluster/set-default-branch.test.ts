@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { setDefaultBranch } from "../../../../../src/grpc/services/cluster/set-default-branch.ts";
-import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "1".repeat(40);
 

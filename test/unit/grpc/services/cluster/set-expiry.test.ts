@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { setExpiry } from "../../../../../src/grpc/services/cluster/set-expiry.ts";
-import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const repository = repositoryMessage("a.git");
 

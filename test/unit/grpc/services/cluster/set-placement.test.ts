@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { setPlacement } from "../../../../../src/grpc/services/cluster/set-placement.ts";
 import type { SetPlacementRequest__Output } from "../../../../../src/proto/gen/gitaly_gossip/v1/SetPlacementRequest.ts";
-import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeGeneration, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const repository = repositoryMessage("a.git");
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { setSymbolicRef } from "../../../../../src/grpc/services/cluster/set-symbolic-ref.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 function scene() {
   const fixture = new ServicesFixture();

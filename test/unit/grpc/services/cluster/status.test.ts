@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { status } from "../../../../../src/grpc/services/cluster/status.ts";
-import { fakeMember, fakeView, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("a node reports its name and its state", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { warmRepositories } from "../../../../../src/grpc/services/cluster/warm-repositories.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("WarmRepositories passes the paths on in their order and sends each result", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { watchRing } from "../../../../../src/grpc/services/cluster/watch-ring.ts";
-import { fakeMember, fakeView, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const one = fakeView([fakeMember("n1")]);
 const two = fakeView([fakeMember("n1"), fakeMember("n2")]);

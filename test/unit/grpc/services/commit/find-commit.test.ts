@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../../../src/base/index.ts";
 import { findCommit } from "../../../../../src/grpc/services/commit/find-commit.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "c".repeat(40);
 const content = Buffer.from("tree x\nauthor A <a> 1 +0000\n\nhello\n");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { findDefaultBranchName } from "../../../../../src/grpc/services/ref/find-default-branch-name.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "1".repeat(40);
 

@@ -3,8 +3,8 @@ import { listRefs } from "../../../../../src/grpc/services/ref/list-refs.ts";
 import type { ListRefsRequest__Output } from "../../../../../src/proto/gen/gitaly/ListRefsRequest.ts";
 import { messageCodec } from "../../../../../src/proto/index.ts";
 import { PackedRefTable } from "../../../../../src/refs/packed-refs.ts";
-import { failureOf } from "../../../../support/failure-of.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { failureOf } from "../../../../support/base/failure-of.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oidOf = (digit: string) => digit.repeat(40);
 const [a, b, c] = [oidOf("a"), oidOf("b"), oidOf("c")];

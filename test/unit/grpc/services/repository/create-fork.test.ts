@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createFork } from "../../../../../src/grpc/services/repository/create-fork.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const request = (source: string | undefined, revision = "", target = "b.git") => ({
   repository: repositoryMessage(target),

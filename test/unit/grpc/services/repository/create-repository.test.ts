@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createRepository } from "../../../../../src/grpc/services/repository/create-repository.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const request = (path: string, defaultBranch = "", objectFormat = "OBJECT_FORMAT_UNSPECIFIED") => ({
   repository: repositoryMessage(path),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { removeRepository } from "../../../../../src/grpc/services/repository/remove-repository.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("removing works once, and the catalog notes the generation of the removal", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { repositoryExists } from "../../../../../src/grpc/services/repository/repository-exists.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("a repository exists from its creation until its removal", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { repositorySize } from "../../../../../src/grpc/services/repository/repository-size.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const artifact = (sizeBytes: number) => ({ name: "x", sizeBytes });
 

@@ -2,8 +2,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { diskStatistics } from "../../../../../src/grpc/services/server/disk-statistics.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
-import { tempDir } from "../../../../support/temp-dir.ts";
+import { tempDir } from "../../../../support/base/temp-dir.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const statisticsOf = (cacheDir: string) => diskStatistics(Object.assign(new ServicesFixture(), { cacheDir }).deps)();
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readinessCheck } from "../../../../../src/grpc/services/server/readiness-check.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("if a ready node passes all checks, the response is ok", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { serverInfo } from "../../../../../src/grpc/services/server/server-info.ts";
-import { fakeMember, fakeView, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { fakeMember, fakeView, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 test("ServerInfo returns the versions and the node's only storage", async () => {
   const fixture = new ServicesFixture();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { infoRefsReceivePack } from "../../../../../src/grpc/services/smart-http/info-refs-receive-pack.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const request = { repository: repositoryMessage("a.git"), gitProtocol: "version=2", gitConfigOptions: [] };
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { infoRefsUploadPack } from "../../../../../src/grpc/services/smart-http/info-refs-upload-pack.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const request = (path: string, gitProtocol = "", gitConfigOptions: string[] = []) => ({
   repository: repositoryMessage(path),

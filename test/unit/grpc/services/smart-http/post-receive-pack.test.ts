@@ -4,7 +4,7 @@ import type { CheckedPush } from "../../../../../src/git/index.ts";
 import { postReceivePack } from "../../../../../src/grpc/services/smart-http/post-receive-pack.ts";
 import type { PostReceivePackRequest__Output } from "../../../../../src/proto/gen/gitaly/PostReceivePackRequest.ts";
 import type { RefResult } from "../../../../../src/refs/index.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const zero = "0".repeat(40);
 const one = "1".repeat(40);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { CodedError } from "../../../../../src/base/index.ts";
 import { postUploadPackWithSidechannel } from "../../../../../src/grpc/services/smart-http/post-upload-pack-with-sidechannel.ts";
-import { callWithSidechannel } from "../../../../support/fake-sidechannel.ts";
-import { repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { callWithSidechannel } from "../../../../support/grpc/fake-sidechannel.ts";
+import { repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const request = { repository: repositoryMessage("a.git"), gitConfigOptions: [], gitProtocol: "version=2" };
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { CodedError } from "../../../../../src/base/index.ts";
 import { postUploadPack } from "../../../../../src/grpc/services/smart-http/post-upload-pack.ts";
 import type { PostUploadPackRequest__Output } from "../../../../../src/proto/gen/gitaly/PostUploadPackRequest.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const empty = { repository: null, data: Buffer.alloc(0), gitConfigOptions: [], gitProtocol: "" };
 const first: PostUploadPackRequest__Output = { ...empty, repository: repositoryMessage("a.git"), gitProtocol: "version=2" };

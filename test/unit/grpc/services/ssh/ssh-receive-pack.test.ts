@@ -3,7 +3,7 @@ import { CodedError } from "../../../../../src/base/index.ts";
 import { sshReceivePack } from "../../../../../src/grpc/services/ssh/ssh-receive-pack.ts";
 import type { SSHReceivePackRequest__Output } from "../../../../../src/proto/gen/gitaly/SSHReceivePackRequest.ts";
 import type { SSHReceivePackResponse } from "../../../../../src/proto/gen/gitaly/SSHReceivePackResponse.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const first: SSHReceivePackRequest__Output = {
   ...{ repository: repositoryMessage("a.git"), stdin: Buffer.alloc(0), glId: "key-1", glRepository: "", glUsername: "ann" },

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sshUploadArchive } from "../../../../../src/grpc/services/ssh/ssh-upload-archive.ts";
 import type { SSHUploadArchiveRequest__Output } from "../../../../../src/proto/gen/gitaly/SSHUploadArchiveRequest.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const first: SSHUploadArchiveRequest__Output = { repository: repositoryMessage("a.git"), stdin: Buffer.alloc(0) };
 

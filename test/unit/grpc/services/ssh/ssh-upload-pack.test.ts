@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sshUploadPack } from "../../../../../src/grpc/services/ssh/ssh-upload-pack.ts";
 import type { SSHUploadPackRequest__Output } from "../../../../../src/proto/gen/gitaly/SSHUploadPackRequest.ts";
-import { collect, repositoryMessage, ServicesFixture } from "../../../../support/services-fixture.ts";
+import { collect, repositoryMessage, ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const first: SSHUploadPackRequest__Output = {
   ...{ repository: repositoryMessage("a.git"), stdin: Buffer.alloc(0), gitConfigOptions: [], gitProtocol: "version=2" },

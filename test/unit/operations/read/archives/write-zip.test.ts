@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
 import { writeZip } from "../../../../../src/operations/read/archives/write-zip.ts";
-import { readAll } from "../../../../support/read-all.ts";
-import { readZip } from "../../../../support/read-zip.ts";
+import { readAll } from "../../../../support/base/read-all.ts";
+import { readZip } from "../../../../support/base/read-zip.ts";
 
 const header = (path: string, sizeBytes: number) => {
   return {

@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Mailmap } from "../../../../../src/operations/read/commits/mailmap.ts";
-import { TempRepo } from "../../../../support/temp-repo.ts";
+import { TempRepo } from "../../../../support/git/temp-repo.ts";
 
 const mailmap = `# comment <c@x>
 Proper <one@x>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../../../src/base/index.ts";
 import { countedFiles } from "../../../../../src/operations/read/index.ts";
-import { createChangedRepo } from "../../../../support/changed-repo.ts";
+import { createChangedRepo } from "../../../../support/git/changed-repo.ts";
 
 test("files have the counts of git's numstat, and those past the limit count too", async () => {
   await using changed = await createChangedRepo();

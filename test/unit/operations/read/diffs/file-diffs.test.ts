@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { neverAborted } from "../../../../../src/base/index.ts";
 import { type DiffLimits, fileDiffs } from "../../../../../src/operations/read/index.ts";
-import { type ChangedRepo, createChangedRepo, patchesOf } from "../../../../support/changed-repo.ts";
-import { readAll } from "../../../../support/read-all.ts";
+import { readAll } from "../../../../support/base/read-all.ts";
+import { type ChangedRepo, createChangedRepo, patchesOf } from "../../../../support/git/changed-repo.ts";
 
 let changed: ChangedRepo;
 let output: Buffer;

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { parseBatch } from "../../../../../src/operations/read/refs/parse-batch.ts";
-import { collect } from "../../../../support/services-fixture.ts";
-import { TempRepo } from "../../../../support/temp-repo.ts";
+import { TempRepo } from "../../../../support/git/temp-repo.ts";
+import { collect } from "../../../../support/grpc/services-fixture.ts";
 
 test("objects are read from git's output in pieces of any size, each with the start of its content", async () => {
   await using work = await TempRepo.create();

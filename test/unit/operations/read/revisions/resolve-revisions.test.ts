@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../../src/base/index.ts";
 import type { ReadObjectOptions } from "../../../../../src/git/index.ts";
 import { checkRevisions, resolveRevisions } from "../../../../../src/operations/read/index.ts";
-import { failureOf } from "../../../../support/failure-of.ts";
-import { refViewOf } from "../../../../support/git-fixture.ts";
+import { failureOf } from "../../../../support/base/failure-of.ts";
+import { refViewOf } from "../../../../support/git/git-fixture.ts";
 
 const oidOf = (digit: string) => digit.repeat(40);
 const [main, topic, tag, parent, tree, file] = ["a", "b", "c", "d", "e", "f"].map(oidOf) as [

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { objectIdOf } from "../../../../../src/git/index.ts";
 import { NewContents } from "../../../../../src/operations/write/files/new-contents.ts";
-import { readAll } from "../../../../support/read-all.ts";
-import { tempDir } from "../../../../support/temp-dir.ts";
+import { readAll } from "../../../../support/base/read-all.ts";
+import { tempDir } from "../../../../support/base/temp-dir.ts";
 
 function contentsIn(path: string, options: ConstructorParameters<typeof NewContents>[1]): NewContents {
   return new NewContents({ base: { objectFormat: "sha1" } as never, quarantineDir: async () => path }, options);

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { neverAborted } from "../../../../../src/base/index.ts";
 import type { Draft } from "../../../../../src/operations/write/draft.ts";
 import { readPatches } from "../../../../../src/operations/write/patches/read-patches.ts";
-import { readAll } from "../../../../support/read-all.ts";
-import { tempDir } from "../../../../support/temp-dir.ts";
+import { readAll } from "../../../../support/base/read-all.ts";
+import { tempDir } from "../../../../support/base/temp-dir.ts";
 
 test("too many mails are refused while they arrive, however they are cut", async () => {
   await using dir = await tempDir();

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { blockBytes } from "../../../../../src/repository/clustered/fetches/file-blocks.ts";
 import { ResponseLog, ResponseUsage } from "../../../../../src/repository/clustered/fetches/response-log.ts";
-import { tempDir } from "../../../../support/temp-dir.ts";
+import { tempDir } from "../../../../support/base/temp-dir.ts";
 
 const chunk = (sizeBytes: number, seed: number) => Buffer.alloc(sizeBytes, Buffer.from([seed, seed >> 1, 7, seed + 3, 11]));
 

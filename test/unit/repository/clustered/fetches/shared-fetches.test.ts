@@ -6,10 +6,10 @@ import { encodePkt } from "../../../../../src/git/protocol/pkt-line.ts";
 import { noMetrics, silentLogger } from "../../../../../src/observability/index.ts";
 import { responseKey } from "../../../../../src/repository/clustered/fetches/response-key.ts";
 import { SharedFetches } from "../../../../../src/repository/clustered/fetches/shared-fetches.ts";
-import { deferred } from "../../../../support/deferred.ts";
-import { readAll } from "../../../../support/read-all.ts";
-import { ServicesFixture } from "../../../../support/services-fixture.ts";
-import { SimClock } from "../../../../support/sim-clock.ts";
+import { deferred } from "../../../../support/base/deferred.ts";
+import { readAll } from "../../../../support/base/read-all.ts";
+import { SimClock } from "../../../../support/base/sim-clock.ts";
+import { ServicesFixture } from "../../../../support/grpc/services-fixture.ts";
 
 const oid = "1".repeat(40);
 const request = Buffer.concat([encodePkt("command=fetch"), Buffer.from("0001"), encodePkt(`want ${oid}\n`), Buffer.from("0000")]);

@@ -1,0 +1,66 @@
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { neverAborted } from "../../../src/base/index.ts";
+import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../../support/base/until.ts";
+import { git } from "../../support/git/stock-git.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
+
+const repository = { storageName: "default", relativePath: "group/app.git" };
+const clientOf = (node: ServerNode) => new GitalyClient({ addresses: `grpc://${node.server.info.grpc}` });
+
+async function downloadedBytes(node: ServerNode): Promise<number> {
+  return Number(/^gitaly_cluster_cache_fill_bytes_total (\d+)$/m.exec(await node.metrics())?.[1]);
+}
+
+async function cachedFiles({ dataDir }: ServerNode): Promise<string[]> {
+  const paths = await readdir(join(dataDir, "cache/artifacts"), { recursive: true });
+  return paths.filter((path) => path.includes(".")).sort();
+}
+
+test("the second owner follows pushes and a repack, so that it downloads nothing after the first has crashed", async () => {
+  await using fixture = await ServerFixture.open();
+  const nodes = new Map<string, ServerNode>();
+  for (const name of ["n1", "n2", "n3"]) {
+    const founder = nodes.get("n1");
+    const flags = { "node-name": name, ...(founder && { "join-addr": `http://${founder.server.info.grpc}` }) };
+    const node = await fixture.start(name, flags, { env: { GITALY_CLUSTER_REPLICAS: "2" } });
+    await node.server.whenReady(neverAborted);
+    nodes.set(name, node);
+  }
+  for (const node of nodes.values()) {
+    await using client = clientOf(node);
+    await until("the ring has three nodes", async () => (await client.cluster.status({})).siteCount === 3);
+  }
+  await using client = clientOf(nodes.get("n1") as ServerNode);
+  const { owners } = await client.cluster.route({ repository });
+  const [first, second] = owners.map(({ name }) => nodes.get(name)) as [ServerNode, ServerNode];
+  const bystander = [...nodes.values()].find((node) => node !== first && node !== second) as ServerNode;
+
+  const work = join(fixture.root, "work");
+  await git("init", "-q", "-b", "main", work);
+  await client.repository.createRepository({ repository });
+  const push = async () => {
+    await git("-C", work, "commit", "-q", "--allow-empty", "-m", "more");
+    await git("-C", work, "push", "-q", `http://${first.server.info.http}/${repository.relativePath}`, "main");
+  };
+  const followed = async (packs: number) => {
+    await until("the second owner has the first's files, and no others", async () => {
+      const [ofFirst, ofSecond] = [await cachedFiles(first), await cachedFiles(second)];
+      return ofFirst.filter((path) => path.endsWith(".pack")).length === packs && ofFirst.join() === ofSecond.join();
+    });
+  };
+  for (let i = 0; i < 3; i++) await push();
+  await followed(3);
+  await client.repository.optimizeRepository({ repository, strategy: "STRATEGY_EAGER" });
+  await followed(1);
+
+  await first.server.destroy();
+  const before = await downloadedBytes(second);
+  expect(before).toBeGreaterThan(0);
+  await using survivor = clientOf(second);
+  const { commit } = await survivor.commit.findCommit({ repository, revision: Buffer.from("main") });
+  expect(commit?.id).toBe((await git("-C", work, "rev-parse", "main")).trim());
+  expect([await downloadedBytes(second), await downloadedBytes(bystander)]).toEqual([before, 0]);
+});

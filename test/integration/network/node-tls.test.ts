@@ -1,0 +1,64 @@
+import { beforeEach, expect, test } from "vitest";
+import { type Clock, systemClock } from "../../../src/base/index.ts";
+import { loadConfig } from "../../../src/config/index.ts";
+import { NodeTls, type TlsOptions } from "../../../src/network/index.ts";
+import { createMetrics, type Logger, silentLogger } from "../../../src/observability/index.ts";
+import { describeTls } from "../../../src/server/describe-tls.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { SimClock } from "../../support/base/sim-clock.ts";
+import { tempDir } from "../../support/base/temp-dir.ts";
+import { configInput } from "../../support/config/config-input.ts";
+import { TlsFiles } from "../../support/network/tls-files.ts";
+
+let files: TlsFiles;
+beforeEach(async () => {
+  const dir = await tempDir();
+  files = await TlsFiles.create(dir.path);
+  return () => dir[Symbol.asyncDispose]();
+});
+
+const inDays = (days: number) => new Date(Date.now() + days * 24 * 3_600_000);
+
+test("the log asks for a new certificate once a day, and a metric has the time of its end", async () => {
+  const to = inDays(10);
+  await files.replace(files.issue({ to }));
+  const warnings: unknown[] = [];
+  const logger: Logger = { ...silentLogger, warn: (_, fields) => void warnings.push(fields) };
+  let elapsedMs = 0;
+  const sleep = (_ms: number, signal: AbortSignal) => systemClock.sleep(1, signal);
+  const clock: Clock = { now: () => Date.now(), monotonic: () => elapsedMs, sleep, timer: (ms, fire) => systemClock.timer(ms, fire) };
+  const metrics = createMetrics();
+  using _tls = await NodeTls.open(files.options, { clock, logger, metrics });
+  expect(await metrics.expose()).toContain(`gitaly_tls_certificate_end_seconds ${Math.floor(to.getTime() / 1000)}`);
+  await expect.poll(() => warnings).toEqual([{ certificate: expect.stringMatching(/, in 9 days$/), path: files.options.certificatePath }]);
+  elapsedMs = 24 * 3_600_000;
+  await expect.poll(() => warnings).toHaveLength(2);
+});
+
+test.each<[string, (options: TlsOptions) => Promise<Partial<TlsOptions>>, RegExp]>([
+  ["a missing file", async () => ({ keyPath: "/none" }), /^tls\.key_path: the file cannot be read$/],
+  [
+    "another key",
+    async () => ({ keyPath: await files.write("other", files.issue().key) }),
+    /^tls\.certificate_path: the file cannot be used$/,
+  ],
+  ["an empty list of authorities", async () => ({ caPath: await files.write("none", "") }), /^tls\.ca_path: the file cannot be used$/],
+])("a node with %s does not start", async (_what, change, message) => {
+  const deps = { clock: new SimClock(), logger: silentLogger, metrics: createMetrics() };
+  const options = { ...files.options, ...(await change(files.options)) };
+  expect(await failureOf(NodeTls.open(options, deps))).toMatchObject({ code: "bad_config", message: expect.stringMatching(message) });
+});
+
+const checked = (advertiseHost: string) => {
+  const { certificatePath = "", keyPath = "" } = files.options;
+  const env = { GITALY_TLS_CERTIFICATE_PATH: certificatePath, GITALY_TLS_KEY_PATH: keyPath, GITALY_HTTPS_ADDR: "127.0.0.1:0" };
+  return describeTls(loadConfig(configInput({ env: { ...env, GITALY_ADVERTISE_HOST: advertiseHost } })));
+};
+
+test("a check says when the certificate ends, and fails if it has ended or is for another name", async () => {
+  await files.replace(files.issue({ to: inDays(5.5) }));
+  expect(await checked("localhost")).toMatch(/is for 127\.0\.0\.1, localhost and expires on .*, in 5 days; it is time for a new one$/);
+  expect((await failureOf(checked("git.example.com"))).message).toContain("clients are sent to git.example.com");
+  await files.replace(files.issue({ to: inDays(-1) }));
+  expect((await failureOf(checked("localhost"))).message).toContain("expired on");
+});

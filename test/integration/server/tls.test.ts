@@ -1,0 +1,106 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { neverAborted, quarantinePath } from "../../../src/base/index.ts";
+import { GitalyClient } from "../../../src/client/index.ts";
+import { failureOf } from "../../support/base/failure-of.ts";
+import { git, runGit } from "../../support/git/stock-git.ts";
+import { TlsFiles } from "../../support/network/tls-files.ts";
+import { startCommand } from "../../support/server/gitaly-process.ts";
+import { readFacts, ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+
+let nodes: ServerFixture;
+let files: TlsFiles;
+let env: Readonly<Record<string, string>>;
+beforeEach(async () => {
+  nodes = await ServerFixture.open();
+  files = await TlsFiles.create(nodes.root);
+  env = files.settings;
+  return () => nodes[Symbol.asyncDispose]();
+});
+
+const tls = () => ({ ca: files.authority.certificate });
+const overTls = ({ server }: ServerNode) => `https://${server.info.grpcs}`;
+
+async function ready(name: string, joinAddr?: string, more: Record<string, string> = {}): Promise<ServerNode> {
+  const node = await nodes.start(name, joinAddr === undefined ? {} : { "join-addr": [joinAddr] }, { env: { ...env, ...more } });
+  await node.server.whenReady(neverAborted);
+  return node;
+}
+
+test("nodes with TLS join over it, send clients to each other's listeners with TLS, and serve git there", async () => {
+  const first = await ready("n1");
+  const second = await ready("n2", overTls(first));
+  const third = await ready("n3", `gossip://${second.server.info.gossip}`);
+  const all = [first, second, third];
+  for (const node of all) {
+    await using client = new GitalyClient({ addresses: overTls(node), tls });
+    await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 3);
+  }
+  expect(readFacts(first.readyFile)).toMatchObject({ grpcs: first.server.info.grpcs, https: first.server.info.https });
+
+  const asked: string[] = [];
+  await using client = new GitalyClient({ addresses: overTls(first), tls });
+  const urls: string[] = [];
+  // Names of nodes contain their ports, so chance decides how many repositories it takes.
+  for (let i = 0; new Set(asked).size < all.length; i++) {
+    const repository = { storageName: "default", relativePath: `demo/${i}.git` };
+    await client.repository.createRepository({ repository }, { onHeader: ({ address }) => void asked.push(address) });
+    urls.push(`https://${first.server.info.https}/${repository.relativePath}`);
+  }
+  expect(new Set(asked)).toEqual(new Set(all.map(({ server }) => `grpcs://${server.info.grpcs}`)));
+
+  const trusting = ["-c", `http.sslCAInfo=${files.options.caPath}`];
+  const work = join(nodes.root, "work");
+  await git("init", "-q", "-b", "main", work);
+  await git("-C", work, "commit", "-q", "--allow-empty", "-m", "one");
+  const redirected: string[] = [];
+  for (const url of urls) {
+    await git(...trusting, "-C", work, "push", "-q", url, "main");
+    const clone = await runGit([...trusting, "ls-remote", url]);
+    expect(clone.stdout).toContain("refs/heads/main");
+    redirected.push(/redirecting to (https:\/\/[^/]+)/.exec(clone.stderr)?.[1] ?? `https://${first.server.info.https}`);
+  }
+  expect(new Set(redirected)).toEqual(new Set(all.map(({ server }) => `https://${server.info.https}`)));
+  const stranger = await runGit(["ls-remote", urls[0] ?? ""]);
+  expect(stranger).toMatchObject({ code: 128, stderr: expect.stringMatching(/certificate/) });
+});
+
+test("where nodes ask for certificates, they show each other their own", async () => {
+  const more = { GITALY_TLS_CLIENT_CA_PATH: files.options.caPath ?? "" };
+  const first = await ready("n1", undefined, more);
+  const second = await ready("n2", overTls(first), more);
+  const certificates = {
+    ...tls(),
+    cert: await readFile(files.options.certificatePath ?? "", "utf8"),
+    key: await readFile(files.options.keyPath ?? "", "utf8"),
+  };
+  await using member = new GitalyClient({ addresses: overTls(second), tls: certificates });
+  await until(async () => (await member.cluster.listMembers({})).members.length === 2);
+  const repository = { storageName: "default", relativePath: "a.git", gitObjectDirectory: quarantinePath("0123", first.server.info.node) };
+  // This is the first node's own error, so the callback was relayed.
+  expect((await failureOf(member.repository.hasLocalBranches({ repository }))).message).toMatch(/^no push is checked here/);
+  await using stranger = new GitalyClient({ addresses: overTls(first), tls });
+  expect(await failureOf(stranger.cluster.listMembers({}))).toMatchObject({ code: "node_unavailable" });
+});
+
+test("a node that does not trust the others waits, and says why", async () => {
+  const first = await ready("n1");
+  const node = await nodes.start("n2", { "join-addr": [overTls(first)] });
+  await until(() => node.server.waitingFor().includes("certificate"));
+  expect(node.server.waitingFor()).toMatch(/^no member responds yet \(https:.*certificate/);
+});
+
+test("commands reach a node over TLS with its authority from a flag or the environment", async () => {
+  const node = await ready("n1");
+  const addr = ["--addr", overTls(node)];
+  const run = async (args: readonly string[], caPath = "") => {
+    const command = startCommand([...args, ...addr], { GITALY_TLS_CA_PATH: caPath });
+    return { code: await command.ended, ...command.output };
+  };
+  const { caPath = "" } = files.options;
+  const members = await run(["members", "--json", "--ca-file", caPath]);
+  expect(JSON.parse(members.stdout)).toMatchObject([{ grpc: `grpcs://${node.server.info.grpcs}`, fingerprint: expect.any(String) }]);
+  expect(await run(["status"], caPath)).toMatchObject({ code: 0 });
+  expect(await run(["status"])).toMatchObject({ code: 1, stderr: expect.stringMatching(/no node responds \(tls: .*certificate/) });
+});

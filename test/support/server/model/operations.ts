@@ -1,0 +1,302 @@
+import { deepStrictEqual, ok, strictEqual } from "node:assert";
+import { CodedError } from "../../../../src/base/index.ts";
+import { ApiClient } from "../../http/api-scene.ts";
+import { uploadLfs } from "./lfs.ts";
+import type { ModelNode } from "./nodes.ts";
+import { author, noise } from "./plain-repository.ts";
+import { type Life, repositoryAt, type Snapshot, type World } from "./world.ts";
+
+/** Where an operation runs. */
+interface Place {
+  readonly world: World;
+  readonly path: string;
+  readonly nodeName: string;
+}
+
+interface LivePlace extends Place {
+  readonly life: Life;
+  readonly node: ModelNode;
+}
+
+/** Resolves with false if the operation does not apply. So any part of a sequence is a sequence, which shrinking relies on. */
+type Operation<Args extends unknown[]> = (place: Place, ...args: Args) => Promise<boolean>;
+
+/** An operation on a repository that exists. */
+function onLive<Args extends unknown[]>(run: (place: LivePlace, ...args: Args) => Promise<boolean>): Operation<Args> {
+  return async (place, ...args) => {
+    const life = place.world.lives.get(place.path);
+    return life !== undefined && (await run({ ...place, life, node: await place.world.nodes.get(place.nodeName) }, ...args));
+  };
+}
+
+const user = { glId: "user-1", name: Buffer.from(author.name), email: Buffer.from(author.email) };
+const head = (branch: string) => `refs/heads/${branch}`;
+const startOf = ({ refs }: Life, branch: string) => refs.get(head(branch)) ?? refs.get(head("main"));
+
+/** Edits of different sections merge without a conflict, into a blob that no side has. */
+const firstText = [0, 1, 2].map((section) => `section ${section}: first\n-\n-\n-\n`).join("");
+/** Packs are offered by URI from 1 MiB on. */
+const firstFiles = { text: firstText, large: noise("first", 1_100_000).toString("latin1") };
+
+/** Sets a section of the file `text`; a negative section stands for another file. */
+async function edit({ plain }: Life, parent: string, section: number, value: number): Promise<Record<string, string>> {
+  if (section < 0) return { other: `${value}\n` };
+  const text = `${await plain.git(["cat-file", "blob", `${parent}:text`])}\n`;
+  return { text: text.replace(new RegExp(`(section ${section}: ).*`), `$1${value}`) };
+}
+
+async function pushRef({ world, path, life, node }: LivePlace, refspec: string): Promise<boolean> {
+  await life.plain.git(["push", "--quiet", node.urlOf(path), refspec]);
+  await world.changed(path, life, node);
+  return true;
+}
+
+async function pushFiles(place: LivePlace, branch: string, files: () => Record<string, string>): Promise<boolean> {
+  const parent = startOf(place.life, branch);
+  if (parent === undefined) return false;
+  await place.life.plain.commit(head(branch), parent, files());
+  return await pushRef(place, head(branch));
+}
+
+async function collectGarbage({ client }: ModelNode, path: string, atOnce: boolean): Promise<void> {
+  const { unaccountedFiles } = await client.cluster.collectGarbage({ repository: repositoryAt(path), atOnce });
+  strictEqual(unaccountedFiles, 0, "the collector cannot account for files");
+}
+
+function notePrune(life: Life): void {
+  life.permitted = new Set(life.refs.values());
+  life.squashed = [];
+}
+
+function mayRefuseRestore(error: unknown, snapshot: Snapshot, current: Life | undefined): boolean {
+  if (CodedError.is(error, "not_found")) return snapshot.mayBeCollected;
+  const isOtherLife = current !== undefined && current !== snapshot.life;
+  return CodedError.is(error, "failed_precondition") && isOtherLife && snapshot.life.lfs.size > 0;
+}
+
+/** Each operation changes the model and a node alike. To add one, put it here and into a story in `stories.ts`. */
+export const operations = {
+  create: async ({ world, path, nodeName }: Place) => {
+    if (world.lives.has(path)) return false;
+    const node = await world.nodes.get(nodeName);
+    await node.client.repository.createRepository({ repository: repositoryAt(path), defaultBranch: Buffer.from("main") });
+    await world.changed(path, await world.begin(path, new Map(), []), node);
+    return true;
+  },
+
+  remove: onLive(async ({ world, path, node }) => {
+    await node.client.repository.removeRepository({ repository: repositoryAt(path) });
+    return world.lives.delete(path);
+  }),
+
+  /** A new branch starts at `main`, or at the root commit that all repositories share. */
+  push: onLive(async (place, branch: string, section: number, value: number) => {
+    const { life } = place;
+    const parent = startOf(life, branch);
+    await life.plain.commit(head(branch), parent, parent === undefined ? firstFiles : await edit(life, parent, section, value));
+    return await pushRef(place, head(branch));
+  }),
+
+  /** Enough objects for a commit-graph. */
+  pushManyFiles: onLive((place, branch: string) =>
+    pushFiles(place, branch, () => Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`many/${i}`, `${i}\n`]))),
+  ),
+
+  /** Enough bytes for an automatic prune, once they are unreachable. */
+  pushLargeFile: onLive((place, branch: string) => pushFiles(place, branch, () => ({ huge: noise("huge", 11 << 20).toString("latin1") }))),
+
+  /** Replaces the branch's newest commit. */
+  forcePush: onLive(async (place, branch: string, section: number, value: number) => {
+    const { life } = place;
+    const parent = (await life.plain.run(["rev-parse", "--quiet", "--verify", `${head(branch)}^`])).stdout.trim();
+    if (parent === "") return false;
+    await life.plain.commit(head(branch), parent, await edit(life, parent, section, value));
+    return await pushRef(place, `+${head(branch)}`);
+  }),
+
+  tag: onLive(async (place, name: string, branch: string) => {
+    const target = startOf(place.life, branch);
+    if (target === undefined) return false;
+    await place.life.plain.git(["tag", "--force", "--message", name, name, target]);
+    return await pushRef(place, `+refs/tags/${name}`);
+  }),
+
+  /** Sets a ref that forks do not inherit. */
+  keepRef: onLive(async (place, branch: string) => {
+    const target = startOf(place.life, branch);
+    if (target === undefined) return false;
+    await place.life.plain.git(["update-ref", "refs/review/1", target]);
+    return await pushRef(place, "+refs/review/1");
+  }),
+
+  deleteRef: onLive(async (place, ref: string) => {
+    if (!place.life.refs.has(ref)) return false;
+    await place.life.plain.git(["update-ref", "-d", ref]);
+    if (!ref.startsWith("refs/heads/")) return await pushRef(place, `:${ref}`);
+    // A push cannot delete the default branch.
+    const { world, path, life, node } = place;
+    await node.client.ref.deleteRefs({ repository: repositoryAt(path), refs: [Buffer.from(ref)] });
+    await world.changed(path, life, node);
+    return true;
+  }),
+
+  apiCommit: onLive(async ({ world, path, life, node }, branch: string, section: number, value: number) => {
+    const parent = startOf(life, branch);
+    if (parent === undefined) return false;
+    const files = await edit(life, parent, section, value);
+    const changes = Object.entries(files).map(([file, content]) => ({ action: "write", path: file, content }));
+    const request = { branch, parent, message: "change", author, committer: author, changes };
+    const { json } = await new ApiClient(node.urlOf(path)).ask("POST", "/commits", request);
+    strictEqual(json.id, await life.plain.commit(head(branch), parent, files), `the API commit differs: ${JSON.stringify(json)}`);
+    await world.changed(path, life, node);
+    return true;
+  }),
+
+  /** Creates `branch` at `main` first, if needed. */
+  merge: onLive(async (place, branch: string, source: string) => {
+    const { world, path, life, node } = place;
+    const [ours, theirs] = [startOf(life, branch), life.refs.get(head(source))];
+    if (ours === undefined || theirs === undefined) return false;
+    if (!life.refs.has(head(branch))) {
+      await life.plain.git(["update-ref", head(branch), ours]);
+      await pushRef(place, head(branch));
+    }
+    const isMerged = (await life.plain.run(["merge-base", "--is-ancestor", theirs, ours])).code === 0;
+    const expected = isMerged ? ours : await life.plain.merge(ours, theirs, [ours, theirs]);
+    const { status, json } = await new ApiClient(node.urlOf(path)).ask("POST", "/merges", { branch, source, message: "change", author });
+    strictEqual(status === 409 ? "conflict" : json.id, expected ?? "conflict", `the merge differs: ${JSON.stringify(json)}`);
+    if (expected !== undefined) await life.plain.git(["update-ref", head(branch), expected]);
+    await world.changed(path, life, node);
+    return true;
+  }),
+
+  /** Squashes `source` onto `main`, which moves no ref. */
+  squash: onLive(async ({ path, life, node }, source: string) => {
+    const [startSha, endSha] = [life.refs.get(head("main")), life.refs.get(head(source))];
+    if (startSha === undefined || endSha === undefined) return false;
+    const expected = await life.plain.merge(startSha, endSha, [startSha]);
+    if (expected === undefined) return false;
+    const commit = { user, author: user, commitMessage: Buffer.from("change"), timestamp: { seconds: Date.parse(author.date) / 1000 } };
+    const { squashSha } = await node.client.operation.userSquash({ repository: repositoryAt(path), startSha, endSha, ...commit });
+    strictEqual(squashSha, expected, "the squash differs");
+    life.squashed.push(squashSha);
+    life.permitted.add(squashSha);
+    return true;
+  }),
+
+  /** Points a branch to the newest squash. */
+  useSquash: onLive(async ({ world, path, life, node }, branch: string) => {
+    const oid = life.squashed.at(-1);
+    if (oid === undefined) return false;
+    await node.client.repository.writeRef({ repository: repositoryAt(path), ref: Buffer.from(head(branch)), revision: Buffer.from(oid) });
+    await life.plain.git(["update-ref", head(branch), oid]);
+    await world.changed(path, life, node);
+    return true;
+  }),
+
+  /** The full repack that compaction runs. */
+  repack: onLive(async ({ path, node }) => {
+    await node.client.repository.optimizeRepository({ repository: repositoryAt(path), strategy: "STRATEGY_EAGER" });
+    return true;
+  }),
+
+  /** `repo gc --now` */
+  prune: onLive(async ({ path, life, node }) => {
+    await collectGarbage(node, path, true);
+    notePrune(life);
+    return true;
+  }),
+
+  /** `repo purge` of an object that never existed, which has all its side effects. */
+  purge: async ({ world, path, nodeName }: Place) => {
+    const snapshots = world.snapshots.get(path);
+    if (!snapshots) return false;
+    const { client } = await world.nodes.get(nodeName);
+    const { holders, problems } = await client.cluster.purgeObjects({ repository: repositoryAt(path), objects: ["1".repeat(40)] });
+    deepStrictEqual([...holders, ...problems], [], "the purge is incomplete");
+    for (const snapshot of snapshots) snapshot.mayBeCollected = true;
+    const life = world.lives.get(path);
+    if (life) notePrune(life);
+    return true;
+  },
+
+  /** `repo gc`, also of a removed repository. */
+  collect: async ({ world, path, nodeName }: Place) => {
+    if (!world.snapshots.has(path)) return false;
+    await collectGarbage(await world.nodes.get(nodeName), path, false);
+    return true;
+  },
+
+  /** Lets retention and the grace period end. */
+  passTime: async ({ world }: Place) => {
+    if (world.snapshots.size === 0) return false;
+    await world.nodes.ageStore(8 * 24 * 3_600_000);
+    for (const snapshot of [...world.snapshots.values()].flat()) snapshot.mayBeCollected = true;
+    for (const life of world.lives.values()) life.squashed = [];
+    return true;
+  },
+
+  /** An empty `branch` stands for all branches and tags. */
+  fork: onLive(async ({ world, path, life, node }, target: string, branch: string) => {
+    const refs = [...life.refs].filter(([name]) => (branch === "" ? /^refs\/(heads|tags)\//.test(name) : name === head(branch)));
+    if (world.lives.has(target) || (branch !== "" && refs.length === 0)) return false;
+    const revision = Buffer.from(branch === "" ? "" : head(branch));
+    await node.client.repository.createFork({ repository: repositoryAt(target), sourceRepository: repositoryAt(path), revision });
+    await world.changed(target, await world.begin(target, new Map(refs), life.lfs), node);
+    return true;
+  }),
+
+  /** Restores the refs as they were `back` changes ago, or the oldest ones. */
+  restore: async ({ world, path, nodeName }: Place, back: number) => {
+    const snapshots = world.snapshots.get(path) ?? [];
+    const snapshot = snapshots[Math.max(0, snapshots.length - 1 - back)];
+    // After its retention, a generation without refs can still be restored, with or without the LFS objects, to which nothing points.
+    if (!snapshot || (snapshot.mayBeCollected && snapshot.refs.size === 0 && snapshot.life.lfs.size > 0)) return false;
+    const node = await world.nodes.get(nodeName);
+    const current = world.lives.get(path);
+    try {
+      await node.client.cluster.restoreRepository({ repository: repositoryAt(path), generation: snapshot.generation });
+    } catch (error) {
+      ok(mayRefuseRestore(error, snapshot, current), error as Error);
+      return true;
+    }
+    const life = current ?? (await world.begin(path, new Map(), snapshot.life.lfs));
+    await life.plain.setRefs(snapshot.refs);
+    for (const oid of snapshot.permitted) life.permitted.add(oid);
+    for (const content of snapshot.lfs) life.lfs.add(content);
+    await world.changed(path, life, node);
+    return true;
+  },
+
+  uploadLfs: onLive(async ({ world, path, life, node }, value: number) => {
+    const content = `LFS object ${value}`;
+    await uploadLfs(node.urlOf(path), content);
+    life.lfs.add(content);
+    world.uploads.add(content);
+    return true;
+  }),
+
+  loseCache: async ({ world, nodeName }: Place) => {
+    await world.nodes.loseCache(nodeName);
+    return true;
+  },
+
+  restart: async ({ world, nodeName }: Place) => {
+    await world.nodes.crash(nodeName);
+    return true;
+  },
+};
+
+type Operations = typeof operations;
+type Arguments<Name extends keyof Operations> = Parameters<Operations[Name]> extends [unknown, ...infer Rest] ? Rest : never;
+
+/** An operation's name and arguments. */
+export type Action = { [Name in keyof Operations]: readonly [Name, ...Arguments<Name>] }[keyof Operations];
+
+/** An action on a node and a repository. */
+export type Step = readonly [node: string, path: string, ...Action];
+
+/** Resolves with whether the step applied. */
+export function runStep(world: World, [nodeName, path, name, ...args]: Step): Promise<boolean> {
+  return (operations[name] as Operation<unknown[]>)({ world, path, nodeName }, ...args);
+}
