@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { tempDir } from "../support/base/temp-dir.ts";
+import { until } from "../support/base/until.ts";
 import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
 import { startTcpFront } from "../support/network/tcp-front.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
-import { until } from "../support/server/server-fixture.ts";
 
 /** A running node with large files. */
 export interface LargeFileScene extends AsyncDisposable {
@@ -115,7 +115,7 @@ export function largeFileCompliance(name: string, open: () => Promise<LargeFileS
           if (sentBytes < 15_000_000 || cuts > 0) return;
           cuts++;
           front.swallow();
-          void until(() => largestFile(scene.inboxDir) > 10_000_000).then(() => front.pass());
+          void until("10 MB of the push are in the inbox", () => largestFile(scene.inboxDir) > 10_000_000).then(() => front.pass());
         },
       });
       await using _front = front;

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { expect, test } from "vitest";
 import { filesOfProcesses } from "../support/base/process-files.ts";
+import { until } from "../support/base/until.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { git, runGit } from "../support/git/stock-git.ts";
 import { listenToGossip } from "../support/gossip/listen-to-gossip.ts";
 import { basic } from "../support/policy/http-users.ts";
 import { gitaly } from "../support/server/gitaly-process.ts";
-import { until } from "../support/server/server-fixture.ts";
 import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
 import { startS3Front } from "../support/storage/s3-front.ts";
 
@@ -88,7 +88,7 @@ test.runIf(process.platform === "linux")("no secret of the configuration is wher
   fetching.on("error", () => {});
   // Git waits for the rest of the request.
   fetching.write(`0032want ${tip}\n`);
-  await until(() => filesOfProcesses("cmdline").includes(`upload-pack\0--stateless-rpc`));
+  await until("git upload-pack runs", () => filesOfProcesses("cmdline").includes(`upload-pack\0--stateless-rpc`));
   seen.set(
     "environment of git",
     filesOfProcesses("environ")

@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { filesOfProcesses } from "../support/base/process-files.ts";
+import { until } from "../support/base/until.ts";
 import { git } from "../support/git/stock-git.ts";
 import { listenToGossip } from "../support/gossip/listen-to-gossip.ts";
 import { basic } from "../support/policy/http-users.ts";
 import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
-import { until } from "../support/server/server-fixture.ts";
 
 // Nodes with a token, as an operator runs them, one with a second process. The last test searches all that they and the commands have said.
 const secret = "correct-horse-battery-staple";
@@ -51,7 +51,7 @@ test("commands have the token from a file or from the environment, and ask the o
       ({ status, fingerprint }) => status === "ready" && fingerprint !== null,
     ).length;
   };
-  await until(async () => (await members(["--token-file", tokenFile], {})) === 3);
+  await until("the cluster has three members", async () => (await members(["--token-file", tokenFile], {})) === 3);
   expect(await members([], { GITALY_AUTH_TOKEN: secret })).toBe(3);
 });
 

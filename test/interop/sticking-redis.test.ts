@@ -5,6 +5,7 @@ import { type Position, parseLsn } from "../../src/db/position/position.ts";
 import { connectRedis } from "../../src/db/sticking/connect-redis.ts";
 import { RedisStickingStore } from "../../src/db/sticking/redis-sticking-store.ts";
 import { silentLogger } from "../../src/observability/index.ts";
+import { until } from "../support/base/until.ts";
 import { redisMissing } from "../support/db/redis-server.ts";
 import { openRedisStickingStore } from "../support/db/redis-sticking-store.ts";
 
@@ -94,15 +95,12 @@ describe.skipIf(missing !== undefined)("positions in a Redis server", () => {
         () => true,
         () => false,
       );
-    const until = async (expected: boolean, lsn: number) => {
-      while ((await written(lsn)) !== expected) await new Promise((resolve) => setTimeout(resolve, 10));
-    };
-    await until(true, 1);
+    await until("a write succeeds", () => written(1));
     await opened.server.stop();
-    await until(false, 2);
+    await until("a write fails", async () => !(await written(2)));
     await expect(store.read(["user/1"], neverAborted)).rejects.toThrow();
     await opened.server.start();
-    await until(true, 3);
+    await until("a write succeeds again", () => written(3));
     expect(await store.read(["user/1"], neverAborted)).toEqual([at(3)]);
   });
 

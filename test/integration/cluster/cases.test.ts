@@ -9,8 +9,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
 import { readAll } from "../../support/base/read-all.ts";
+import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 /** The addresses of names that only these tests know. */
 const names = new Map<string, string>();
@@ -65,7 +66,7 @@ async function startThree(env: Record<string, string> = {}): Promise<[ServerNode
 async function settled(all: readonly ServerNode[]): Promise<void> {
   for (const node of all) {
     await using client = clientOf(node);
-    await until(async () => (await readyMembers(client)).length === all.length);
+    await until("every member is ready", async () => (await readyMembers(client)).length === all.length);
   }
 }
 
@@ -185,7 +186,8 @@ test("nodes that joined through each other while the first join address was down
   await new Promise((resolve) => free.close(resolve));
   const b = await nodes.start("b", { "join-addr": `http://127.0.0.1:${port}` });
   const c = await nodes.start("c", { "join-addr": `http://${b.server.info.grpc}` });
-  for (const { server } of [b, c]) await until(() => server.waitingFor().includes("no member responds"));
+  for (const { server } of [b, c])
+    await until("the node reports that no member responds", () => server.waitingFor().includes("no member responds"));
   const a = await start("a", { "listen-addr": `127.0.0.1:${port}` });
   for (const { server } of [b, c]) await server.whenReady(neverAborted);
   await settled([a, b, c]);
@@ -198,7 +200,7 @@ test("while the join address does not resolve, a node with a store serves alone 
   const later = { "join-addr": `http://later.test:${founder.server.info.grpc.split(":")[1]}` };
   const alone = await start("alone", { ...store, ...later });
   const waiting = await nodes.start("waiting", later);
-  await until(() => waiting.server.waitingFor().includes("no member responds"));
+  await until("the node reports that no member responds", () => waiting.server.waitingFor().includes("no member responds"));
   await using client = clientOf(alone);
   expect(await readyMembers(client)).toEqual(["alone"]);
   await client.repository.createRepository({ repository: repositoryAt("a.git") });

@@ -2,7 +2,8 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { until } from "../../support/base/until.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -28,6 +29,7 @@ async function together(...members: ServerNode[]): Promise<void> {
   for (const { server } of members) {
     await using client = new GitalyClient({ addresses: `http://${server.info.grpc}` });
     await until(
+      "every member is ready",
       async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === members.length,
     );
   }

@@ -9,7 +9,8 @@ import { silentLogger } from "../../../src/observability/index.ts";
 import { createServer as createNode } from "../../../src/server/index.ts";
 import { openFilesystemStore } from "../../../src/storage/drivers/filesystem.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { until } from "../../support/base/until.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 import { type S3Fault, startS3Front } from "../../support/storage/s3-front.ts";
 
 let nodes: ServerFixture;
@@ -49,20 +50,25 @@ test("nodes that all restart without a join address find each other by the membe
   const founder = await ready(nodes.start("n1"));
   const joiner = await ready(nodes.start("n2", via(founder)));
   const kept = (name: string) => join(nodes.root, name, "peers.json");
-  await until(() => existsSync(kept("n1")) && existsSync(kept("n2")));
+  await until("both nodes have saved their peers", () => existsSync(kept("n1")) && existsSync(kept("n2")));
   await Promise.all([founder.server.destroy(), joiner.server.destroy()]);
   // At the same addresses as before, as with default or configured ports.
   const { gossip } = founder.server.info;
   const first = await ready(nodes.start("n1", { "gossip-addr": gossip }));
   await ready(nodes.start("n2"));
   await using client = new GitalyClient({ addresses: `http://${first.server.info.grpc}` });
-  await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2);
+  await until(
+    "both members are ready",
+    async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2,
+  );
 });
 
 test("the last node of a cluster creates forks also after a restart, since it knows what the others could read", async () => {
   const founder = await ready(nodes.start("n1"));
   const joiner = await ready(nodes.start("n2", via(founder)));
-  await until(() => readFileSync(join(nodes.root, "n1", "peers.json"), { encoding: "utf8", flag: "a+" }).includes("recordFormat"));
+  await until("the saved peers have a record format", () =>
+    readFileSync(join(nodes.root, "n1", "peers.json"), { encoding: "utf8", flag: "a+" }).includes("recordFormat"),
+  );
   await joiner.server.drain();
   await founder.server.drain();
   const alone = await ready(nodes.start("n1"));
@@ -82,7 +88,7 @@ test("nodes that start at the same moment get different ports, and each is named
   const start = (name: string) => createNode({ ...nodes.config(name), grpc }, { logger: silentLogger });
   const first = start("a");
   // The second node looks for a port while the first one has chosen its port but does not listen yet, because it is starting git.
-  await until(() => existsSync(join(nodes.root, "a", "git")));
+  await until("the first node is starting git", () => existsSync(join(nodes.root, "a", "git")));
   const servers = await Promise.all([first, start("b"), start("c")]);
   try {
     const infos = servers.map(({ info }) => info);
@@ -133,7 +139,7 @@ test("a node whose only join address is its own founds a cluster, unless it alre
 test("joiners without a store that find only each other keep waiting and report what is missing", async () => {
   const a = await nodes.start("a", { "join-addr": ["http://127.0.0.1:1"] });
   const b = await nodes.start("b", via(a));
-  await until(() => b.server.waitingFor().includes("no member responds"));
+  await until("the node reports that no member responds", () => b.server.waitingFor().includes("no member responds"));
   expect(b.log.join("\n")).toContain("one node must be started without --join-addr or with object_storage.url");
   expect([existsSync(join(a.dataDir, "objects")), existsSync(join(b.dataDir, "objects"))]).toEqual([false, false]);
 });
@@ -160,7 +166,7 @@ test("a node that serves refuses and counts a join address that leads to another
     nodes.start("n1", { "join-addr": [`http://${grpc}`], "object-storage": pathToFileURL(join(nodes.root, "store")).href }),
   );
   const stranger = await ready(nodes.start("stranger", { "listen-addr": grpc }));
-  await until(async () => /gitaly_cluster_join_refused_total [1-9]/.test(await node.metrics()));
+  await until("the node has refused a join", async () => /gitaly_cluster_join_refused_total [1-9]/.test(await node.metrics()));
   await expect.poll(() => node.log.join("\n")).toContain(stranger.server.info.clusterId);
   expect(node.server.waitingFor()).toBe("");
   expect(await node.metrics()).toContain('gitaly_cluster_members{status="ready"} 1');
@@ -220,7 +226,7 @@ test("a node stays in the state warming while its store cannot be reached, and b
   let fault: S3Fault | undefined = "error503";
   await using store = await s3(() => fault);
   const node = await nodes.start("n1", {}, { env: { GITALY_OBJECT_STORAGE_URL: store.url } });
-  await until(() => node.server.waitingFor().startsWith("the object store:"));
+  await until("the node waits for the object store", () => node.server.waitingFor().startsWith("the object store:"));
   fault = undefined;
   await node.server.whenReady(neverAborted);
 });

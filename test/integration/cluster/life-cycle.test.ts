@@ -4,9 +4,10 @@ import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../../support/base/until.ts";
 import { startDnsServer } from "../../support/network/dns-server.ts";
 import { freePort } from "../../support/network/free-port.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -41,7 +42,10 @@ test("a node joins through the service records of a name, which has no address i
   try {
     const joiner = await start("joiner", { "join-addr": `http://${service}` });
     expect(joiner.server.info.clusterId).toBe(founder.server.info.clusterId);
-    await until(async () => (await membersSeenBy(founder)).filter(({ status }) => status === "ready").length === 2);
+    await until(
+      "both members are ready",
+      async () => (await membersSeenBy(founder)).filter(({ status }) => status === "ready").length === 2,
+    );
   } finally {
     setServers(before);
   }
@@ -57,7 +61,7 @@ test("of two running nodes with one name that meet, one is in the ring, the othe
   const bridge = await start("c", { "node-name": "bridge", "join-addr": twins.map(({ server }) => `http://${server.info.grpc}`) });
   // The winner cannot always tell the other's claim from a stale one of its own predecessor, so only the loser is sure to log.
   const hasLost = ({ log }: ServerNode) => log.some((line) => /"level":"error".*two live nodes use one name.*"lost":true/.test(line));
-  await until(async () => {
+  await until("the twin that lost its name has logged it", async () => {
     const kept = (await membersSeenBy(bridge)).find(({ name }) => name === "twin")?.grpcAddress;
     return twins.some((twin) => twin.server.info.grpc !== kept && hasLost(twin));
   });

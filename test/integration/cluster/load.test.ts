@@ -4,7 +4,8 @@ import { MemberViews } from "../../../src/cluster/membership/member-view.ts";
 import { Membership } from "../../../src/cluster/membership/membership.ts";
 import { createMember } from "../../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
-import { ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { until } from "../../support/base/until.ts";
+import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 const clusterId = "00112233445566778899aabbccddeeff";
 
@@ -36,20 +37,20 @@ test("the other nodes hear how busy a node is, and compute their ring with its s
   expect(other.livePeers).toEqual([busy.address]);
   const seen = () => b.views.current.members.find(({ name }) => name === "a");
   busy.setLoad({ percent: 90, weightShare: 0.75 });
-  await until(() => seen()?.loadPercent === 90);
+  await until("the peer sees a load of 90%", () => seen()?.loadPercent === 90);
   expect(seen()?.weight).toBe(1.5);
-  await until(() => a.views.current.ring.sites.length === 2);
+  await until("the ring has two sites", () => a.views.current.ring.sites.length === 2);
   expect(b.views.current.ring.fingerprint).toBe(a.views.current.ring.fingerprint);
   // A node that has left the ring does not come back with another load.
   busy.setOwner(false);
   busy.setLoad({ percent: 20, weightShare: 1 });
-  await until(() => seen()?.loadPercent === 20);
+  await until("the peer sees a load of 20%", () => seen()?.loadPercent === 20);
   expect(b.views.current.ring.sites.map(({ name }) => name)).toEqual(["b"]);
 });
 
 test("a node measures its load from its start on", async () => {
   await using nodes = await ServerFixture.open();
   const node = await nodes.start("n1", {}, { env: { GITALY_CLUSTER_WEIGHT: "3" } });
-  await until(async () => (await node.metrics()).includes('gitaly_cluster_load_part{part="processor"}'));
+  await until("the node reports its CPU load", async () => (await node.metrics()).includes('gitaly_cluster_load_part{part="processor"}'));
   expect(await node.metrics()).toContain("gitaly_cluster_weight 3\n");
 });

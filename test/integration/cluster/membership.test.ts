@@ -3,9 +3,10 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodeNodeMeta } from "../../../src/cluster/membership/node-meta.ts";
 import { createMember } from "../../../src/gossip/index.ts";
+import { until } from "../../support/base/until.ts";
 import { sendForged } from "../../support/gossip/forged-packet.ts";
 import { aliveMessage } from "../../support/gossip/membership-state.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -40,7 +41,7 @@ test("with require_id, a member that does not name the cluster is neither listed
   await sendForged(node.server.info.gossip, aliveMessage("foreign", 1));
   await sendForged(node.server.info.gossip, aliveMessage("ours", 1, { meta: metaOf(node, 1) }));
   const names = async () => (await client.cluster.listMembers({})).members.map(({ name }) => name);
-  await until(async () => (await names()).includes("ours"));
+  await until("our member is listed", async () => (await names()).includes("ours"));
   expect(await names()).not.toContain("foreign");
   await using foreign = await createMember({ name: "foreign", bindHost: "127.0.0.1", bindPort: 0 });
   const [host = "", port] = node.server.info.gossip.split(":");
@@ -52,7 +53,9 @@ test("without require_id, a member that does not name the cluster is listed and 
   const node = await startReady({});
   await using client = clientOf(node);
   await sendForged(node.server.info.gossip, aliveMessage("foreign", 1));
-  await until(async () => (await client.cluster.listMembers({})).members.some(({ name }) => name === "foreign"));
+  await until("the foreign member is listed", async () =>
+    (await client.cluster.listMembers({})).members.some(({ name }) => name === "foreign"),
+  );
   const { members } = await client.cluster.listMembers({});
   expect(members.find(({ name }) => name === "foreign")).toMatchObject({ weight: 0, note: "owns nothing: not a Gitaly node" });
 });
@@ -62,7 +65,9 @@ test("a peer that announces a huge weight has the largest that can be configured
   await using client = clientOf(node);
   const greedy = async (incarnation: number, weight: number) => {
     await sendForged(node.server.info.gossip, aliveMessage("greedy", incarnation, { meta: metaOf(node, weight) }));
-    await until(async () => (await client.cluster.listMembers({})).members.some(({ note }) => note.endsWith(` ${weight}`)));
+    await until("a member's note names the weight", async () =>
+      (await client.cluster.listMembers({})).members.some(({ note }) => note.endsWith(` ${weight}`)),
+    );
   };
   await greedy(1, 1e12);
   await greedy(2, 2e12);

@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../../support/base/until.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { startDnsServer } from "../../support/network/dns-server.ts";
-import { ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 test("a node finds its database's replicas, lists repositories from them without the primary, and saves their list in its data directory", async () => {
   await using database = await startPostgresCluster({ replicas: 1 });
@@ -32,10 +33,10 @@ test("a node finds its database's replicas, lists repositories from them without
     return paths;
   };
   await client.repository.createRepository({ repository: { storageName: "default", relativePath: "a.git" } });
-  await until(async () => (await listed().catch((): string[] => [])).includes("a.git"));
+  await until("the repository is listed", async () => (await listed().catch((): string[] => [])).includes("a.git"));
   await database.caughtUp();
   const kept = JSON.parse(await readFile(join(node.dataDir, "database-hosts.json"), "utf8"));
   expect(kept.servers).toEqual([{ host: "127.0.0.1", port, name: "node.test" }]);
   await database.primary.stop();
-  await until(async () => (await listed().catch((): string[] => [])).includes("a.git"));
+  await until("the repository is listed again", async () => (await listed().catch((): string[] => [])).includes("a.git"));
 });

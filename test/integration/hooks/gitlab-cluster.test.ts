@@ -6,13 +6,14 @@ import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
 import { grpcToken } from "../../../src/policy/auth/index.ts";
 import type { RunningNode } from "../../../src/server/running-node.ts";
 import { deferred } from "../../support/base/deferred.ts";
+import { until } from "../../support/base/until.ts";
 import { TempRepo } from "../../support/git/temp-repo.ts";
 import { commitRequests, create } from "../../support/grpc/file-changes.ts";
 import { GitalyCaller, type Message, type RepositoryMessage } from "../../support/grpc/gitaly-scene.ts";
 import { jane } from "../../support/grpc/operation-user.ts";
 import { startGitlab } from "../../support/hooks/stub-gitlab.ts";
 import { startGitaly } from "../../support/server/gitaly-process.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 const zero = "0".repeat(40);
 const secret = "0123456789abcdef";
@@ -46,7 +47,7 @@ async function join(name: string): Promise<ServerNode> {
 }
 
 async function listedAsReady(name: string): Promise<void> {
-  for (const other of nodes) await until(async () => (await statusOf(name, other)) === "ready");
+  for (const other of nodes) await until(`${name} is ready`, async () => (await statusOf(name, other)) === "ready");
 }
 
 async function statusOf(name: string, node: ServerNode): Promise<string> {
@@ -206,7 +207,7 @@ test("a draining node serves callbacks until its pushes have ended", async () =>
   const pushing = push(callerOf(leaving), repository);
   const { quarantined } = await check.asked;
   const draining = leaving.server.drain();
-  await until(() => (leaving.server as RunningNode).drainProgress.step === "finish_calls");
+  await until("the drain waits for calls to finish", () => (leaving.server as RunningNode).drainProgress.step === "finish_calls");
   expect(await idOf(at(1), quarantined, tip)).toBe(tip);
   check.release();
   expect(await pushing).toContain("ok refs/heads/main");

@@ -6,6 +6,7 @@ import { type Clock, CodedError, systemClock } from "../../../src/base/index.ts"
 import { noMetrics } from "../../../src/observability/index.ts";
 import type { AuditEvent } from "../../../src/policy/audit/index.ts";
 import { CallLimits, noCallLimits } from "../../../src/policy/limits/index.ts";
+import { until } from "../../support/base/until.ts";
 import { ask, raw } from "../../support/http/http-ask.ts";
 import { startGateway } from "../../support/http/start-gateway.ts";
 import { testPipeline } from "../../support/policy/test-pipeline.ts";
@@ -255,18 +256,16 @@ describe("bodies", () => {
     socket.on("data", (chunk) => {
       answer += chunk;
     });
-    const until = async (text: string) => {
-      while (!answer.includes(text)) await once(socket, "data");
-    };
+    const received = (text: string) => until(`the response has ${JSON.stringify(text)}`, () => answer.includes(text));
     socket.write(
       `POST /a/git-receive-pack HTTP/1.1\r\nHost: x\r\nContent-Type: ${receivePack["Content-Type"]}\r\nTransfer-Encoding: chunked\r\nExpect: 100-continue\r\n\r\n`,
     );
-    await until("100 Continue");
+    await received("100 Continue");
     socket.write("5\r\nfirst\r\n");
-    await until("first");
+    await received("first");
     socket.write("6\r\nsecond\r\n0\r\n\r\n");
-    await until("second");
-    await until("\r\n0\r\n\r\n");
+    await received("second");
+    await received("\r\n0\r\n\r\n");
     socket.destroy();
   });
 

@@ -2,8 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageRoot } from "../../../src/base/index.ts";
+import { until } from "../../support/base/until.ts";
 import { groupsIn, metricsIn } from "../../support/observability/promql-names.ts";
-import { ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 const read = (...path: string[]) => readFileSync(join(packageRoot, "docs", ...path), "utf8");
 
@@ -34,7 +35,7 @@ test("a node has every metric that alerts and dashboard ask for, with these labe
   await using nodes = await ServerFixture.open();
   const node = await nodes.start("n1");
   // The database is opened in the background.
-  await until(async () => (await node.metrics()).includes("dblb_primaries"));
+  await until("the database metrics exist", async () => (await node.metrics()).includes("dblb_primaries"));
   const page = await node.metrics();
   const served = new Set([...page.matchAll(/^# TYPE (\w+) /gm)].map(([, name]) => name));
   const unknown = expressions.flatMap(({ where, expr }) => {

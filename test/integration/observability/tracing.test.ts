@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../../support/base/until.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { git } from "../../support/git/stock-git.ts";
 import { type ReceivedSpan, TraceReceiver } from "../../support/observability/trace-receiver.ts";
-import { ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 /** Two nodes that send their traces to `receiver`, and a repository that the first one does not own. */
 async function startTraced(nodes: ServerFixture, receiver: TraceReceiver, database: string) {
@@ -57,6 +58,7 @@ test("a push and a clone through a redirect are one trace each, with the work on
   const traceOf = (name: string) =>
     receiver.traceWith((span) => span.name === name && span.attributes["gitaly.repository"] === repository.relativePath);
   await until(
+    "the first node's push and fetch spans have arrived",
     () => [...traceOf("POST git-receive-pack"), ...traceOf("POST git-upload-pack")].filter(({ node }) => node === first.node).length === 2,
   );
   const push = traceOf("POST git-receive-pack");
@@ -88,11 +90,14 @@ test("a call of the client library is one trace, however many nodes it asks, and
   for await (const _page of traced.cluster.listRepositories({ prefix: "" }));
 
   const exists = () => receiver.traceWith(({ name }) => name === "gitaly.RepositoryService/RepositoryExists");
-  await until(() => exists().filter(({ name }) => name.endsWith("/RepositoryExists")).length === 2);
+  await until(
+    "both RepositoryExists spans have arrived",
+    () => exists().filter(({ name }) => name.endsWith("/RepositoryExists")).length === 2,
+  );
   expect(exists().find(({ node }) => node === first.node)?.attributes["gitaly.redirected"]).toBe(true);
   expect(pathsOf(exists(), second.node)).toContain("gitaly.RepositoryService/RepositoryExists > store get");
   const own = () => receiver.spans.filter((span) => span.traceId === traceId).map(({ name }) => name);
-  await until(() => own().includes("database SELECT"));
+  await until("the database span has arrived", () => own().includes("database SELECT"));
   expect(own().filter((name) => name === "gitaly.RefService/FindDefaultBranchName")).toHaveLength(2);
 });
 

@@ -6,12 +6,13 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { openClient } from "../../../src/cli/open-client.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { readAll } from "../../support/base/read-all.ts";
+import { until } from "../../support/base/until.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { writeHook } from "../../support/hooks/hook-scenes.ts";
 import { downloadLfs, lfsOid, uploadLfs } from "../../support/server/model/lfs.ts";
 import { repositoryAt } from "../../support/server/model/world.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 // Random bytes do not compress, so a pack holds them as they are.
 const secret = randomBytes(4096);
@@ -60,7 +61,10 @@ async function addNodes(...names: string[]): Promise<void> {
   for (const node of nodes) {
     await node.server.whenReady(neverAborted);
     await using own = clientOf(node);
-    await until(async () => (await own.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === nodes.length);
+    await until(
+      "every member is ready",
+      async () => (await own.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === nodes.length,
+    );
   }
 }
 

@@ -6,9 +6,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { encodePkt } from "../../../src/git/protocol/pkt-line.ts";
 import { createMetrics } from "../../../src/observability/index.ts";
 import { tempDir } from "../../support/base/temp-dir.ts";
+import { until } from "../../support/base/until.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { type ServicesNode, startServicesNode } from "../../support/grpc/services-node.ts";
-import { until } from "../../support/server/server-fixture.ts";
 
 const name = { storageName: "default", relativePath: "a.git" };
 const megabytes = 3;
@@ -65,7 +65,10 @@ test.each([
   expect([...together, await clone(...options)]).toEqual(Array.from({ length: 7 }, () => commits));
   expect([await count("computed"), await count("shared")]).toEqual([1, 6]);
   const isLarge = !options.includes("--filter=blob:none");
-  await until(async () => (await kept("disk")) > megabytes * 1e6 === isLarge && (await kept("memory")) < 1e5);
+  await until(
+    "only a large response is kept on disk, and none in memory",
+    async () => (await kept("disk")) > megabytes * 1e6 === isLarge && (await kept("memory")) < 1e5,
+  );
 });
 
 test("a clone has what was pushed before it, also after a force push, a new tag and a compaction", async () => {
@@ -171,5 +174,5 @@ test("answers that do not fit into their disk space reach those who read them al
   const before = await count("computed");
   await clone();
   expect(await count("computed")).toBe(before + 1);
-  await until(async () => (await kept("disk")) + (await kept("memory")) < 1e5);
+  await until("the kept responses are dropped", async () => (await kept("disk")) + (await kept("memory")) < 1e5);
 });

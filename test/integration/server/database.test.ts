@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../../support/base/until.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
-import { ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture } from "../../support/server/server-fixture.ts";
 
 const repository = (relativePath: string) => ({ storageName: "default", relativePath });
 
@@ -27,7 +28,7 @@ test("listings and creates work while the external primary is down, and the cata
   // Two hops already: neither node redirects the call.
   const here = { metadata: { "gitaly-redirect-hops": "2" } };
   await writing.repository.createRepository({ repository: repository("before.git") }, here);
-  await until(async () => (await listed(reading).catch((): string[] => [])).includes("before.git"));
+  await until("before.git is listed", async () => (await listed(reading).catch((): string[] => [])).includes("before.git"));
 
   const role = (path: string) => fetch(`http://${reader.server.info.http}${path}`);
   expect(await role(`/primary?server=127.0.0.1:${database.primary.port}`)).toMatchObject({ status: 200 });
@@ -41,12 +42,12 @@ test("listings and creates work while the external primary is down, and the cata
   ]);
 
   await database.primary.stop();
-  await until(async () => (await role("/primary")).status === 503);
+  await until("/primary responds with 503", async () => (await role("/primary")).status === 503);
   expect(await role("/replica?lag=16MB")).toMatchObject({ status: 200 });
   expect(await listed(reading)).toEqual(["before.git"]);
   await writing.repository.createRepository({ repository: repository("meanwhile.git") }, here);
   expect(await reading.repository.repositoryExists({ repository: repository("meanwhile.git") })).toEqual({ exists: true });
 
   await database.primary.start();
-  await until(async () => (await listed(reading)).includes("meanwhile.git"));
+  await until("meanwhile.git is listed", async () => (await listed(reading)).includes("meanwhile.git"));
 });

@@ -7,8 +7,9 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { createMetrics, type MetricsRegistry } from "../../../src/observability/index.ts";
 import { createServer } from "../../../src/server/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { until } from "../../support/base/until.ts";
 import { ask } from "../../support/http/http-ask.ts";
-import { readFacts, ServerFixture, until } from "../../support/server/server-fixture.ts";
+import { readFacts, ServerFixture } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -55,7 +56,7 @@ test("a founder becomes ready, writes its ready file, drains at once when it is 
   expect(await accepts(server.info.http)).toBe(false);
   expect(existsSync(join(dataDir, "lock"))).toBe(false);
   expect(log.filter((line) => line.includes('"level":"error"'))).toEqual([]);
-  await until(() => process.getActiveResourcesInfo().length <= before);
+  await until("the node's handles and timers are closed", () => process.getActiveResourcesInfo().length <= before);
 });
 
 test("two nodes in one process form a cluster, and the other one knows when one drains and leaves", async () => {
@@ -65,14 +66,14 @@ test("two nodes in one process form a cluster, and the other one knows when one 
   const second = await nodes.start("n2", { "join-addr": [`http://${first.server.info.grpc}`] }, { env });
   await second.server.whenReady(neverAborted);
   expect(second.server.info.clusterId).toBe(first.server.info.clusterId);
-  await until(async () => (await first.metrics()).includes('gitaly_cluster_members{status="ready"} 2'));
+  await until("both members are ready", async () => (await first.metrics()).includes('gitaly_cluster_members{status="ready"} 2'));
 
   const draining = second.server.drain();
   const ready = await ask(portOf(second.server.info.http), "/-/ready");
   expect([ready.status, ready.body]).toEqual([503, expect.stringContaining("draining")]);
-  await until(async () => (await first.metrics()).includes('gitaly_cluster_members{status="draining"} 1'));
+  await until("one member is draining", async () => (await first.metrics()).includes('gitaly_cluster_members{status="draining"} 1'));
   await draining;
-  await until(async () => (await first.metrics()).includes('gitaly_cluster_members{status="left"} 1'));
+  await until("one member has left", async () => (await first.metrics()).includes('gitaly_cluster_members{status="left"} 1'));
 });
 
 test("a node that drains waits for the configured time if there are other members, and a second request ends the wait", async () => {
@@ -98,7 +99,7 @@ test("a node that drains waits for the configured time if there are other member
 
 test("a node that waits for its cluster can be stopped at once", async () => {
   const { server, readyFile, dataDir } = await nodes.start("n1", { "join-addr": ["http://127.0.0.1:1"] });
-  await until(() => server.waitingFor().includes("no member responds"));
+  await until("the node reports that no member responds", () => server.waitingFor().includes("no member responds"));
   expect((await ask(portOf(server.info.http), "/-/ready")).status).toBe(503);
   const startedMs = performance.now();
   await server.drain();
@@ -118,7 +119,7 @@ test("a node that is stopped at the end of its start never becomes ready, and le
   };
   const { server, log, readyFile } = await nodes.start("n1", {}, { metrics: { ...registry, gauge } });
   drain = () => server.drain();
-  await until(() => drained !== undefined);
+  await until("the drain has begun", () => drained !== undefined);
   await drained;
   await server.closed;
   expect(log.join("\n")).toContain('"message":"draining"');
@@ -161,7 +162,7 @@ test.each(["--listen-addr", "--http-addr", "--gossip-addr"])(
     const flags = { [flag.slice(2)]: `127.0.0.1:${taken.port}` };
     const failing = nodes.start("n1", flags).then(({ server }) => server.whenReady(neverAborted));
     expect(await failureOf(failing)).toMatchObject({ code: "failed_precondition", message: "the listener's port is taken" });
-    await until(() => !existsSync(join(nodes.root, "n1", "lock")));
+    await until("the lock file is removed", () => !existsSync(join(nodes.root, "n1", "lock")));
   },
 );
 

@@ -10,9 +10,10 @@ import type { Status__Output } from "../../../src/proto/gen/google/rpc/Status.ts
 import type { ProtoGrpcType } from "../../../src/proto/gen/smarthttp.ts";
 import { messageCodec } from "../../../src/proto/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { until } from "../../support/base/until.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { grpcObject } from "../../support/grpc/grpc-object.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 const limits = `
 [[concurrency]]
@@ -97,11 +98,11 @@ describe.each(["a cluster", "a plain disk"])("on %s", (mode) => {
     call.on("error", () => {});
     call.on("data", () => {});
     call.write({ repository, glId: "user-1" });
-    await until(() => inProgress(method));
+    await until(`${method} is in progress`, () => inProgress(method));
     return {
       [Symbol.asyncDispose]: async () => {
         call.cancel();
-        await until(async () => !(await inProgress(method)));
+        await until(`${method} is no longer in progress`, async () => !(await inProgress(method)));
       },
     };
   }
@@ -147,7 +148,7 @@ describe.each(["a cluster", "a plain disk"])("on %s", (mode) => {
     };
     const complete = "00000009done\n";
     const held = fetchFor("10.0.0.1", "a.git", "");
-    await until(async () => /^gitaly_pack_objects_in_progress 1$/m.test(await node.metrics()));
+    await until("pack-objects is in progress", async () => /^gitaly_pack_objects_in_progress 1$/m.test(await node.metrics()));
     const refused = fetchFor("10.0.0.1", "b.git", complete);
     refused.call.end();
     expect(await refused.ended).toMatchObject({ code: status.RESOURCE_EXHAUSTED, details: "maximum time in concurrency queue reached" });

@@ -4,10 +4,11 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted, quarantinePath } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { until } from "../../support/base/until.ts";
 import { git, runGit } from "../../support/git/stock-git.ts";
 import { TlsFiles } from "../../support/network/tls-files.ts";
 import { startCommand } from "../../support/server/gitaly-process.ts";
-import { readFacts, ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { readFacts, ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 let files: TlsFiles;
@@ -35,7 +36,10 @@ test("nodes with TLS join over it, send clients to each other's listeners with T
   const all = [first, second, third];
   for (const node of all) {
     await using client = new GitalyClient({ addresses: overTls(node), tls });
-    await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 3);
+    await until(
+      "three members are ready",
+      async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 3,
+    );
   }
   expect(readFacts(first.readyFile)).toMatchObject({ grpcs: first.server.info.grpcs, https: first.server.info.https });
 
@@ -76,7 +80,7 @@ test("where nodes ask for certificates, they show each other their own", async (
     key: await readFile(files.options.keyPath ?? "", "utf8"),
   };
   await using member = new GitalyClient({ addresses: overTls(second), tls: certificates });
-  await until(async () => (await member.cluster.listMembers({})).members.length === 2);
+  await until("the cluster has two members", async () => (await member.cluster.listMembers({})).members.length === 2);
   const repository = { storageName: "default", relativePath: "a.git", gitObjectDirectory: quarantinePath("0123", first.server.info.node) };
   // This is the first node's own error, so the callback was relayed.
   expect((await failureOf(member.repository.hasLocalBranches({ repository }))).message).toMatch(/^no push is checked here/);
@@ -87,7 +91,7 @@ test("where nodes ask for certificates, they show each other their own", async (
 test("a node that does not trust the others waits, and says why", async () => {
   const first = await ready("n1");
   const node = await nodes.start("n2", { "join-addr": [overTls(first)] });
-  await until(() => node.server.waitingFor().includes("certificate"));
+  await until("the node reports a certificate problem", () => node.server.waitingFor().includes("certificate"));
   expect(node.server.waitingFor()).toMatch(/^no member responds yet \(https:.*certificate/);
 });
 

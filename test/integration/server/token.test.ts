@@ -5,7 +5,8 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { until } from "../../support/base/until.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -30,6 +31,7 @@ async function together(secret: string, ...members: ServerNode[]): Promise<void>
   for (const node of members) {
     await using client = new GitalyClient({ addresses: grpc(node), token: secret });
     await until(
+      "every member is ready",
       async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === members.length,
     );
   }
@@ -59,7 +61,7 @@ test.each<[string, Env, (node: ServerNode) => string, RegExp]>([
 test("a node that was in the cluster before does not come back with another token, with a join address or without", async () => {
   const first = await ready("n1", token("one"));
   const second = await ready("n2", token("one"), grpc(first));
-  await until(() => existsSync(join(second.dataDir, "peers.json")));
+  await until("the second node has saved its peers", () => existsSync(join(second.dataDir, "peers.json")));
   await second.server.drain();
   const again = await nodes.start("n2", { "join-addr": [grpc(first)] }, { env: token("two") });
   expect((await failureOf(again.server.closed)).code).toBe("permission_denied");

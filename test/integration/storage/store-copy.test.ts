@@ -5,9 +5,10 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { copyStore, runChecks } from "../../../src/server/index.ts";
+import { until } from "../../support/base/until.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
-import { ServerFixture, type ServerNode, until } from "../../support/server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -64,7 +65,7 @@ test("nodes on a store and on its copy refuse each other, and the served copy is
 test("a node that moves before its peers have stopped leaves the copy unopened, and can go back", async () => {
   const founder = await start("n1", "a");
   const joiner = await start("n2", "a", via(founder));
-  await until(() => existsSync(join(joiner.dataDir, "peers.json")));
+  await until("the joiner has saved its peers", () => existsSync(join(joiner.dataDir, "peers.json")));
   await joiner.server.drain();
   // The root of a volume.
   mkdirSync(dir("b/lost+found/x"), { recursive: true });
@@ -86,7 +87,7 @@ test("Azure containers of one name in two accounts are different stores", async 
 test("a node on a file-by-file copy is refused, through a join address and through the members that it knew", async () => {
   const founder = await start("n1", "a");
   const joiner = await start("n2", "a", via(founder));
-  await until(() => existsSync(join(joiner.dataDir, "peers.json")));
+  await until("the joiner has saved its peers", () => existsSync(join(joiner.dataDir, "peers.json")));
   await joiner.server.drain();
   cpSync(dir("a"), dir("b"), { recursive: true, filter: (path) => !/\/(\.tmp|probe|leases)$/.test(path) });
   const refusal = { code: "cluster_mismatch", message: expect.stringContaining("another copy of the object store") };
@@ -97,12 +98,15 @@ test("a node on a file-by-file copy is refused, through a join address and throu
 test("after a move, nodes find each other without a join address, and none returns to the old store unnoticed", async () => {
   const founder = await start("n1", undefined);
   const joiner = await start("n2", undefined, via(founder));
-  await until(() => existsSync(join(joiner.dataDir, "peers.json")));
+  await until("the joiner has saved its peers", () => existsSync(join(joiner.dataDir, "peers.json")));
   await Promise.all([founder.server.destroy(), joiner.server.destroy()]);
   expect(await copy(dir("n1/objects"), dir("b"))).toMatchObject({ code: 0 });
   const moved = [await start("n1", "b", { "gossip-addr": founder.server.info.gossip }), await start("n2", "b")];
   await using client = new GitalyClient({ addresses: `http://${moved[0]?.server.info.grpc}` });
-  await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2);
+  await until(
+    "both members are ready",
+    async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2,
+  );
   await Promise.all(moved.map(({ server }) => server.destroy()));
   for (const name of ["n1", "n2"]) await expect(start(name, undefined)).rejects.toThrow("has moved to a copy");
   const checks: string[] = [];
@@ -116,7 +120,10 @@ test("a node whose database has the catalog of another store says so in its stat
   await using postgres = await startPostgresCluster({ replicas: 0 });
   const flags = { database: postgres.primary.url };
   await start("n2", "a", flags);
-  await until(async () => (await postgres.sql(postgres.primary, "SELECT FROM gitaly.reconciliation").catch(() => [])).length > 0);
+  await until(
+    "the catalog has a reconciliation row",
+    async () => (await postgres.sql(postgres.primary, "SELECT FROM gitaly.reconciliation").catch(() => [])).length > 0,
+  );
   const other = await start("n3", "b", flags);
   await using client = new GitalyClient({ addresses: `http://${other.server.info.grpc}` });
   const failures = async () => (await client.cluster.status({})).checks.filter(({ ok }) => !ok).map(({ message }) => message);

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
+import { until } from "../../support/base/until.ts";
 import { sendForged } from "../../support/gossip/forged-packet.ts";
 import { buildGoAgent } from "../../support/gossip/go-agent.ts";
-import { type GossipPeer, until } from "../../support/gossip/gossip-peer.ts";
+import type { GossipPeer } from "../../support/gossip/gossip-peer.ts";
 import { MixedCluster } from "../../support/gossip/mixed-cluster.ts";
 import type { OurPeer } from "../../support/gossip/our-peer.ts";
 
@@ -115,7 +116,12 @@ describe("a cluster of two Go members and four of ours", () => {
       const views = await Promise.all([known(o2, g1), known(o1, o2), known(o4, g2), known(o4, o3)]);
       return views.join(" | ");
     };
-    await until(async () => (await forgotten()) === "g1,o1,o2 | g1,o1,o2 | g2,o3,o4 | g2,o3,o4", 60_000, forgotten);
+    await until(
+      "each side has forgotten the other",
+      async () => (await forgotten()) === "g1,o1,o2 | g1,o1,o2 | g2,o3,o4 | g2,o3,o4",
+      60_000,
+      forgotten,
+    );
     await heal(cluster.peers);
     await cluster.agree(all, 40_000);
     expectBothSides([g1, o1, o2], [g2, o3, o4]);
@@ -139,6 +145,7 @@ describe("a cluster of two Go members and four of ours", () => {
     };
     for (const node of ["g1", "o2"])
       await until(
+        `${node} has refuted the suspicion`,
         () => refuted(node, (before.get(node)?.incarnation ?? 0) + 1),
         10_000,
         () => node,
@@ -148,6 +155,7 @@ describe("a cluster of two Go members and four of ours", () => {
     await sendForged(o2.address, { type: "dead", node: "o2", incarnation: between.get("o2")?.incarnation ?? 0, from: "g2" });
     for (const node of ["g1", "o2"])
       await until(
+        `${node} has refuted that it is dead`,
         () => refuted(node, (between.get(node)?.incarnation ?? 0) + 1),
         10_000,
         () => node,
@@ -172,6 +180,7 @@ describe("a cluster of two Go members and four of ours", () => {
     await goIntruder.join(g2.address);
     const noticed = (peer: GossipPeer) => peer.log.of("o1").includes("conflict");
     await until(
+      "both kinds of peer have noticed the name conflict",
       () => noticed(g2) && noticed(o1),
       15_000,
       () => cluster.peers.map(({ name, log }) => [name, log.of("o1")]),

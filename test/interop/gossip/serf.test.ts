@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../../support/gossip/gossip-peer.ts";
+import { until } from "../../support/base/until.ts";
 import { SerfAgent, type SerfMember, serfMissing } from "../../support/gossip/serf-agent.ts";
 import { SerfPeer, type SerfTags, serfMeta } from "../../support/gossip/serf-peer.ts";
 
@@ -46,6 +46,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
 
   test("are all alive to both kinds, with their tags and serf's protocol version", async () => {
     await until(
+      "both agents list all four as alive",
       async () => (await Promise.all(["s1", "s2", "o1", "o2"].map((name) => bothSay(name, "alive")))).every(Boolean),
       40_000,
       views,
@@ -55,6 +56,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
       expect(member).toMatchObject({ addr: o1.address, tags: { lang: "node", role: "interop" }, protocol: { version: 4 } });
     }
     await until(
+      "our peers know four members",
       () => [o1, o2].every((peer) => peer.member.members().length === 4),
       40_000,
       () => [o1.member.members(), o2.member.members()],
@@ -70,12 +72,14 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await s1.command("tags", "-set", "role=db");
     const shown = async (agent: SerfAgent) => (await agent.members()).find(({ name }) => name === "o1")?.tags["role"] === "changed";
     await until(
+      "both agents show our changed tag",
       async () => (await shown(s1)) && (await shown(s2)),
       40_000,
       () => Promise.all([s1.members(), s2.members()]),
     );
     const updated = (peer: SerfPeer) => tagsAre(peer, "s1", { role: "db" });
     await until(
+      "our peers show the agent's changed tag",
       () => updated(o1) && updated(o2),
       40_000,
       () => [stateOf(o1, "s1"), stateOf(o2, "s1")],
@@ -83,6 +87,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await s2.command("event", "deploy", "now");
     const userEvent = 3;
     await until(
+      "our peers have heard the user event",
       () => o1.heard.has(userEvent) && o2.heard.has(userEvent),
       20_000,
       () => [[...o1.heard], [...o2.heard]],
@@ -98,30 +103,33 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
 
   test("agree on who left and who failed", async () => {
     o1.announceLeave();
-    await until(() => bothSay("o1", "leaving"), 20_000, views);
+    await until("both agents list o1 as leaving", () => bothSay("o1", "leaving"), 20_000, views);
     await o1.leave();
-    await until(() => bothSay("o1", "left"), 20_000, views);
+    await until("both agents list o1 as left", () => bothSay("o1", "left"), 20_000, views);
     await o1.member.destroy();
 
     const failing = o2.member.destroy();
-    await until(() => bothSay("o2", "failed"), 60_000, views);
+    await until("both agents list o2 as failed", () => bothSay("o2", "failed"), 60_000, views);
     await failing;
 
     await using o3 = await SerfPeer.start("o3", {});
     await o3.join(s2.address);
     await until(
+      "o3 lists both agents as alive",
       () => stateOf(o3, "s1")?.state === "alive" && stateOf(o3, "s2")?.state === "alive",
       20_000,
       () => o3.member.members(),
     );
     await s2.command("leave");
     await until(
+      "o3 lists s2 as left",
       () => stateOf(o3, "s2")?.state === "left",
       20_000,
       () => o3.member.members(),
     );
     await s1.kill();
     await until(
+      "o3 lists s1 as dead",
       () => stateOf(o3, "s1")?.state === "dead",
       60_000,
       () => o3.member.members(),
@@ -139,7 +147,7 @@ describe.skipIf(missing !== undefined)("two serf agents and two members of ours"
     await using o3 = await SerfPeer.start("o3", {}, [key]);
     await s3.command("join", o3.address);
     const seen = async () => (await statuses(s3))["o3"] === "alive" && stateOf(o3, "s3")?.state === "alive";
-    await until(seen, 20_000, () => [s3.log, o3.member.members()]);
+    await until("s3 and o3 list each other as alive", seen, 20_000, () => [s3.log, o3.member.members()]);
     await using stranger = await SerfPeer.start("o4", {});
     await expect(stranger.join(s3.address)).rejects.toMatchObject({ code: "cluster_mismatch" });
     expect(await statuses(s3)).toEqual({ s3: "alive", o3: "alive" });

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import type { MemberRecord } from "../../../src/gossip/index.ts";
+import { until } from "../../support/base/until.ts";
 import { buildGoAgent } from "../../support/gossip/go-agent.ts";
-import { type GossipPeer, until } from "../../support/gossip/gossip-peer.ts";
+import type { GossipPeer } from "../../support/gossip/gossip-peer.ts";
 import { MixedCluster, type MixedClusterOptions, type SixPeers } from "../../support/gossip/mixed-cluster.ts";
 import { sized } from "../../support/project/soak.ts";
 
@@ -78,6 +79,7 @@ describe("a cluster of two Go members and four of ours", () => {
         await peer.setMeta(meta);
         const know = (other: GossipPeer) => other === peer || other.log.of(peer.name).at(-1) === `update ${meta}`;
         await until(
+          `every peer has the new metadata of ${peer.name}`,
           () => cluster.peers.every(know),
           15_000,
           () => cluster.peers.filter((other) => !know(other)).map(({ name, log }) => [name, log.of(peer.name)]),
@@ -99,6 +101,7 @@ async function exchange({ peers }: MixedCluster, { g1, g2, o1, o2, o3, o4 }: Six
   const know = ({ name, log }: GossipPeer) =>
     Object.entries(largeMeta).every(([changed, meta]) => changed === name || log.of(changed).at(-1) === `update ${meta}`);
   await until(
+    "every peer has the large metadata",
     () => peers.every(know),
     15_000,
     () => peers.filter((peer) => !know(peer)).map(({ name, log }) => [name, log.of("g1"), log.of("o1"), log.of("o2")]),
@@ -117,6 +120,7 @@ async function exchange({ peers }: MixedCluster, { g1, g2, o1, o2, o3, o4 }: Six
   await o4.send(g2.address, "07", false);
   await o4.send(g1.address, "08", true);
   await until(
+    "every message has arrived",
     () => crossed() && heard("05", o3) && heard("06", o4) && heard("07", g2) && heard("08", g1),
     10_000,
     () => peers.map(({ name, log }) => [name, log.messages]),

@@ -1,5 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
-
 export type KeyChange = "add" | "use" | "remove";
 
 /**
@@ -50,14 +48,5 @@ export class PeerLog {
   /** The events of `member`, in order: "join META", "update META", "leave", "conflict". */
   of(member: string): readonly string[] {
     return this.#seen.get(member) ?? [];
-  }
-}
-
-/** Waits until the condition holds. Rejects after `withinMs` with the description of the current state. */
-export async function until(condition: () => boolean | Promise<boolean>, withinMs: number, describe: () => unknown): Promise<void> {
-  const end = Date.now() + withinMs;
-  while (!(await condition())) {
-    if (Date.now() >= end) throw new Error(`not within ${withinMs} ms: ${JSON.stringify(await describe())}`);
-    await delay(20);
   }
 }

@@ -1,6 +1,6 @@
 import { neverAborted, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { bindUdpTcp, createMember, type GossipStream, type Transport } from "../../../src/gossip/index.ts";
-import { until } from "../server/server-fixture.ts";
+import { until } from "../base/until.ts";
 
 /** Joins a cluster as a stranger that speaks gossip, and returns all bytes that it gets until it knows the nodes `names`. */
 export async function listenToGossip(address: string, names: readonly string[]): Promise<string> {
@@ -45,7 +45,7 @@ export async function listenToGossip(address: string, names: readonly string[]):
   );
   try {
     await member.join([{ host, port: Number(port) }], neverAborted);
-    await until(() => names.every((name) => heard.includes(name)));
+    await until("the listener has heard every name", () => names.every((name) => heard.includes(name)));
     return heard;
   } finally {
     await member.destroy();

@@ -1,6 +1,7 @@
+import { until } from "../base/until.ts";
 import { startGoAgent } from "./go-agent.ts";
 import { GoPeer } from "./go-peer.ts";
-import { type GossipPeer, until } from "./gossip-peer.ts";
+import type { GossipPeer } from "./gossip-peer.ts";
 import type { JsonAgent } from "./json-agent.ts";
 import { OurPeer, type OurPeerOptions } from "./our-peer.ts";
 
@@ -111,6 +112,7 @@ export class MixedCluster implements AsyncDisposable {
     const wanted = names.join();
     const views = async () => Promise.all(peers.map(async (peer) => `${peer.name}: ${(await peer.live()).join()}`));
     await until(
+      "the peers agree on who is alive",
       async () => (await views()).every((view) => view.endsWith(`: ${wanted}`)),
       withinMs,
       async () => ({ wanted, views: await views() }),

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
+import { until } from "../base/until.ts";
 import { freeUdpTcpPort } from "../network/free-port.ts";
-import { until } from "./gossip-peer.ts";
 
 const run = promisify(execFile);
 
@@ -64,7 +64,7 @@ export class SerfAgent implements AsyncDisposable {
           () => true,
           () => false,
         );
-      await until(answers, 20_000, () => agent.log);
+      await until("the serf agent responds", answers, 20_000, () => agent.log);
       return agent;
     } catch (error) {
       await agent.kill();

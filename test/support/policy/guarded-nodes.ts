@@ -1,6 +1,7 @@
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
-import { ServerFixture, type ServerNode, until } from "../server/server-fixture.ts";
+import { until } from "../base/until.ts";
+import { ServerFixture, type ServerNode } from "../server/server-fixture.ts";
 
 /** Two nodes that share repositories out, and a client of theirs. */
 export interface GuardedNodes extends AsyncDisposable {
@@ -24,7 +25,10 @@ export async function startGuardedNodes(env: (root: string) => Promise<Record<st
   const members = [first, second] as const;
   const token = settings.env["GITALY_AUTH_TOKEN"];
   const client = new GitalyClient({ addresses: members.map(({ server }) => server.info.grpc), ...(token === undefined ? {} : { token }) });
-  await until(async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2);
+  await until(
+    "both members are ready",
+    async () => (await client.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2,
+  );
   const repository = (relativePath: string) => ({ storageName: "default", relativePath });
   return {
     ...{ root: fixture.root, members, client },

@@ -6,10 +6,11 @@ import { json } from "node:stream/consumers";
 import { expect } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../base/until.ts";
 import { git } from "../git/stock-git.ts";
 import { listenHttp } from "../http/stub-http.ts";
 import { withoutDatabase } from "../server/gitaly-process.ts";
-import { ServerFixture, type ServerNode, until } from "../server/server-fixture.ts";
+import { ServerFixture, type ServerNode } from "../server/server-fixture.ts";
 import { MemoryObjectStore } from "../storage/memory-object-store.ts";
 import { type S3Fault, startS3Front } from "../storage/s3-front.ts";
 import { type Attempt, type EntryPoint, entryPoints, rightSecret } from "./entry-points.ts";
@@ -73,7 +74,10 @@ export async function startScene(): Promise<void> {
   nodes = [first, await start("n2", { "join-addr": [`http://${first.server.info.grpc}`] })];
   for (const { server } of nodes) {
     await using own = new GitalyClient({ addresses: server.info.grpc, token: rightSecret });
-    await until(async () => (await own.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2);
+    await until(
+      "both members are ready",
+      async () => (await own.cluster.listMembers({})).members.filter(({ status }) => status === "ready").length === 2,
+    );
   }
   client = kept(new GitalyClient({ addresses: first.server.info.grpc, token: rightSecret }));
   await client.repository.createRepository({ repository: named("template.git") });

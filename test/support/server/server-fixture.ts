@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Config } from "../../../src/config/index.ts";
 import { loadConfig } from "../../../src/config/index.ts";
 import { createMetrics, type LogFields, type Logger } from "../../../src/observability/index.ts";
@@ -99,11 +98,6 @@ export class ServerFixture implements AsyncDisposable {
     await removeDataDirs(this.root);
     await this.#dir[Symbol.asyncDispose]();
   }
-}
-
-/** Waits until `condition` holds. Other nodes cause it at their own pace. */
-export async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await condition())) await delay(20);
 }
 
 /** Reads the facts in a ready file. */

@@ -6,6 +6,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
+import { until } from "../base/until.ts";
 import { freePort } from "../network/free-port.ts";
 
 const run = promisify(execFile);
@@ -136,17 +137,14 @@ function environment(conf: string): NodeJS.ProcessEnv {
 
 /** Polls until `ask` returns true. Gives up after two minutes, or when `child` has ended. */
 async function ready(child: ChildProcess, ask: () => Promise<boolean>): Promise<void> {
-  await until(async () => {
-    if (child.exitCode !== null) throw new Error(`${child.spawnfile} ended with ${child.exitCode}`);
-    return await ask();
-  }, `${child.spawnfile} did not become ready in two minutes`);
-}
-
-/** Polls until `ask` returns true. Throws `complaint` after two minutes. */
-async function until(ask: () => Promise<boolean>, complaint: string): Promise<void> {
-  for (const end = Date.now() + 120_000; Date.now() < end; await new Promise((resolve) => setTimeout(resolve, 100)))
-    if (await ask()) return;
-  throw new Error(complaint);
+  await until(
+    `${child.spawnfile} is ready`,
+    async () => {
+      if (child.exitCode !== null) throw new Error(`${child.spawnfile} ended with ${child.exitCode}`);
+      return await ask();
+    },
+    120_000,
+  );
 }
 
 async function accepts(port: number): Promise<boolean> {
