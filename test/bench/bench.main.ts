@@ -1,5 +1,7 @@
+import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { buildGoAgent, startGoAgent } from "../support/gossip/go-agent.ts";
+import { releaseBuild, releases } from "../support/releases/builds.ts";
 import { startRadosgw } from "../support/storage/radosgw.ts";
 import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
@@ -27,11 +29,14 @@ import { type LoadOptions, runLoad, scenarios } from "./load.ts";
 import { describeLoad } from "./load-report.ts";
 import { loadOurs } from "./load-servers.ts";
 import { benchLongLists } from "./long-lists.ts";
+import { loadWarning } from "./machine-load.ts";
 import { benchPacks } from "./packs.ts";
 import { benchPages } from "./pages.ts";
 import { benchReads } from "./reads.ts";
 import { benchRedirect } from "./redirect.ts";
 import { benchRefs } from "./refs.ts";
+import { benchRegression } from "./regression/regression.ts";
+import { rows } from "./regression/rows.ts";
 import { benchRelay } from "./relay.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
@@ -40,7 +45,8 @@ import { benchTransfers } from "./storage-transfers.ts";
 import { benchUriClones } from "./uri-clones.ts";
 
 // npm run bench [-- NAME...]: runs the named benchmarks, or all of them, at full size. --goals adds the goals. storage takes --pushes 10000, calls --packs 64, forks and cold --repo PATH, forge and latency --repo PATH, --peer HOST:PORT and --method CommitDiff (latency: forge, small or holder).
-// clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Two run only by name:
+// clones, calls and creates take --store radosgw; calls and creates take --before CHECKOUT. Three run only by name:
+// regression [--releases COMMIT,...] [--rows push,batch,...] [--rounds 5] [--scale 1],
 // gossip-soak [--minutes 60] and load [--scenario branch|repo|session] [--clients 16] [--seconds 20] [--store radosgw] [--processes 1 | --addr URL [--pid PID]].
 const progress = (line: string) => process.stderr.write(`${line}\n`);
 const write = (line: string) => process.stdout.write(`${line}\n`);
@@ -149,6 +155,36 @@ async function load(): Promise<void> {
   }
 }
 
+/** Compares this build with earlier releases, by default with all of them and in all rows. */
+async function regression(): Promise<void> {
+  const keys = rows.map(({ key }) => key);
+  const chosen = values.rows?.split(",") ?? keys;
+  const commits = values.releases?.split(",") ?? releases.map(({ commit }) => commit);
+  const [rounds, scale] = [Number(values.rounds), Number(values.scale)];
+  if (!chosen.every((key) => keys.includes(key))) usageError(`--rows takes a list of ${keys.join(", ")}`);
+  if (!commits.every((commit) => /^[0-9a-f]{7,40}$/.test(commit))) usageError("--releases takes a list of commit ids");
+  if (!Number.isInteger(rounds) || rounds < 1) usageError("--rounds takes a positive integer");
+  if (!Number.isFinite(scale) || scale <= 0) usageError("--scale takes a positive number");
+  const built = [];
+  for (const name of commits) {
+    progress(`preparing the build of ${name}`);
+    built.push({ name, build: await releaseBuild(name) });
+  }
+  write("\nregression\n");
+  for await (const line of benchRegression({ releases: built, rows: rows.filter(({ key }) => chosen.includes(key)), rounds, scale }))
+    write(line);
+}
+
+function warnOfLoad(when: "before" | "after"): void {
+  const warning = loadWarning(loadavg()[0] ?? 0, when);
+  if (warning !== undefined) progress(warning);
+}
+
+function usageError(message: string): never {
+  progress(message);
+  process.exit(2);
+}
+
 const { values, positionals: wanted } = parseArgs({
   allowPositionals: true,
   options: {
@@ -166,15 +202,17 @@ const { values, positionals: wanted } = parseArgs({
     before: { type: "string" },
     addr: { type: "string" },
     pid: { type: "string" },
+    releases: { type: "string" },
+    rows: { type: "string" },
+    rounds: { type: "string", default: "5" },
+    scale: { type: "string", default: "1" },
     goals: { type: "boolean", default: false },
   },
 });
-const onlyByName = ["gossip-soak", "load"];
+const onlyByName = ["gossip-soak", "load", "regression"];
 const unknown = wanted.filter((name) => !(name in benches) && !onlyByName.includes(name));
-if (unknown.length > 0) {
-  process.stderr.write(`no benchmark ${unknown.join(", ")}; there are: ${[...Object.keys(benches), ...onlyByName].join(", ")}\n`);
-  process.exit(2);
-}
+if (unknown.length > 0) usageError(`no benchmark ${unknown.join(", ")}; there are: ${[...Object.keys(benches), ...onlyByName].join(", ")}`);
+warnOfLoad("before");
 for (const [name, bench] of Object.entries(benches)) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   await printFigures(name, await bench(), { write, withGoals: values.goals });
@@ -185,3 +223,5 @@ if (wanted.includes("gossip-soak")) {
   if (!(await soakGossip({ nodes: 5, samples, sampleMs: 5000, write }))) process.exitCode = 1;
 }
 if (wanted.includes("load")) await load();
+if (wanted.includes("regression")) await regression();
+warnOfLoad("after");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { readAll } from "../support/base/read-all.ts";
+import { currentBuild } from "../support/releases/builds.ts";
 import { benchAbuse } from "./abuse.ts";
 import { benchApi } from "./api.ts";
 import { benchCalls } from "./calls.ts";
@@ -25,6 +26,8 @@ import { benchLongLists } from "./long-lists.ts";
 import { benchPacks } from "./packs.ts";
 import { benchReads } from "./reads.ts";
 import { benchRefs } from "./refs.ts";
+import { benchRegression } from "./regression/regression.ts";
+import { rows } from "./regression/rows.ts";
 import { benchRing } from "./ring.ts";
 import { benchGrowth } from "./storage.ts";
 
@@ -111,6 +114,14 @@ test.each(scenarios)("the load generator runs the scenario %s and finds every ac
     expect(describeLoad(result).join("\n")).toMatch(/push .* \/s {2}p50 .* p99.9/);
   }
 });
+
+test("the benchmark regression runs and prints each row beside another build", async () => {
+  const lines = await readAll(benchRegression({ releases: [{ name: "same", build: currentBuild }], rows, rounds: 1, scale: 0.02 }));
+  const table = lines.join("\n");
+  for (const { title } of rows) expect(table).toMatch(new RegExp(`^\\| ${title} \\| CPU \\| [\\d.]+ ms \\| [\\d.]+ ms \\|`, "m"));
+  expect(table).toMatch(/\| pushes per batch \| [1-9]/);
+  expect(lines.at(-1)).toMatch(/^Not judged/);
+}, 300_000);
 
 test("the benchmark db runs and prints figures", async () => {
   const sizes = { rounds: 1, pairs: 1, sampleMs: 20, warmUp: 20, concurrencies: [2], writeShares: [0, 0.5] };

@@ -39,6 +39,11 @@ export async function timed(work: () => unknown): Promise<number> {
   return Number(process.hrtime.bigint() - start) / 1e6;
 }
 
+/** Three significant digits, or a whole number from 100 on. */
+export function formatNumber(value: number): string {
+  return value >= 100 || value === 0 ? value.toFixed(0) : value.toPrecision(3);
+}
+
 /** Writes a Markdown table for docs/benchmarks.md, each row as soon as it is available. With `withGoals`, a column has the goals. */
 export async function printFigures(
   title: string,
@@ -46,13 +51,12 @@ export async function printFigures(
   { write, withGoals }: { readonly write: (line: string) => void; readonly withGoals: boolean },
 ): Promise<void> {
   const row = (cells: readonly string[], goal: string) => write(`| ${[...cells, ...(withGoals ? [goal] : [])].join(" | ")} |`);
-  const number = (value: number) => (value >= 100 || value === 0 ? value.toFixed(0) : value.toPrecision(3));
   write(`\n${title}\n`);
   row(["Figure", "Ours", "Peer", "Ratio"], "Goal");
   row(["---", "---", "---", "---"], "---");
   for await (const { name, unit, ours, peer, peerName, ratio, aim } of figures) {
-    const peerText = peer === 0 && ratio === undefined ? "" : `${number(peer)} ${unit}, ${peerName}`;
-    row([name.trim(), `${number(ours)} ${unit}`, peerText, ratio === undefined ? "" : number(ratio)], aim);
+    const peerText = peer === 0 && ratio === undefined ? "" : `${formatNumber(peer)} ${unit}, ${peerName}`;
+    row([name.trim(), `${formatNumber(ours)} ${unit}`, peerText, ratio === undefined ? "" : formatNumber(ratio)], aim);
   }
 }
 

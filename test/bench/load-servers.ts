@@ -37,7 +37,8 @@ export async function* loadOurs(
       pid,
       nodePids: nodePids(node.dataDir),
     });
-    yield { ...result, pushesPerRecord: processes === 1 ? await pushesPerRecord(`http://${http}`) : undefined };
+    const { pushes, records } = await committedPushes(`http://${http}`);
+    yield { ...result, pushesPerRecord: processes === 1 ? pushes / records : undefined };
     await node.stop();
     yield await loadPlain(options, join(root, "plain"));
   } finally {
@@ -45,10 +46,11 @@ export async function* loadOurs(
   }
 }
 
-async function pushesPerRecord(url: string): Promise<number> {
+/** How many pushes the node at `url` has committed, and in how many records. */
+export async function committedPushes(url: string): Promise<{ readonly pushes: number; readonly records: number }> {
   const metrics = await (await fetch(`${url}/metrics`)).text();
   const read = (part: string) => Number(new RegExp(`^gitaly_storage_commit_group_size_${part} (.*)$`, "m").exec(metrics)?.[1]);
-  return read("sum") / read("count");
+  return { pushes: read("sum"), records: read("count") };
 }
 
 async function loadPlain(options: LoadOptions, root: string): Promise<LoadResult> {
