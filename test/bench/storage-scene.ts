@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../src/base/index.ts";
 import { GitalyClient } from "../../src/client/index.ts";
 import { fileOfKey } from "../../src/storage/drivers/filesystem-layout.ts";
+import { reserveListeners } from "../support/network/reserved-port.ts";
 import { type GitalyProcess, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
 import { provenStorage } from "../support/storage/scratch-storage.ts";
@@ -43,8 +44,8 @@ export async function startScene(repositories = 0, { prepare, env }: SceneOption
   mkdirSync(store, { mode: 0o700 });
   await fillStore(store, repositories);
   await prepare?.(store, source);
-  const start = (...args: string[]) =>
-    startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...args], env?.(root));
+  const listeners = await reserveListeners();
+  const start = () => startGitaly(join(root, "node"), ["--object-storage", pathToFileURL(store).href, ...listeners], env?.(root));
   let node: GitalyProcess = start();
   const facts = await node.ready();
   const client = new GitalyClient({ addresses: [`http://${facts.grpc}`] });
@@ -68,7 +69,7 @@ export async function startScene(repositories = 0, { prepare, env }: SceneOption
     },
     restart: async () => {
       await node.stop();
-      node = start("--listen-addr", facts.grpc, "--http-addr", facts.http);
+      node = start();
       await node.ready();
     },
     [Symbol.asyncDispose]: async () => {

@@ -7,7 +7,7 @@ import { treeProcessorMs } from "../support/base/processor-time.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git } from "../support/git/stock-git.ts";
 import { rawClone } from "../support/git/uri-clone.ts";
-import { freePort } from "../support/network/free-port.ts";
+import { reserveAddress } from "../support/network/reserved-port.ts";
 import { gitaly, removeDataDirs, startGitaly } from "../support/server/gitaly-process.ts";
 import { radosgwMissing, startRadosgw } from "../support/storage/radosgw.ts";
 import { type Figure, pairwise, timed } from "./figures.ts";
@@ -25,7 +25,7 @@ const peerName = "all from the node";
 
 /** What a clone costs if the object store serves the packs, beside one that comes from the node. */
 export async function* benchUriClones(options: Options): AsyncGenerator<Figure> {
-  const http = `127.0.0.1:${await freePort()}`;
+  const http = await reserveAddress();
   yield* measure("directory", options, ["--http-addr", http], { GITALY_OBJECT_STORAGE_PUBLIC_URL: `http://${http}` });
   if (radosgwMissing() !== undefined) return;
   await using rados = await startRadosgw();

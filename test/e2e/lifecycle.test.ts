@@ -1,18 +1,19 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { until } from "../support/base/until.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { makeHistory } from "../support/git/history.ts";
 import { git, runGit } from "../support/git/stock-git.ts";
-import { freePort } from "../support/network/free-port.ts";
+import { reservePort } from "../support/network/reserved-port.ts";
 import { gitaly, startGitaly } from "../support/server/gitaly-process.ts";
 
 test("joining nodes that start before the founder wait for it, and all form one cluster", async () => {
   await using cluster = new ScratchCluster();
-  const port = await freePort();
+  const port = await reservePort();
   await using second = startGitaly(join(cluster.root, "n2"), ["--join-addr", `http://127.0.0.1:${port}`]);
   await using third = startGitaly(join(cluster.root, "n3"), ["--join-addr", `http://127.0.0.1:${port}`]);
-  while (!second.output.stdout.includes("not ready yet")) await new Promise((resolve) => second.child.stdout?.once("data", resolve));
+  await until("the second node reports that it is not ready yet", () => second.output.stdout.includes("not ready yet"));
   await cluster.start("n1", ["--listen-addr", `127.0.0.1:${port}`]);
   await cluster.adopt(second);
   await cluster.adopt(third);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { browserSuite, TestBrowser } from "../support/http/browser.ts";
+import { reserveListeners } from "../support/network/reserved-port.ts";
 
 const { missing, required } = browserSuite("the cluster in a browser");
 const testInBrowser = test.skipIf(missing !== undefined && !required);
@@ -49,7 +50,7 @@ testInBrowser("an operator sees on one node how others join, drain and fail", as
 
 testInBrowser("the page says when its node is gone, and goes on when that is back", async () => {
   await using cluster = new ScratchCluster({ GITALY_DRAIN_LINGER: "100ms" });
-  const first = await cluster.start("n1");
+  const first = await cluster.start("n1", await reserveListeners());
   await cluster.start("n2");
   await using browser = await TestBrowser.open();
   const { page, problems, check } = await browser.visit(`http://${first.facts.http}/-/cluster`);

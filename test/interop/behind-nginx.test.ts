@@ -11,7 +11,7 @@ import { nginxMissing, startNginx } from "../support/http/nginx.ts";
 import { startPagesNode } from "../support/http/pages-node.ts";
 import { listenHttp } from "../support/http/stub-http.ts";
 import { GitLfsUser, gitLfsMissing } from "../support/lfs/git-lfs.ts";
-import { freePort } from "../support/network/free-port.ts";
+import { reservePort } from "../support/network/reserved-port.ts";
 import { startGuardedNodes } from "../support/policy/guarded-nodes.ts";
 import { PeerHome } from "../support/project/peer-home.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
@@ -71,7 +71,7 @@ describe.skipIf(missing !== undefined && !required).each([
   let user: GitLfsUser;
 
   beforeAll(async () => {
-    port = await freePort();
+    port = await reservePort();
     base = `http://127.0.0.1:${port}/git`;
     work = await open(TempRepo.create({ init: false }));
     const hook = await open(

@@ -7,7 +7,7 @@ import { until } from "../support/base/until.ts";
 import { haproxyMissing, listens } from "../support/db/haproxy.ts";
 import { buildGitalyClient, GitalyClientProgram, hasGo, hasRuby, rubyCommand } from "../support/grpc/gitaly-client-program.ts";
 import { GitalyCaller } from "../support/grpc/gitaly-scene.ts";
-import { freePort } from "../support/network/free-port.ts";
+import { reservePort } from "../support/network/reserved-port.ts";
 import { PeerHome } from "../support/project/peer-home.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
 import { ServerFixture, type ServerNode } from "../support/server/server-fixture.ts";
@@ -53,7 +53,7 @@ function cachedPacks({ dataDir }: ServerNode): string[] {
 async function startBalanced(fixture: ServerFixture, home: PeerHome, env: Record<string, string>) {
   const nodes = await startCluster(fixture, env);
   const direct = nodes.map(({ server }) => server.info.grpc);
-  const port = await freePort();
+  const port = await reservePort();
   home.spawn("haproxy", ["-db", "-f", await home.write("haproxy.cfg", configuration(port, direct))]);
   await until("HAProxy listens", () => listens(port));
   const balancer = `127.0.0.1:${port}`;

@@ -7,7 +7,7 @@ import { until } from "../support/base/until.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { haproxyMissing } from "../support/db/haproxy.ts";
 import { git, runGit } from "../support/git/stock-git.ts";
-import { freePort } from "../support/network/free-port.ts";
+import { reserveListeners, reservePort } from "../support/network/reserved-port.ts";
 import { PeerHome } from "../support/project/peer-home.ts";
 import { peerSuite } from "../support/project/peer-suite.ts";
 import { sized } from "../support/project/soak.ts";
@@ -49,11 +49,11 @@ test.skipIf(missing !== undefined && !required)(
   `while ${nodes} nodes behind HAProxy restart one after the other, no fetch and no push of stock git fails`,
   async () => {
     await using cluster = new ScratchCluster({ GITALY_ROUTING_HTTP: "relay" });
-    for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`);
+    for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`, await reserveListeners());
     await cluster.settled();
     const [first] = cluster.nodes;
     await using home = await PeerHome.open();
-    const port = await freePort();
+    const port = await reservePort();
     const file = await home.write(
       "haproxy.cfg",
       await configurationFor(

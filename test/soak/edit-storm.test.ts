@@ -8,6 +8,7 @@ import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-clu
 import { git, runGit } from "../support/git/stock-git.ts";
 import { TempRepo } from "../support/git/temp-repo.ts";
 import { jane as user } from "../support/grpc/operation-user.ts";
+import { reserveListeners } from "../support/network/reserved-port.ts";
 import { withoutDatabase } from "../support/server/gitaly-process.ts";
 
 const repository = { storageName: "default", relativePath: "storm/app.git" };
@@ -40,7 +41,7 @@ test("commits, merges and pushes of 25 clients all stay while two of three nodes
   // All calls of all clients listen to it.
   setMaxListeners(0, signal);
   await using cluster = new ScratchCluster({ ...withoutDatabase, GITALY_CLUSTER_REPLICAS: "2" });
-  for (const name of ["n1", "n2", "n3"]) await cluster.start(name);
+  for (const name of ["n1", "n2", "n3"]) await cluster.start(name, await reserveListeners());
   await cluster.settled();
   await using source = await TempRepo.create();
   const storm = await prepare(cluster, source, signal);

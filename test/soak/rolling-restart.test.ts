@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
 import { type RestartLog, runRestartClient } from "../support/client/restart-clients.ts";
 import { ScratchCluster } from "../support/cluster/scratch-cluster.ts";
+import { reserveListeners } from "../support/network/reserved-port.ts";
 
 const nodes = 5;
 const clients = 50;
@@ -11,7 +12,7 @@ const repositories = 10;
 
 test(`while ${nodes} nodes restart one after the other, no call of ${clients} clients fails and no push is lost`, async () => {
   await using cluster = new ScratchCluster();
-  for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`);
+  for (let i = 1; i <= nodes; i++) await cluster.start(`n${i}`, await reserveListeners());
   await cluster.settled();
   const addresses = cluster.nodes.map(({ facts }) => facts.grpc);
   const pathOf = (i: number) => `group/project-${i % repositories}.git`;

@@ -9,6 +9,7 @@ import { type RestartLog, runRestartClient } from "../support/client/restart-cli
 import { LeasedRepository, leaseStatus } from "../support/cluster/leased-repository.ts";
 import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
 import { git } from "../support/git/stock-git.ts";
+import { reserveListeners } from "../support/network/reserved-port.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
 import { advertisedRefs } from "../support/releases/fixture.ts";
 import { commitFile, workTree } from "../support/releases/scenario.ts";
@@ -20,7 +21,9 @@ const previous = releases.at(-1) as (typeof releases)[number];
 async function startNodes(cluster: ScratchCluster, build: Build, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
     const peers = cluster.nodes.slice(0, 1).flatMap(({ facts }) => ["--join-addr", `http://${facts.grpc}`]);
-    await cluster.adopt(build.serve(join(cluster.root, `n${i}`), ["--node-name", `n${i}`, ...peers], cluster.env));
+    await cluster.adopt(
+      build.serve(join(cluster.root, `n${i}`), ["--node-name", `n${i}`, ...(await reserveListeners()), ...peers], cluster.env),
+    );
   }
   await cluster.settled();
 }

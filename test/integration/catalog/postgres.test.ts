@@ -258,9 +258,9 @@ test("a database that stops answering fails reads in time, turns health bad, and
     const failure = await failureOf(read);
     expect(failure).toMatchObject({ code: "database_unavailable", fields: { afterMs: 2000 }, retryAfterMs: 1000 });
   }
-  await until("health turns bad", () => !catalog.health.ok, 10_000);
+  await until("health turns bad", () => !catalog.health.ok);
   front.pass();
-  await until("the catalog is healthy again", () => catalog.health.ok, 10_000);
+  await until("the catalog is healthy again", () => catalog.health.ok);
 
   front.swallow();
   catalog.record(entry({ generation: 2 }));
@@ -268,7 +268,7 @@ test("a database that stops answering fails reads in time, turns health bad, and
   expect(catalog.health.ok).toBe(false);
   front.pass();
   await catalog.flush(neverAborted);
-  await until("the catalog is healthy again", () => catalog.health.ok, 10_000);
+  await until("the catalog is healthy again", () => catalog.health.ok);
   expect(await catalog.find("a.git", neverAborted)).toMatchObject({ generation: 2 });
 }, 60_000);
 

@@ -1,12 +1,13 @@
 import { type ServerUnaryCall, type sendUnaryData, status } from "@grpc/grpc-js";
 import { expect, test } from "vitest";
-import { CodedError } from "../../../src/base/index.ts";
+import { CodedError, systemClock } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { startRawServer } from "../../support/client/raw-grpc-server.ts";
 import { startRpcNodes } from "../../support/grpc/rpc-nodes.ts";
 import { toyServices } from "../../support/grpc/toy-services.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 const repository = { storageName: "default", relativePath: "group/project.git" };
 
@@ -61,15 +62,17 @@ test("an error of the caller's own request stream ends the call with that error"
 });
 
 test("a node that comes back is used at once, without waiting for grpc-js's back-off", async () => {
-  const first = await startRpcNodes(1, toyServices);
-  const [host = "", port] = first.nodes[0]?.address.split(":") ?? [];
-  await using client = new GitalyClient({ addresses: first.nodes[0]?.address ?? "" });
+  const port = await reservePort();
+  const first = await startRpcNodes(1, toyServices, { port });
+  let elapsedMs = 0;
+  await using client = new GitalyClient({ addresses: `127.0.0.1:${port}` }, { clock: { ...systemClock, monotonic: () => elapsedMs } });
   await client.health.check({});
   await first[Symbol.asyncDispose]();
   for (let i = 0; i < 5; i++) expect((await failureOf(client.health.check({}))).code).toBe("node_unavailable");
-  await using second = await startRpcNodes(1, toyServices);
-  await second.nodes[0]?.server.listen({ host, port: Number(port) });
-  await expect.poll(async () => (await client.health.check({}).catch(() => ({ status: "" }))).status, { timeout: 3000 }).toBe("SERVING");
+  await using _second = await startRpcNodes(1, toyServices, { port });
+  // The client's own pause between two connection attempts.
+  elapsedMs += 100;
+  expect(await client.health.check({})).toMatchObject({ status: "SERVING" });
 });
 
 test("a write that a node refuses before starting it goes to the next node", async () => {

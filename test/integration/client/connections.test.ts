@@ -7,12 +7,14 @@ import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../../support/base/until.ts";
 import { memberOf, startRpcNodes } from "../../support/grpc/rpc-nodes.ts";
 import { toyServices } from "../../support/grpc/toy-services.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 import { startTcpFront } from "../../support/network/tcp-front.ts";
 
 test("when a node's name leads to another address, the next call finds it", async () => {
   await using cluster = await startRpcNodes(2, toyServices);
   const [old, next] = cluster.nodes;
-  const port = Number(old?.address.split(":")[1]);
+  const port = await reservePort();
+  await old?.server.listen({ host: "127.0.0.1", port });
   await next?.server.listen({ host: "127.0.0.2", port });
   let address = "127.0.0.1";
   const lookup = vi.spyOn(dns, "lookup").mockImplementation((async () => [{ address, family: 4 }]) as unknown as typeof dns.lookup);

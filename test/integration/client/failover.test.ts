@@ -3,6 +3,7 @@ import { Metadata, type ServerUnaryCall, type ServerWritableStream, type sendUna
 import { afterEach, expect, test, vi } from "vitest";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { type RawBidi, redirectUnary, startRawServer } from "../../support/client/raw-grpc-server.ts";
 import { memberOf, startRpcNodes } from "../../support/grpc/rpc-nodes.ts";
@@ -30,13 +31,14 @@ test("if the first owner has just died, the second one gets the call", async () 
   await using cluster = await startRpcNodes(3, toyServices, { replicas: 2 });
   const [n1, n2, n3] = cluster.nodes;
   const repository = repositoryAt(cluster.pathOwnedBy("n1", "n2"));
-  await using client = new GitalyClient({ addresses: n3?.address ?? "" });
+  const clock = new HeldClock();
+  await using client = new GitalyClient({ addresses: n3?.address ?? "", connectTimeoutMs: 3_600_000 }, { clock });
   expect((await client.ref.findDefaultBranchName({ repository })).name.toString()).toBe("n1");
   await n1?.server.destroy();
-  const started = performance.now();
+  // The client waits for no timeout and no backoff.
+  clock.hold();
   expect((await client.ref.findDefaultBranchName({ repository })).name.toString()).toBe("n2");
   await client.repository.createRepository({ repository });
-  expect(performance.now() - started).toBeLessThan(5000);
   expect(n2?.handled).toEqual(["FindDefaultBranchName", "CreateRepository"]);
 });
 

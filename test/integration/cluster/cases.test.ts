@@ -1,16 +1,17 @@
 import dns from "node:dns/promises";
 import { readFile } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { encodePkt, flushPkt } from "../../../src/git/protocol/pkt-line.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { readAll } from "../../support/base/read-all.ts";
 import { until } from "../../support/base/until.ts";
 import { git } from "../../support/git/stock-git.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 /** The addresses of names that only these tests know. */
@@ -34,11 +35,14 @@ beforeAll(() => resolveWith(lookup));
 afterAll(() => resolveWith(realLookup));
 
 let nodes: ServerFixture;
+let clock: HeldClock;
 beforeEach(async () => {
+  clock = new HeldClock();
   nodes = await ServerFixture.open();
 });
 afterEach(async () => {
   names.clear();
+  clock.release();
   await nodes[Symbol.asyncDispose]();
 });
 
@@ -49,7 +53,7 @@ const zero = "0".repeat(40);
 
 /** Starts a node named `name` and waits until it serves. */
 async function start(name: string, flags: Record<string, string | readonly string[]> = {}, env: Record<string, string> = {}) {
-  const node = await nodes.start(name, { "node-name": name, ...flags }, { env });
+  const node = await nodes.start(name, { "node-name": name, ...flags }, { env, clock });
   await node.server.whenReady(neverAborted);
   return node;
 }
@@ -118,8 +122,9 @@ test("the second owner answers a client although the first one was killed and no
   const path = await pathOwnedBy(before, "n2", "n3");
   await before.repository.createRepository({ repository: repositoryAt(path) });
   await n2.server.destroy();
-  await using client = clientOf(n1);
-  const startedMs = performance.now();
+  // No timeout expires from here on, in a node or in the client.
+  clock.hold();
+  await using client = new GitalyClient({ addresses: n1.server.info.grpc, connectTimeoutMs: 3_600_000 }, { clock });
   expect(await ownersOf(client, path)).toEqual(["n2", "n3"]);
   const asked: string[] = [];
   const answer = await client.repository.repositoryExists(
@@ -128,7 +133,6 @@ test("the second owner answers a client although the first one was killed and no
   );
   expect(answer).toEqual({ exists: true });
   expect([asked[0], asked.at(-1)]).toEqual(["n1", "n3"]);
-  expect(performance.now() - startedMs).toBeLessThan(5000);
 });
 
 test("while a fourth node joins, a hundred repositories stay readable, and about a quarter of them move, all to the new node", async () => {
@@ -180,10 +184,7 @@ test("while a fourth node joins, a hundred repositories stay readable, and about
 });
 
 test("nodes that joined through each other while the first join address was down form one cluster with the node that starts there later", async () => {
-  const free = createServer().listen(0, "127.0.0.1");
-  await new Promise((resolve) => free.once("listening", resolve));
-  const { port } = free.address() as { port: number };
-  await new Promise((resolve) => free.close(resolve));
+  const port = await reservePort();
   const b = await nodes.start("b", { "join-addr": `http://127.0.0.1:${port}` });
   const c = await nodes.start("c", { "join-addr": `http://${b.server.info.grpc}` });
   for (const { server } of [b, c])

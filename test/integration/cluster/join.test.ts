@@ -9,7 +9,9 @@ import { silentLogger } from "../../../src/observability/index.ts";
 import { createServer as createNode } from "../../../src/server/index.ts";
 import { openFilesystemStore } from "../../../src/storage/drivers/filesystem.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { until } from "../../support/base/until.ts";
+import { reserveAddress, reserveHost } from "../../support/network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 import { type S3Fault, startS3Front } from "../../support/storage/s3-front.ts";
 
@@ -47,13 +49,13 @@ test("a joiner remembers the cluster's store and restarts while no member is up"
 });
 
 test("nodes that all restart without a join address find each other by the members that they knew before", async () => {
-  const founder = await ready(nodes.start("n1"));
+  const gossip = await reserveAddress();
+  const founder = await ready(nodes.start("n1", { "gossip-addr": gossip }));
   const joiner = await ready(nodes.start("n2", via(founder)));
   const kept = (name: string) => join(nodes.root, name, "peers.json");
   await until("both nodes have saved their peers", () => existsSync(kept("n1")) && existsSync(kept("n2")));
   await Promise.all([founder.server.destroy(), joiner.server.destroy()]);
   // At the same addresses as before, as with default or configured ports.
-  const { gossip } = founder.server.info;
   const first = await ready(nodes.start("n1", { "gossip-addr": gossip }));
   await ready(nodes.start("n2"));
   await using client = new GitalyClient({ addresses: `http://${first.server.info.grpc}` });
@@ -80,11 +82,7 @@ test("the last node of a cluster creates forks also after a restart, since it kn
 });
 
 test("nodes that start at the same moment get different ports, and each is named after its own", async () => {
-  const probe = createServer().listen(0, "127.0.0.1");
-  await new Promise((resolve) => probe.once("listening", resolve));
-  const { port } = probe.address() as { port: number };
-  await new Promise((resolve) => probe.close(resolve));
-  const grpc = { host: "127.0.0.1", port, explicit: false };
+  const grpc = { host: await reserveHost(), port: 8075, explicit: false };
   const start = (name: string) => createNode({ ...nodes.config(name), grpc }, { logger: silentLogger });
   const first = start("a");
   // The second node looks for a port while the first one has chosen its port but does not listen yet, because it is starting git.
@@ -122,16 +120,15 @@ test("the start of a joiner fails if it cannot reach the directory of the embedd
 });
 
 test("a node whose only join address is its own founds a cluster, unless it already belongs to one", async () => {
-  const first = await ready(nodes.start("n1"));
-  const address = first.server.info.grpc;
+  const [address, own] = [await reserveAddress(), await reserveAddress()];
+  const first = await ready(nodes.start("n1", { "listen-addr": address }));
   await first.server.drain();
   const again = await ready(nodes.start("n1", { "join-addr": [`http://${address}`], "listen-addr": address }));
   expect(again.server.info.clusterId).toBe(first.server.info.clusterId);
-  const alone = await ready(nodes.start("solo", { "join-addr": [`http://${address}`], "listen-addr": "127.0.0.1:0" }));
+  const alone = await ready(nodes.start("solo", { "join-addr": [`http://${address}`], "listen-addr": own }));
   await again.server.drain();
   await alone.server.drain();
   // `alone` knows the other node's store, so it does not found a cluster although its only join address is its own.
-  const own = alone.server.info.grpc;
   const back = await ready(nodes.start("solo", { "join-addr": [`http://${own}`], "listen-addr": own }));
   expect(back.server.info.clusterId).toBe(first.server.info.clusterId);
 });
@@ -159,9 +156,7 @@ test("a start fails if a live node has the same name, and the name of a killed n
 });
 
 test("a node that serves refuses and counts a join address that leads to another cluster, and still serves", async () => {
-  const target = await nodes.start("stranger");
-  const { grpc } = target.server.info;
-  await target.server.drain();
+  const grpc = await reserveAddress();
   const node = await ready(
     nodes.start("n1", { "join-addr": [`http://${grpc}`], "object-storage": pathToFileURL(join(nodes.root, "store")).href }),
   );
@@ -256,10 +251,12 @@ test("a node with its own settings for the store serves although its join addres
   await new Promise((resolve) => silent.once("listening", resolve));
   const { port } = silent.address() as { port: number };
   try {
-    const startedMs = performance.now();
+    // The only timers that fire are the timeouts of single requests, so the start waits for no backoff and no longer timeout.
+    const responseTimeoutMs = 2000;
+    const clock = new HeldClock();
+    clock.hold((ms) => ms !== responseTimeoutMs);
     const url = pathToFileURL(join(nodes.root, "store")).href;
-    const node = await ready(nodes.start("n1", { "join-addr": [`http://127.0.0.1:${port}`], "object-storage": url }));
-    expect(performance.now() - startedMs).toBeLessThan(4000);
+    const node = await ready(nodes.start("n1", { "join-addr": [`http://127.0.0.1:${port}`], "object-storage": url }, { clock }));
     expect(node.log.join("\n")).toContain("connected, but no response");
     await node.server.destroy();
   } finally {

@@ -6,7 +6,7 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { until } from "../../support/base/until.ts";
 import { startDnsServer } from "../../support/network/dns-server.ts";
-import { freePort } from "../../support/network/free-port.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
@@ -56,7 +56,7 @@ test("of two running nodes with one name that meet, one is in the ring, the othe
   const store = { "object-storage": pathToFileURL(join(nodes.root, "store")).href };
   const first = await start("a", { ...store, "node-name": "twin" });
   // Nothing listens at the join address, so the second node does not know that its name is taken.
-  const second = await start("b", { ...store, "node-name": "twin", "join-addr": `http://127.0.0.1:${await freePort()}` });
+  const second = await start("b", { ...store, "node-name": "twin", "join-addr": `http://127.0.0.1:${await reservePort()}` });
   const twins = [first, second];
   const bridge = await start("c", { "node-name": "bridge", "join-addr": twins.map(({ server }) => `http://${server.info.grpc}`) });
   // The winner cannot always tell the other's claim from a stale one of its own predecessor, so only the loser is sure to log.

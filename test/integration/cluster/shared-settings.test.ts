@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from "vitest";
 import { neverAborted } from "../../../src/base/index.ts";
 import { GitalyClient } from "../../../src/client/index.ts";
 import { git } from "../../support/git/stock-git.ts";
-import { freePort } from "../../support/network/free-port.ts";
+import { reserveAddress, reservePort } from "../../support/network/reserved-port.ts";
 import { gitaly } from "../../support/server/gitaly-process.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
@@ -40,7 +40,7 @@ test("inherited ring settings survive a restart while the join address is down",
 });
 
 test("nodes that start before the first one, and join through each other, inherit its ring settings later", async () => {
-  const address = `127.0.0.1:${await freePort()}`;
+  const address = await reserveAddress();
   const second = await start("b", { "join-addr": `http://${address}` });
   const third = await start("c", { "join-addr": `http://${second.server.info.grpc}` });
   expect((await viewOf(third)).ring).toEqual([1, "0"]);
@@ -64,7 +64,7 @@ test("nodes whose ring settings differ keep them, and say so in status and membe
 });
 
 test("a node joins through another loopback address with the same port", async () => {
-  const port = await freePort();
+  const port = await reservePort();
   const first = await start("a", { "listen-addr": `127.0.0.41:${port}` });
   await start("b", { "listen-addr": `127.0.0.42:${port}`, "join-addr": `http://127.0.0.41:${port}` });
   await expect.poll(() => viewOf(first)).toMatchObject({ siteCount: 2 });
@@ -112,7 +112,7 @@ test("a node with another storage name refuses to join", async () => {
 });
 
 test("nodes that meet later report that their storage names differ", async () => {
-  const address = `127.0.0.1:${await freePort()}`;
+  const address = await reserveAddress();
   const second = await start("b", { "join-addr": `http://${address}` });
   await start("a", { "listen-addr": address }, named);
   const membership = { ok: false, message: expect.stringContaining("cluster.storage_name is gossip on a and default here") };

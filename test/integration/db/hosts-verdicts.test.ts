@@ -6,7 +6,7 @@ import { until } from "../../support/base/until.ts";
 import { allUsable, patientDatabase } from "../../support/db/patient-database.ts";
 import { type PostgresCluster, type PostgresServer, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
 import { readPort, statusOf } from "../../support/db/reading-servers.ts";
-import { freePort } from "../../support/network/free-port.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 import { startTcpFront } from "../../support/network/tcp-front.ts";
 
 let cluster: PostgresCluster;
@@ -64,7 +64,7 @@ test("a replica that has lost its WAL receiver is out after the time limit, howe
   await cluster.caughtUp();
   await using lb = await balancer({ maxReplicationLagTimeMs: 200 });
   await allUsable(lb);
-  await first.follow({ ...cluster.primary, port: await freePort() });
+  await first.follow({ ...cluster.primary, port: await reservePort() });
   try {
     await until("it is out", async () => {
       await write(64);
@@ -85,7 +85,7 @@ test("a replica that has replayed no transaction since its start is also judged 
   await cluster.caughtUp();
   await cluster.sql(first, "CHECKPOINT");
   await first.shutDown();
-  await first.follow({ ...cluster.primary, port: await freePort() });
+  await first.follow({ ...cluster.primary, port: await reservePort() });
   await first.start();
   try {
     expect(await replayed()).toBeNull();

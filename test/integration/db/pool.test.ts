@@ -8,7 +8,7 @@ import { asPool, createLoadBalancer } from "../../../src/db/index.ts";
 import { until } from "../../support/base/until.ts";
 import { patientDatabase } from "../../support/db/patient-database.ts";
 import { type PostgresCluster, startPostgresCluster } from "../../support/db/postgres-cluster.ts";
-import { freePort } from "../../support/network/free-port.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 let cluster: PostgresCluster;
 
@@ -192,7 +192,7 @@ describe.each(openers)("%s", (name, open) => {
   });
 
   test("fails, and ends, if there is no server", async () => {
-    const url = `postgres://postgres@127.0.0.1:${await freePort()}/postgres`;
+    const url = `postgres://postgres@127.0.0.1:${await reservePort()}/postgres`;
     const pool = await openPool(1, { url });
     pool.on("error", () => {});
     await expect(pool.query("INSERT INTO t VALUES (8)")).rejects.toThrow();

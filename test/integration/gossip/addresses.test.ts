@@ -4,6 +4,7 @@ import { networkInterfaces } from "node:os";
 import { expect, test } from "vitest";
 import { neverAborted, startDeadline, systemClock } from "../../../src/base/index.ts";
 import { createMember, formatAddress, type Member, type MemberOptions } from "../../../src/gossip/index.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 function start(name: string, options: Partial<MemberOptions> = {}): Promise<Member> {
   return createMember({ name, bindHost: "127.0.0.1", bindPort: 0, ...options });
@@ -113,7 +114,7 @@ test("two members with the same label join, and a third with another label excha
 
 // TestMemberList_CreateShutdown, TestMemberList_Members
 test("a closed member releases its port at once", async () => {
-  const a = await start("a");
+  const a = await start("a", { bindPort: await reservePort() });
   expect(a.members()).toMatchObject([{ name: "a", state: "alive", incarnation: 1 }]);
   await a.close();
   const { port } = a.address;

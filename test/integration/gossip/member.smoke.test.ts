@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { neverAborted, startDeadline, systemClock, systemRandom } from "../../../src/base/index.ts";
 import { bindUdpTcp, createMember, type Member, type MemberEvent, type MemberOptions } from "../../../src/gossip/index.ts";
 import { noMetrics, silentLogger } from "../../../src/observability/index.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 function start(name: string, options: Partial<MemberOptions> = {}): Promise<Member> {
   return createMember(
@@ -81,12 +82,10 @@ test("a query returns a member's view without changing it", async () => {
 test("a port that is in use for TCP or UDP is an error, and no socket stays open", async () => {
   await using a = await start("a");
   await expect(start("b", { bindPort: a.address.port })).rejects.toMatchObject({ code: "EADDRINUSE" });
-  // No other process connects from this address, so the port stays free for TCP.
-  const host = "127.0.0.5";
+  const [host, port] = ["127.0.0.1", await reservePort()];
   const udp = createSocket("udp4");
-  udp.bind({ address: host, port: 0 });
+  udp.bind({ address: host, port });
   await once(udp, "listening");
-  const { port } = udp.address();
   await expect(start("b", { bindHost: host, bindPort: port })).rejects.toMatchObject({ code: "EADDRINUSE" });
   const server = createServer().listen({ host, port });
   await once(server, "listening");

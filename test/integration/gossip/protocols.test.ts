@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { neverAborted, startDeadline, systemClock } from "../../../src/base/index.ts";
 import { createMember, type Member } from "../../../src/gossip/index.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 async function whenSeen(member: Member, name: string, state: string): Promise<void> {
   using deadline = startDeadline(systemClock, 10_000);
@@ -29,9 +30,9 @@ test.each([
 ])("members with protocol versions %i and %i join and see each other leave", async (one, other) => {
   const encryptionKeys = [new Uint8Array(16).fill(7)];
   for (const more of [{ gossipIntervalMs: 20 }, { gossipIntervalMs: 20, encryptionKeys }]) {
-    await using a = await createMember({ name: "a", bindHost: "127.0.0.1", bindPort: 0, protocolVersion: one, ...more });
     // Protocol version 1 transmits no ports, so all members of a cluster use the same one.
-    const { port } = a.address;
+    const port = await reservePort();
+    await using a = await createMember({ name: "a", bindHost: "127.0.0.1", bindPort: port, protocolVersion: one, ...more });
     const b = await createMember({ name: "b", bindHost: "127.0.0.2", bindPort: port, protocolVersion: other, ...more });
     try {
       expect(await b.join([a.address], neverAborted)).toBe(1);

@@ -62,7 +62,9 @@ test("webhooks are asked before refs move and told afterwards, and what they say
   answer = ({ moment }, response) => say(response, { message: `${moment} is fine` });
   await using s = await scene();
   const oid = await s.work.commit("a.txt", "one\n");
+  const beforeSeconds = Math.floor(Date.now() / 1000);
   const { stderr } = await s.work.tryGit("push", "-q", "-o", "quick", "origin", "main");
+  const afterSeconds = Math.ceil(Date.now() / 1000);
   expect(stderr.match(/\S+ is fine/g)).toEqual(["pre-receive is fine", "update is fine", "post-receive is fine"]);
   const refs = [{ name: "refs/heads/main", old: zero, new: oid }];
   const facts = { version: 1, storage: "default", repository: s.path, user: "ann", refs };
@@ -74,7 +76,8 @@ test("webhooks are asked before refs move and told afterwards, and what they say
   for (const { text, headers } of calls) {
     const [, seconds, digest] = /^t=(\d+),v1=([0-9a-f]{64})$/.exec(String(headers["gitaly-signature"])) ?? [];
     expect(digest).toBe(createHmac("sha256", secret).update(`${seconds}.${text}`).digest("hex"));
-    expect(Math.abs(Date.now() / 1000 - Number(seconds))).toBeLessThan(60);
+    expect(Number(seconds)).toBeGreaterThanOrEqual(beforeSeconds);
+    expect(Number(seconds)).toBeLessThanOrEqual(afterSeconds);
   }
 });
 

@@ -10,7 +10,7 @@ import { git, runGit } from "../../support/git/stock-git.ts";
 import { askForPacks } from "../../support/git/uri-clone.ts";
 import { type ServicesNode, startServicesNode } from "../../support/grpc/services-node.ts";
 import { makeGateway } from "../../support/http/start-gateway.ts";
-import { freePort } from "../../support/network/free-port.ts";
+import { reservePort } from "../../support/network/reserved-port.ts";
 
 // Stock git downloads the packs of a directory store from the node.
 let root: string;
@@ -21,7 +21,7 @@ let clones = 0;
 
 beforeEach(async () => {
   const dir = await tempDir();
-  const port = await freePort();
+  const port = await reservePort();
   const publicUrl = `http://127.0.0.1:${port}`;
   node = await startServicesNode(dir.path, "n1", { publicUrl });
   const gateway: Gateway = await makeGateway(

@@ -7,9 +7,14 @@ import { neverAborted } from "../../../src/base/index.ts";
 import { createMetrics, type MetricsRegistry } from "../../../src/observability/index.ts";
 import { createServer } from "../../../src/server/index.ts";
 import { failureOf } from "../../support/base/failure-of.ts";
+import { HeldClock } from "../../support/base/held-clock.ts";
 import { until } from "../../support/base/until.ts";
 import { ask } from "../../support/http/http-ask.ts";
+import { reserveAddress } from "../../support/network/reserved-port.ts";
 import { readFacts, ServerFixture } from "../../support/server/server-fixture.ts";
+
+/** No other timer of a node has this duration. */
+const lingerMs = 123;
 
 let nodes: ServerFixture;
 beforeEach(async () => {
@@ -27,6 +32,12 @@ async function listenAnywhere(): Promise<{ server: Server; port: number } & Asyn
   return { server, port, [Symbol.asyncDispose]: close };
 }
 
+/** Nobody else can get these ports, so one that accepts after the node's end was left open by it. */
+const reservedListeners = async () => ({
+  "listen-addr": await reserveAddress(),
+  "http-addr": await reserveAddress(),
+  "gossip-addr": await reserveAddress(),
+});
 const portOf = (address: string) => Number(address.split(":").at(-1));
 const accepts = (address: string) =>
   new Promise<boolean>((resolve) => {
@@ -37,7 +48,8 @@ const accepts = (address: string) =>
 
 test("a founder becomes ready, writes its ready file, drains at once when it is alone, and closes everything", async () => {
   const before = process.getActiveResourcesInfo().length;
-  const { server, dataDir, readyFile, log } = await nodes.start("n1");
+  const clock = new HeldClock();
+  const { server, dataDir, readyFile, log } = await nodes.start("n1", await reservedListeners(), { clock });
   await server.whenReady(neverAborted);
   expect(readFacts(readyFile)).toEqual({
     node: server.info.node,
@@ -47,11 +59,11 @@ test("a founder becomes ready, writes its ready file, drains at once when it is 
     gossip: server.info.gossip,
   });
   expect((await ask(portOf(server.info.http), "/-/ready")).status).toBe(200);
-  const startedMs = performance.now();
+  // The drain waits for no timer.
+  clock.hold();
   await Promise.all([server.drain(), server.drain()]);
   await server.closed;
   await server.destroy();
-  expect(performance.now() - startedMs).toBeLessThan(2000);
   expect(await accepts(server.info.grpc)).toBe(false);
   expect(await accepts(server.info.http)).toBe(false);
   expect(existsSync(join(dataDir, "lock"))).toBe(false);
@@ -62,8 +74,9 @@ test("a founder becomes ready, writes its ready file, drains at once when it is 
 test("two nodes in one process form a cluster, and the other one knows when one drains and leaves", async () => {
   const first = await nodes.start("n1");
   await first.server.whenReady(neverAborted);
-  const env = { GITALY_DRAIN_LINGER: "2s" };
-  const second = await nodes.start("n2", { "join-addr": [`http://${first.server.info.grpc}`] }, { env });
+  const [env, clock] = [{ GITALY_DRAIN_LINGER: `${lingerMs}ms` }, new HeldClock()];
+  clock.hold((ms) => ms === lingerMs);
+  const second = await nodes.start("n2", { "join-addr": [`http://${first.server.info.grpc}`] }, { env, clock });
   await second.server.whenReady(neverAborted);
   expect(second.server.info.clusterId).toBe(first.server.info.clusterId);
   await until("both members are ready", async () => (await first.metrics()).includes('gitaly_cluster_members{status="ready"} 2'));
@@ -72,6 +85,7 @@ test("two nodes in one process form a cluster, and the other one knows when one 
   const ready = await ask(portOf(second.server.info.http), "/-/ready");
   expect([ready.status, ready.body]).toEqual([503, expect.stringContaining("draining")]);
   await until("one member is draining", async () => (await first.metrics()).includes('gitaly_cluster_members{status="draining"} 1'));
+  clock.release();
   await draining;
   await until("one member has left", async () => (await first.metrics()).includes('gitaly_cluster_members{status="left"} 1'));
 });
@@ -79,17 +93,17 @@ test("two nodes in one process form a cluster, and the other one knows when one 
 test("a node that drains waits for the configured time if there are other members, and a second request ends the wait", async () => {
   const first = await nodes.start("n1");
   await first.server.whenReady(neverAborted);
-  const env = { GITALY_DRAIN_LINGER: "600ms" };
-  const second = await nodes.start("n2", { "join-addr": [`http://${first.server.info.grpc}`] }, { env });
+  const [env, clock] = [{ GITALY_DRAIN_LINGER: `${lingerMs}ms` }, new HeldClock()];
+  clock.hold((ms) => ms === lingerMs);
+  const second = await nodes.start("n2", { "join-addr": [`http://${first.server.info.grpc}`] }, { env, clock });
   await second.server.whenReady(neverAborted);
-  const startedMs = performance.now();
   const draining = second.server.drain();
-  await delay(300);
+  await until("the node has waited for the configured time", () => clock.held.includes(lingerMs));
   expect(await accepts(second.server.info.grpc)).toBe(true);
+  clock.release();
   await draining;
-  expect(performance.now() - startedMs).toBeGreaterThanOrEqual(600);
 
-  const third = await nodes.start("n3", { "join-addr": [`http://${first.server.info.grpc}`] }, { env: { GITALY_DRAIN_LINGER: "60s" } });
+  const third = await nodes.start("n3", { "join-addr": [`http://${first.server.info.grpc}`] }, { env: { GITALY_DRAIN_LINGER: "1h" } });
   await third.server.whenReady(neverAborted);
   const slow = third.server.drain();
   await third.server.destroy();
@@ -98,13 +112,14 @@ test("a node that drains waits for the configured time if there are other member
 });
 
 test("a node that waits for its cluster can be stopped at once", async () => {
-  const { server, readyFile, dataDir } = await nodes.start("n1", { "join-addr": ["http://127.0.0.1:1"] });
+  const clock = new HeldClock();
+  const { server, readyFile, dataDir } = await nodes.start("n1", { "join-addr": [`http://${await reserveAddress()}`] }, { clock });
   await until("the node reports that no member responds", () => server.waitingFor().includes("no member responds"));
   expect((await ask(portOf(server.info.http), "/-/ready")).status).toBe(503);
-  const startedMs = performance.now();
+  // The drain waits neither for the backoff between two attempts to join nor for any other timer.
+  clock.hold();
   await server.drain();
   await server.closed;
-  expect(performance.now() - startedMs).toBeLessThan(1500);
   expect([existsSync(readyFile), existsSync(join(dataDir, "lock")), existsSync(join(dataDir, "objects"))]).toEqual([false, false, false]);
 });
 
@@ -117,7 +132,7 @@ test("a node that is stopped at the end of its start never becomes ready, and le
     if (args[0] === "gitaly_cluster_members") drained = drain();
     return registry.gauge(...args);
   };
-  const { server, log, readyFile } = await nodes.start("n1", {}, { metrics: { ...registry, gauge } });
+  const { server, log, readyFile } = await nodes.start("n1", await reservedListeners(), { metrics: { ...registry, gauge } });
   drain = () => server.drain();
   await until("the drain has begun", () => drained !== undefined);
   await drained;
@@ -129,7 +144,7 @@ test("a node that is stopped at the end of its start never becomes ready, and le
 });
 
 test.each([0, 20, 50])("a node that is stopped %d ms after its start began closes", async (afterMs) => {
-  const { server } = await nodes.start("n1");
+  const { server } = await nodes.start("n1", await reservedListeners());
   await delay(afterMs);
   await server.drain();
   await server.closed;
@@ -143,7 +158,7 @@ test("a failed start closes everything, and its data directory can be used again
   await first.server.whenReady(neverAborted);
   await first.server.drain();
   // The node has a store of its own and joins another cluster.
-  const again = await nodes.start("n1", { "join-addr": [`http://${other.server.info.grpc}`] });
+  const again = await nodes.start("n1", { ...(await reservedListeners()), "join-addr": [`http://${other.server.info.grpc}`] });
   const failure = await failureOf(again.server.whenReady(neverAborted));
   expect(failure).toMatchObject({
     code: "cluster_mismatch",

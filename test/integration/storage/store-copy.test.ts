@@ -8,6 +8,7 @@ import { copyStore, runChecks } from "../../../src/server/index.ts";
 import { until } from "../../support/base/until.ts";
 import { runFakeCli } from "../../support/cli/fake-cli.ts";
 import { startPostgresCluster } from "../../support/db/postgres-cluster.ts";
+import { reserveAddress } from "../../support/network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../../support/server/server-fixture.ts";
 
 let nodes: ServerFixture;
@@ -96,7 +97,7 @@ test("a node on a file-by-file copy is refused, through a join address and throu
 });
 
 test("after a move, nodes find each other without a join address, and none returns to the old store unnoticed", async () => {
-  const founder = await start("n1", undefined);
+  const founder = await start("n1", undefined, { "gossip-addr": await reserveAddress() });
   const joiner = await start("n2", undefined, via(founder));
   await until("the joiner has saved its peers", () => existsSync(join(joiner.dataDir, "peers.json")));
   await Promise.all([founder.server.destroy(), joiner.server.destroy()]);

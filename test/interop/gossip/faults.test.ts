@@ -85,7 +85,7 @@ describe("a cluster of two Go members and four of ours", () => {
     await Promise.all(cluster.peers.map((peer) => peer.lose(0.25)));
     await delay(30_000);
     for (const name of all) expectStory(cluster.peers, name, ["join"]);
-    await cluster.agree(all, 0);
+    for (const peer of cluster.peers) expect(await peer.live()).toEqual(all);
   });
 
   cell("heals after a cut in which each side declared the other dead", async () => {

@@ -4,7 +4,7 @@ import { request } from "node:https";
 import { join } from "node:path";
 import { packageRoot } from "../../../src/base/index.ts";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { PeerHome, programsMissing } from "../project/peer-home.ts";
 
 const program = join(packageRoot, "node_modules", ".cache", "gitaly-gossip", "kubernetes", "bin", "kube-apiserver");
@@ -43,7 +43,7 @@ export class KubernetesApi implements AsyncDisposable {
   static async start(): Promise<KubernetesApi> {
     const home = await PeerHome.open();
     try {
-      const [port, storePort, peerPort] = [await freePort(), await freePort(), await freePort()];
+      const [port, storePort, peerPort] = [await reservePort(), await reservePort(), await reservePort()];
       const store = `http://127.0.0.1:${storePort}`;
       const listen = [
         "--listen-client-urls",

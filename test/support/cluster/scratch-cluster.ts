@@ -1,8 +1,9 @@
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { GitalyClient } from "../../../src/client/index.ts";
+import { until } from "../base/until.ts";
+import { isReserved } from "../network/reserved-port.ts";
 import { type GitalyProcess, gitaly, type ReadyFacts, removeDataDirs, startGitaly } from "../server/gitaly-process.ts";
 
 export interface ClusterNode extends GitalyProcess {
@@ -34,10 +35,15 @@ export class ScratchCluster implements AsyncDisposable {
     return node;
   }
 
-  /** Stops a node, by default as its operator does, and starts it again at the same addresses. Throws unless it ends as it should. */
+  /**
+   * Stops a node, by default as its operator does, and starts it again at the same addresses, which must come from `reserveListeners`.
+   * Throws unless it ends as it should.
+   */
   async restart(i: number, env: Readonly<Record<string, string>> = {}, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<void> {
     const node = this.nodes[i] as ClusterNode;
     const { facts, dataDir, stop } = node;
+    if (![facts.grpc, facts.http, facts.gossip].every((address) => isReserved(address)))
+      throw new Error(`${facts.node} has no reserved ports, so another process could take them during a restart`);
     const end = await stop(signal);
     if (end !== (signal === "SIGTERM" ? 0 : signal)) throw new Error(`${facts.node} ended with ${end}`);
     const peer = this.nodes.find(({ child }) => child.exitCode === null && child.signalCode === null) ?? node;
@@ -59,11 +65,13 @@ export class ScratchCluster implements AsyncDisposable {
       await using client = new GitalyClient({ addresses: facts.grpc, ...(token !== undefined && { token }) });
       return (await client.cluster.listMembers({})).members;
     };
-    for (;;) {
-      const views = await Promise.all(nodes.map(viewOf));
-      if (views.every((members) => members.filter(({ status }) => status === "ready").length === nodes.length)) return;
-      await delay(100);
-    }
+    let views: Awaited<ReturnType<typeof viewOf>>[] = [];
+    const isSettled = async () => {
+      views = await Promise.all(nodes.map(viewOf));
+      return views.every((members) => members.filter(({ status }) => status === "ready").length === nodes.length);
+    };
+    const statuses = () => views.map((members) => members.map(({ name, status }) => `${name} ${status}`));
+    await until(`each node sees ${nodes.length} ready members`, isSettled, 120_000, statuses);
   }
 
   /** The owner of a repository according to the node `asked`. */

@@ -1,6 +1,6 @@
 import { connect } from "node:net";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { PeerHome, programsMissing } from "../project/peer-home.ts";
 
 /** HAProxy with two ports: one leads to the primary, the other to replicas. */
@@ -18,7 +18,7 @@ export function haproxyMissing(): string | undefined {
 export async function startHaproxy(serverPorts: readonly number[], rolePort: number): Promise<Haproxy> {
   const home = await PeerHome.open();
   try {
-    const [writerPort, readerPort] = [await freePort(), await freePort()];
+    const [writerPort, readerPort] = [await reservePort(), await reservePort()];
     const file = await home.write("haproxy.cfg", configuration(serverPorts, rolePort, writerPort, readerPort));
     const { child } = home.spawn("haproxy", ["-db", "-f", file]);
     await until("HAProxy listens", async () => {

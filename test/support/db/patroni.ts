@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { PeerHome, type PeerProcess, postgresBin, programsMissing } from "../project/peer-home.ts";
 import { isReplicated, killPostmaster, type ManagedNode } from "./managed-node.ts";
 
@@ -28,7 +28,7 @@ export function patroniMissing(): string | undefined {
 export async function startPatroni(): Promise<PatroniCluster> {
   const home = await PeerHome.open();
   try {
-    const etcdPort = await freePort();
+    const etcdPort = await reservePort();
     const etcd = await startEtcd(home, etcdPort);
     const members = [await startMember(home, "pg1", etcdPort)];
     await until("the first member leads", async () => (await statusOf(members[0]?.endpoint, "/primary")) === 200, 60_000);
@@ -66,7 +66,7 @@ export async function startPatroni(): Promise<PatroniCluster> {
 
 async function startEtcd(home: PeerHome, port: number): Promise<PeerProcess> {
   const url = `http://127.0.0.1:${port}`;
-  const peerUrl = `http://127.0.0.1:${await freePort()}`;
+  const peerUrl = `http://127.0.0.1:${await reservePort()}`;
   const etcd = home.spawn("etcd", [
     ...["--name", "e1", "--data-dir", join(home.dir, "etcd"), "--listen-client-urls", url, "--advertise-client-urls", url],
     ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", `e1=${peerUrl}`],
@@ -81,7 +81,7 @@ async function startMember(
   name: string,
   etcdPort: number,
 ): Promise<{ readonly node: ManagedNode; readonly endpoint: string }> {
-  const [port, restPort] = [await freePort(), await freePort()];
+  const [port, restPort] = [await reservePort(), await reservePort()];
   const dataDir = join(home.dir, name);
   const file = await home.write(`${name}.yml`, configuration({ name, dataDir, port, restPort, etcdPort, dir: home.dir }));
   let running = home.spawn("patroni", [file]);

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { PeerHome, type PeerProcess, programsMissing } from "../project/peer-home.ts";
 import { askOnce, isReplicated, killPostmaster, type ManagedNode } from "./managed-node.ts";
 
@@ -36,7 +36,7 @@ const loopback = ["--hostname", "127.0.0.1"];
 export async function startAutoFailover(): Promise<AutoFailover> {
   const home = await PeerHome.open();
   try {
-    const monitorPort = await freePort();
+    const monitorPort = await reservePort();
     const monitorUrl = `postgres://autoctl_node@127.0.0.1:${monitorPort}/pg_auto_failover`;
     await startMonitor(home, monitorPort);
     const ask = (text: string, values?: unknown[]) => askOnce(monitorUrl, text, values);
@@ -86,7 +86,7 @@ async function startMonitor(home: PeerHome, port: number): Promise<void> {
 }
 
 async function startNode(home: PeerHome, name: string, monitorUrl: string): Promise<ManagedNode> {
-  const port = await freePort();
+  const port = await reservePort();
   const pgdata = join(home.dir, name);
   let running: PeerProcess = home.spawn("pg_autoctl", [
     ...["create", "postgres", "--pgdata", pgdata, "--pgport", `${port}`, "--listen", "127.0.0.1", ...loopback, "--name", name],

@@ -1,6 +1,6 @@
 import pg from "pg";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { PeerHome, programsMissing } from "../project/peer-home.ts";
 
 /** A PgBouncer whose database `app` leads to one server. */
@@ -28,7 +28,7 @@ interface PgbouncerOptions {
 export async function startPgbouncer({ serverPort = 1, mode = "transaction", more = "" }: PgbouncerOptions = {}): Promise<Pgbouncer> {
   const home = await PeerHome.open();
   try {
-    const port = await freePort();
+    const port = await reservePort();
     const databases = await home.write("databases.ini", databasesIni("127.0.0.1", String(serverPort)) + more);
     const file = await home.write("pgbouncer.ini", configuration(port, databases, mode));
     const { child } = home.spawn("pgbouncer", [file]);

@@ -6,7 +6,7 @@ import { locateBinaries } from "../../../src/catalog/embedded/binaries.ts";
 import { createRunner, type Runner } from "../../../src/catalog/embedded/runner.ts";
 import { tempDir } from "../base/temp-dir.ts";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { sharedDirectory } from "../project/shared-fixtures.ts";
 
 /** One server of a test cluster. */
@@ -71,7 +71,7 @@ export async function startPostgresCluster({
   try {
     const primaryDir = join(dir.path, "primary");
     await initializeFromTemplate(runner, primaryDir);
-    const port = await freePort();
+    const port = await reservePort();
     await appendFile(join(primaryDir, "postgresql.conf"), settings(port));
     const primary = serverIn(runner, primaryDir, port);
     const replicas: PostgresServer[] = [];
@@ -87,7 +87,7 @@ export async function startPostgresCluster({
     for (let i = 0; i < otherCount; i++) {
       const otherDir = join(dir.path, `other-${i}`);
       await initialize(runner, otherDir);
-      const otherPort = await freePort();
+      const otherPort = await reservePort();
       await appendFile(join(otherDir, "postgresql.conf"), settings(otherPort));
       const other = serverIn(runner, otherDir, otherPort);
       others.push(other);
@@ -138,7 +138,7 @@ async function initializeFromTemplate(runner: Runner, dir: string): Promise<void
 async function makeReplica(runner: Runner, primaryDir: string, dir: string, index: number, primaryPort: number): Promise<PostgresServer> {
   await cp(primaryDir, dir, { recursive: true });
   await writeFile(join(dir, "standby.signal"), "");
-  const port = await freePort();
+  const port = await reservePort();
   await appendFile(
     join(dir, "postgresql.conf"),
     `${settings(port)}

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { Redis } from "ioredis";
 import { tempDir } from "../base/temp-dir.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 
 /** A Redis server on loopback that stores nothing on disk. */
 export interface RedisServer extends AsyncDisposable {
@@ -26,10 +26,10 @@ export function redisMissing(): string | undefined {
   return dirs.some((dir) => existsSync(join(dir, program))) ? undefined : `${program} is not installed`;
 }
 
-/** Starts a server on a free port. */
+/** Starts a server on a reserved port. */
 export async function startRedis(): Promise<RedisServer> {
   const dir = await tempDir();
-  const port = await freePort();
+  const port = await reservePort();
   let child: ChildProcess | undefined;
   const killed = () => void child?.kill("SIGKILL");
   process.once("exit", killed);

@@ -1,4 +1,5 @@
 import { until } from "../base/until.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { startGoAgent } from "./go-agent.ts";
 import { GoPeer } from "./go-peer.ts";
 import type { GossipPeer } from "./gossip-peer.ts";
@@ -56,7 +57,7 @@ export class MixedCluster implements AsyncDisposable {
   readonly #options: MixedClusterOptions;
   readonly #agents: JsonAgent[] = [];
   readonly #ours: OurPeer[] = [];
-  #port = 0;
+  #port: Promise<number> | undefined;
   #hosts = 0;
 
   constructor(options: MixedClusterOptions = {}) {
@@ -70,7 +71,7 @@ export class MixedCluster implements AsyncDisposable {
     // The agent takes its overrides as numbers.
     const different = Object.entries(differences[name] ?? {}).map(([key, value]) => [key, Number(value)]);
     const overrides = { ...known, ...Object.fromEntries(different) };
-    const { host: bind, port } = this.#place();
+    const { host: bind, port } = await this.#place();
     const agent = startGoAgent();
     this.#agents.push(agent);
     const shared = { label, keys: keys.map(hex), compress, state: hex(state), ack: hex(ack), overrides, bind, port };
@@ -80,7 +81,7 @@ export class MixedCluster implements AsyncDisposable {
   /** Starts a member of this implementation. `settings` override the shared ones. */
   async ours(name: string, settings: OurPeerOptions = {}): Promise<OurPeer> {
     const { label = "", keys = [], compress = false, state = empty, ack = empty, tuning = defaultTuning, differences = {} } = this.#options;
-    const { host: bindHost, port: bindPort } = this.#place();
+    const { host: bindHost, port: bindPort } = await this.#place();
     const shared = { label, keys, compress, state, ack, ...tuning, bindHost, bindPort, ...differences[name] };
     const peer = await OurPeer.start(name, { ...shared, ...settings });
     this.#ours.push(peer);
@@ -128,12 +129,14 @@ export class MixedCluster implements AsyncDisposable {
     await Promise.all([...this.#agents.map((agent) => agent.kill()), ...this.#ours.map(({ member }) => member.destroy())]);
   }
 
-  #place(): { host: string; port: number } {
-    return this.#options.onePort ? { host: `127.0.1.${++this.#hosts}`, port: this.#port } : { host: "127.0.0.1", port: 0 };
+  /** The port is reserved, because members restart on their addresses, and with `onePort` share it. */
+  async #place(): Promise<{ host: string; port: number }> {
+    if (!this.#options.onePort) return { host: "127.0.0.1", port: await reservePort() };
+    this.#port ??= reservePort();
+    return { host: `127.0.1.${++this.#hosts}`, port: await this.#port };
   }
 
   #add<T extends GossipPeer>(peer: T): T {
-    if (this.#options.onePort) this.#port = Number(peer.address.split(":")[1]);
     this.peers.push(peer);
     return peer;
   }

@@ -5,7 +5,7 @@ import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import { until } from "../base/until.ts";
-import { freeUdpTcpPort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 
 const run = promisify(execFile);
 
@@ -56,7 +56,7 @@ export class SerfAgent implements AsyncDisposable {
 
   /** Starts an agent with the LAN profile and waits until it answers. */
   static async start(name: string, args: readonly string[] = []): Promise<SerfAgent> {
-    const [port, rpcPort] = [await freeUdpTcpPort(), await freeUdpTcpPort()];
+    const [port, rpcPort] = [await reservePort(), await reservePort()];
     const agent = new SerfAgent(name, `127.0.0.1:${port}`, `127.0.0.1:${rpcPort}`, args);
     try {
       const answers = () =>

@@ -40,6 +40,8 @@ interface NodeOptions {
   readonly placementOf?: (relativePath: string) => Placement;
   /** Whether redirects spread reads over the owners, as nodes do, and not in the ring's order. */
   readonly spreads?: boolean;
+  /** For a single node. Default 0. */
+  readonly port?: number;
 }
 
 /** Starts nodes n1, n2, … on free ports. Each sees all others as ready. */
@@ -122,7 +124,7 @@ async function startNode(name: string, services: ServiceMap, ring: Ring, options
     storageNames: ["default"],
     state: () => node.state,
   });
-  const { host, port } = await server.listen({ host: "127.0.0.1", port: 0 });
+  const { host, port } = await server.listen({ host: "127.0.0.1", port: options.port ?? 0 });
   return Object.assign(node, { name, server, address: `${host}:${port}`, handled });
 }
 

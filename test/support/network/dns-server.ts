@@ -1,6 +1,7 @@
 import { createSocket } from "node:dgram";
 import { createServer, type Socket } from "node:net";
 import { type Answer, AUTHORITATIVE_ANSWER, decode, encode, type Question, TRUNCATED_RESPONSE } from "dns-packet";
+import { reservePort } from "./reserved-port.ts";
 
 /** The reply to a question. Undefined: no reply. */
 export interface DnsReply {
@@ -45,8 +46,9 @@ export async function startDnsServer(reply: DnsServer["reply"] = () => ({ code: 
       socket.end(Buffer.concat([length, message]));
     });
   });
-  await new Promise<void>((resolve) => tcp.listen(0, "127.0.0.1", resolve));
-  const { port } = tcp.address() as { port: number };
+  // Port 0 would give a port that is free for TCP only.
+  const port = await reservePort();
+  await new Promise<void>((resolve) => tcp.listen(port, "127.0.0.1", resolve));
   const udp = createSocket("udp4");
   udp.on("message", (query, from) => {
     const message = answer(query, "udp");

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { userInfo } from "node:os";
 import { join } from "node:path";
-import { freePort } from "./free-port.ts";
+import { reservePort } from "./reserved-port.ts";
 
 const sshd = "/usr/sbin/sshd";
 export const hasSshd = existsSync(sshd);
@@ -18,7 +18,7 @@ export interface SshServer extends AsyncDisposable {
 
 /** Starts OpenSSH on loopback with its files in `dir`. Each of `commands` belongs to a key of its own. */
 export async function startSshServer(dir: string, commands: Readonly<Record<string, string>>): Promise<SshServer> {
-  const port = await freePort();
+  const port = await reservePort();
   const keygen = (file: string) => execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", join(dir, file)]);
   keygen("host");
   const lines = Object.entries(commands).map(([key, command]) => {

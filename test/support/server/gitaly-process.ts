@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { packageRoot } from "../../../src/base/index.ts";
+import { until } from "../base/until.ts";
 
 const executable = join(packageRoot, "cmd", "gitaly", "gitaly.js");
 
@@ -84,13 +84,12 @@ export function startServe(
     output,
     stop,
     ready: async () => {
-      const deadline = process.hrtime.bigint() + 60_000_000_000n;
-      // Another process writes the file, so the test has to poll for it.
-      while (!existsSync(readyFile)) {
+      const isReady = () => {
+        if (existsSync(readyFile)) return true;
         if (child.exitCode !== null || child.signalCode !== null) throw new Error(`gitaly serve ended: ${output.stdout}${output.stderr}`);
-        if (process.hrtime.bigint() > deadline) throw new Error(`gitaly serve is not ready: ${output.stdout}${output.stderr}`);
-        await delay(20);
-      }
+        return false;
+      };
+      await until("gitaly serve has written its ready file", isReady, 60_000, () => output);
       return JSON.parse(readFileSync(readyFile, "utf8")) as ReadyFacts;
     },
     [Symbol.asyncDispose]: async () => {

@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { BlobServiceClient, StorageSharedKeyCredential } from "@azure/storage-blob";
 import { packageRoot } from "../../../src/base/index.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { startServerProcess } from "../server/server-process.ts";
 
 const dir = join("node_modules", ".cache", "gitaly-gossip", "azurite");
@@ -30,7 +30,7 @@ export interface Azurite extends AsyncDisposable {
 
 /** With `tls`, which names PEM files, it serves HTTPS and also accepts bearer tokens, without verifying their signature. */
 export async function startAzurite(tls?: { readonly certificate: string; readonly key: string }): Promise<Azurite> {
-  const port = await freePort();
+  const port = await reservePort();
   const [account, key, domain] = ["gitalytest", randomBytes(64).toString("base64"), `127.0.0.1:${port}`];
   const protocol = tls ? "https" : "http";
   const flags = [

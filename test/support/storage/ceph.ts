@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { until } from "../base/until.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 
 const run = promisify(execFile);
 const binaries = ["ceph-mon", "ceph-osd", "ceph", "radosgw", "radosgw-admin", "monmaptool"];
@@ -47,7 +47,7 @@ export async function startCeph(): Promise<Ceph> {
     await rm(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 });
   };
   try {
-    const ports = { monitor: await freePort(), gateway: await freePort() };
+    const ports = { monitor: await reservePort(), gateway: await reservePort() };
     await startDaemons(dir, ports, children);
     return { endpoint: `http://127.0.0.1:${ports.gateway}`, [Symbol.asyncDispose]: stop };
   } catch (error) {

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { tempDir } from "../base/temp-dir.ts";
 import { startInterceptingFront } from "../http/intercepting-front.ts";
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { startServerProcess } from "../server/server-process.ts";
 import { installedProgram } from "./s3-server.ts";
 
@@ -27,7 +27,7 @@ export async function startFakeGcs(): Promise<FakeGcs> {
   const keyFile = join(dir.path, "key.json");
   const privateKey = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs8", format: "pem" });
   await writeFile(keyFile, JSON.stringify({ type: "service_account", client_email: "node@example.test", private_key: privateKey }));
-  const port = await freePort();
+  const port = await reservePort();
   const front = await startInterceptingFront(
     port,
     (request, response) => applySignedPrecondition(request) || pagePrefixes(port, request, response),

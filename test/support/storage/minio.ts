@@ -1,4 +1,4 @@
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { accessKey, secretKey } from "./ceph.ts";
 import { installedProgram, type S3Server, startS3Server } from "./s3-server.ts";
 
@@ -9,7 +9,7 @@ export const minioMissing: string | undefined = missing;
 
 /** Starts a single MinIO server. `env` has further settings. */
 export async function startMinio(env: Readonly<Record<string, string>> = {}): Promise<S3Server> {
-  const port = await freePort();
+  const port = await reservePort();
   return await startS3Server({
     program: path,
     args: ["server", "data", "--quiet", "--address", `127.0.0.1:${port}`],

@@ -1,4 +1,4 @@
-import { freePort } from "../network/free-port.ts";
+import { reservePort } from "../network/reserved-port.ts";
 import { accessKey, secretKey } from "./ceph.ts";
 import { installedProgram, type S3Server, startS3Server } from "./s3-server.ts";
 
@@ -9,10 +9,10 @@ export const seaweedfsMissing: string | undefined = missing;
 
 /** Starts SeaweedFS's master, volume server, filer and S3 gateway in one process. */
 export async function startSeaweedfs(): Promise<S3Server> {
-  const port = await freePort();
+  const port = await reservePort();
   const args = ["server", "-dir=.", "-ip=127.0.0.1", "-s3", `-s3.port=${port}`, "-s3.port.iceberg=0", "-master.telemetry=false"];
-  for (const flag of ["master.port", "volume.port", "filer.port"]) args.push(`-${flag}=${await freePort()}`);
-  for (const service of ["master", "volume", "filer", "s3"]) args.push(`-${service}.port.grpc=${await freePort()}`);
+  for (const flag of ["master.port", "volume.port", "filer.port"]) args.push(`-${flag}=${await reservePort()}`);
+  for (const service of ["master", "volume", "filer", "s3"]) args.push(`-${service}.port.grpc=${await reservePort()}`);
   // Each bucket takes several volumes.
   args.push(
     "-volume.max=200",

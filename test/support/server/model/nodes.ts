@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { neverAborted } from "../../../../src/base/index.ts";
 import { GitalyClient } from "../../../../src/client/index.ts";
-import { freePort } from "../../network/free-port.ts";
+import { releasePort, reservePort } from "../../network/reserved-port.ts";
 import { ServerFixture, type ServerNode } from "../server-fixture.ts";
 
 /** A running node and a client for it. */
@@ -21,6 +21,7 @@ export class ModelNodes implements AsyncDisposable {
   readonly #fixture: ServerFixture;
   readonly #compacts: boolean;
   readonly #running = new Map<string, ModelNode>();
+  #coldPort: number | undefined;
 
   private constructor(fixture: ServerFixture, compacts: boolean) {
     this.#fixture = fixture;
@@ -43,7 +44,8 @@ export class ModelNodes implements AsyncDisposable {
 
   /** Starts a node with an empty cache that offers packs by URI. */
   async cold(): Promise<ModelNode> {
-    const address = `127.0.0.1:${await freePort()}`;
+    this.#coldPort ??= await reservePort();
+    const address = `127.0.0.1:${this.#coldPort}`;
     return await this.#start("cold", { "http-addr": address }, { GITALY_OBJECT_STORAGE_PUBLIC_URL: `http://${address}` });
   }
 
@@ -75,6 +77,7 @@ export class ModelNodes implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     for (const { client } of this.#running.values()) await client.close();
     await this.#fixture[Symbol.asyncDispose]();
+    if (this.#coldPort !== undefined) releasePort(this.#coldPort);
   }
 
   async #start(name: string, flags: Record<string, string>, env: Record<string, string>): Promise<ModelNode> {

@@ -2,6 +2,7 @@ import { createServer, type Server } from "node:net";
 import { afterEach, expect, test } from "vitest";
 import { listenOnFree } from "../../../../src/server/listeners/free-port.ts";
 import { findGrpcPort, wantedAddress } from "../../../../src/server/listeners/listeners.ts";
+import { reserveHost } from "../../../support/network/reserved-port.ts";
 
 const taken = new Set<number>();
 const inUse = () => Promise.reject(new Error("cannot listen", { cause: Object.assign(new Error("in use"), { code: "EADDRINUSE" }) }));
@@ -41,11 +42,11 @@ test("a listener uses the port of the last start, unless another one is configur
 });
 
 test("the port that is chosen for the node's name is free afterwards and can be listened on", async () => {
-  const server = createServer().listen(0, "127.0.0.1");
+  const [host, port] = [await reserveHost(), 8075];
+  const server = createServer().listen(port, host);
   servers.push(server);
   await new Promise((resolve) => server.once("listening", resolve));
-  const { port } = server.address() as { port: number };
-  const settled = await findGrpcPort(wanted(port), new Set());
+  const settled = await findGrpcPort({ ...wanted(port), host }, new Set());
   expect(settled).toBeGreaterThan(port);
-  expect(await findGrpcPort(wanted(settled, true), new Set())).toBe(settled);
+  expect(await findGrpcPort({ ...wanted(settled, true), host }, new Set())).toBe(settled);
 });
