@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import protobuf from "protobufjs";
 import { expect, test } from "vitest";
@@ -12,12 +12,9 @@ import { writtenTypeScript } from "../support/project/source-files.ts";
 // Reference pages are generated from the sources; `UPDATE_REFERENCE=1 npm test` writes them.
 const read = (path: string) => readFileSync(join(packageRoot, path), "utf8");
 
-function matches(page: string, content: string): void {
-  const file = join(packageRoot, "docs", "reference", page);
-  if (process.env["UPDATE_REFERENCE"]) {
-    mkdirSync(join(packageRoot, "docs", "reference"), { recursive: true });
-    writeFileSync(file, content);
-  }
+function matches(page: string, content: string, folder = "docs/reference"): void {
+  const file = join(packageRoot, folder, page);
+  if (process.env["UPDATE_REFERENCE"]) writeFileSync(file, content);
   expect(readFileSync(file, "utf8")).toBe(content);
 }
 
@@ -66,7 +63,7 @@ test("docs/reference/metrics.md lists every metric", () => {
   );
 });
 
-test("docs/reference/messages.md lists the project's own messages with their field numbers, which are frozen", () => {
+test("a golden file lists the project's own messages with their field numbers, which are frozen", () => {
   const root = new protobuf.Root();
   root.resolvePath = (_origin, target) => join(protoDir, target);
   root.loadSync(["cluster", "generation", "redirect"].map((name) => `gitaly_gossip/v1/${name}.proto`)).resolveAll();
@@ -92,6 +89,7 @@ test("docs/reference/messages.md lists the project's own messages with their fie
   matches(
     "messages.md",
     `# Messages\n\nThe protobuf messages of package \`gitaly_gossip.v1\`: what is stored, gossiped and exchanged between nodes. Numbers are frozen: a field may be added, none is ever renumbered or reused.\n\n${sections.join("\n")}`,
+    "test/unit/golden",
   );
 });
 
