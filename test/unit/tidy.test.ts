@@ -77,3 +77,10 @@ test("comments and titles name a behaviour, not its number in a list", () => {
     );
   expect(found).toEqual([]);
 });
+
+test("the manual outside docs/reference has at most 42,000 words, counted as wc -w does", () => {
+  const pages = projectFiles.filter((path) => /^(README|CHANGELOG|docs\/(?!reference\/).*)\.md$/.test(path));
+  expect(pages).toEqual(expect.arrayContaining(["README.md", "CHANGELOG.md", "docs/guides/production.md"]));
+  const words = pages.flatMap((path) => read(path).match(/\S+/g) ?? []);
+  expect(words.length).toBeLessThanOrEqual(42_000);
+});
