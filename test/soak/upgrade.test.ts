@@ -3,12 +3,13 @@ import { join } from "node:path";
 import { hash } from "bcrypt";
 import { describe, expect, test } from "vitest";
 import { GitalyClient } from "../../src/client/index.ts";
+import { newestRecordFormat } from "../../src/storage/index.ts";
 import { until } from "../support/base/until.ts";
 import { nodeClient } from "../support/client/node-client.ts";
 import { type RestartLog, runRestartClient } from "../support/client/restart-clients.ts";
 import { LeasedRepository, leaseStatus } from "../support/cluster/leased-repository.ts";
 import { type ClusterNode, ScratchCluster } from "../support/cluster/scratch-cluster.ts";
-import { git } from "../support/git/stock-git.ts";
+import { git, runGit } from "../support/git/stock-git.ts";
 import { reserveListeners } from "../support/network/reserved-port.ts";
 import { type Build, currentBuild, releaseBuild, releases } from "../support/releases/builds.ts";
 import { advertisedRefs } from "../support/releases/fixture.ts";
@@ -16,7 +17,10 @@ import { commitFile, workTree } from "../support/releases/scenario.ts";
 import { MemoryObjectStore } from "../support/storage/memory-object-store.ts";
 import { startS3Front } from "../support/storage/s3-front.ts";
 
-const previous = releases.at(-1) as (typeof releases)[number];
+/** The last release without branch protection, token revocation and read leases. */
+const unprotected = releases[1];
+/** The releases that have all three. */
+const protecting = releases.slice(2);
 
 async function startNodes(cluster: ScratchCluster, build: Build, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
@@ -51,9 +55,9 @@ function ownersByNode({ nodes }: ScratchCluster, paths: readonly string[]): Prom
   return Promise.all(nodes.map((node) => Promise.all(paths.map((path) => ownersOf(node, path)))));
 }
 
-test(`a rolling upgrade from ${previous.commit} keeps one ring, fails no request and loses no push`, async () => {
+test.each(releases.slice(1))("a rolling upgrade from $commit keeps one ring, fails no request and loses no push", async ({ commit }) => {
   await using cluster = new ScratchCluster();
-  await startNodes(cluster, await releaseBuild(previous.commit), 3);
+  await startNodes(cluster, await releaseBuild(commit), 3);
   const addresses = cluster.nodes.map(({ facts }) => facts.grpc);
   const paths = Array.from({ length: 4 }, (_, i) => `group/project-${i}.git`);
   await using client = new GitalyClient({ addresses });
@@ -134,7 +138,9 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
     return { release, node, work, push, refs };
   }
 
-  test("works with storage.max_record_format, also on the migrated catalog", async () => {
+  const needsPin = recordFormat < newestRecordFormat;
+
+  test(`works ${needsPin ? "with" : "without"} storage.max_record_format, also on the migrated catalog`, async () => {
     await using cluster = new ScratchCluster();
     const useNewerFormat = async () => {
       for (const args of [
@@ -145,7 +151,7 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
         await expect(cluster.json(cluster.nodes[0] as ClusterNode, "repo", ...args)).rejects.toThrow("storage.max_record_format is 1");
       }
     };
-    const pin = { GITALY_STORAGE_MAX_RECORD_FORMAT: String(recordFormat) };
+    const pin = needsPin ? { GITALY_STORAGE_MAX_RECORD_FORMAT: String(recordFormat) } : {};
     const { release, node, work, push, refs } = await upgradeAndReturn(cluster, pin, recordFormat === 1 ? useNewerFormat : undefined);
     await commitFile(work, "after-the-rollback");
     for (const path of ["old.git", "new.git"]) {
@@ -160,6 +166,8 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
       .toMatchObject(listed);
   });
 
+  if (!needsPin) return;
+
   test("fails without the key", async () => {
     await using cluster = new ScratchCluster();
     const { node } = await upgradeAndReturn(cluster, {});
@@ -169,16 +177,17 @@ describe.each(releases)("a rollback to $commit", ({ commit, recordFormat }) => {
   });
 });
 
-test(`beside ${previous.commit}, protection and revocation are refused, and afterwards that release cannot push`, async () => {
-  await using cluster = new ScratchCluster();
-  const release = await releaseBuild(previous.commit);
-  const users = join(cluster.root, "users");
+/** The settings of a node that needs a password or a token. The user `ci` has the password `password`. */
+async function accessEnv({ root }: ScratchCluster): Promise<Record<string, string>> {
+  const users = join(root, "users");
   await writeFile(users, `ci:${await hash("password", 4)}\n`);
-  const env = {
-    GITALY_HTTP_AUTH: "basic",
-    GITALY_HTTP_PASSWORD_FILE: users,
-    GITALY_HTTP_TOKEN_KEYS: Buffer.alloc(32, 7).toString("base64"),
-  };
+  return { GITALY_HTTP_AUTH: "basic", GITALY_HTTP_PASSWORD_FILE: users, GITALY_HTTP_TOKEN_KEYS: Buffer.alloc(32, 7).toString("base64") };
+}
+
+test(`beside ${unprotected.commit}, protection and revocation are refused, and afterwards that release cannot push`, async () => {
+  await using cluster = new ScratchCluster();
+  const release = await releaseBuild(unprotected.commit);
+  const env = await accessEnv(cluster);
   await startNodes(cluster, release, 2);
   await replace(cluster, 1, release, env);
   await replace(cluster, 0, currentBuild, env);
@@ -203,10 +212,37 @@ test(`beside ${previous.commit}, protection and revocation are refused, and afte
   await expect(git("-C", work, "push", url, "main")).rejects.toThrow("upgrade this node");
 });
 
-test(`during a rolling upgrade from ${previous.commit} no read is stale, and read leases begin when it is complete`, async () => {
+test.each(protecting)("beside $commit, a node of either version enforces the other's protection and revocation", async ({ commit }) => {
+  await using cluster = new ScratchCluster({ GITALY_CLUSTER_REPLICAS: "2" });
+  const builds = [currentBuild, await releaseBuild(commit)] as const;
+  const env = await accessEnv(cluster);
+  await startNodes(cluster, builds[1], 2);
+  for (const [i, build] of builds.entries()) await replace(cluster, i, build, env);
+  const work = await workTree(join(cluster.root, "work"));
+
+  for (const [i, build] of builds.entries()) {
+    const [path, own, other] = [`by-${i}.git`, cluster.nodes[i] as ClusterNode, cluster.nodes[1 - i] as ClusterNode];
+    const command = <T>(...args: string[]) => build.json<T>([...args, "--addr", `http://${own.facts.grpc}`]);
+    const url = (password: string) => cluster.url(other, path).replace("//", `//ci:${password}@`);
+    await command("repo", "create", path);
+    const { token } = await command<{ token: string }>("token", "create", path, "--write");
+    await git("-C", work, "push", "--quiet", url(token), "main");
+
+    await command("repo", "set", path, "--protect", "main");
+    await expect(git("-C", work, "push", url(token), "+main~1:refs/heads/main")).rejects.toThrow("force-push is not allowed");
+    await command("token", "revoke", token);
+    const isRefused = async () => (await runGit(["ls-remote", url(token)])).stderr.includes("Authentication failed");
+    await until("the other node refuses the token", isRefused);
+  }
+});
+
+test.each([
+  { commit: unprotected.commit, leases: "begin when it is complete" },
+  ...protecting.map(({ commit }) => ({ commit, leases: "stay on" })),
+])("during a rolling upgrade from $commit no read is stale, and read leases $leases", async ({ commit }) => {
   await using front = await startS3Front({ store: new MemoryObjectStore() });
   await using cluster = new ScratchCluster({ GITALY_OBJECT_STORAGE_URL: front.url, GITALY_CLUSTER_REPLICAS: "3" });
-  await startNodes(cluster, await releaseBuild(previous.commit), 3);
+  await startNodes(cluster, await releaseBuild(commit), 3);
   const repository = new LeasedRepository("upgraded.git");
   const withClients = async (work: (clients: GitalyClient[]) => Promise<void>) => {
     const clients = cluster.nodes.map(({ facts }) => nodeClient(facts.grpc));
@@ -222,7 +258,9 @@ test(`during a rolling upgrade from ${previous.commit} no read is stale, and rea
         for (const reader of clients) for (let n = 0; n < 20; n++) expect(await repository.read(reader)).toBe(repository.head);
       }
       const { state, hits } = await leaseStatus(clients[0] as GitalyClient);
-      expect([state, hits > 0]).toEqual(i < 2 ? [expect.stringContaining("waiting until all members"), false] : ["on", true]);
+      expect([state, hits > 0]).toEqual(
+        i < 2 && commit === unprotected.commit ? [expect.stringContaining("waiting until all members"), false] : ["on", true],
+      );
     });
   }
 });

@@ -15,7 +15,9 @@ import { named, newestOf } from "../../support/storage/damage/scene.ts";
 /** Shortens the wait for the first sweep, which is 5 to 15 minutes. */
 const clock: Clock = { ...systemClock, sleep: (ms, signal) => systemClock.sleep(ms >= 300_000 && ms <= 900_000 ? 100 : ms, signal) };
 
-test.each(releases)("the idle repositories that $commit wrote get a checksum from the first sweep", async ({ commit }) => {
+const withoutChecksums = releases.filter(({ recordFormat }) => recordFormat < 5);
+
+test.each(withoutChecksums)("the idle repositories that $commit wrote get a checksum from the first sweep", async ({ commit }) => {
   await using nodes = await ServerFixture.open();
   execFileSync("tar", ["-xzmf", join(fixtureDir(commit), "data-dirs.tar.gz"), "-C", nodes.root, "node-a/objects"]);
   const directory = join(nodes.root, "node-a", "objects");

@@ -15,6 +15,7 @@ type Env = Readonly<Record<string, string>>;
 export const releases = [
   { commit: "8a084eb4", recordFormat: 1 },
   { commit: "bdc00960", recordFormat: 4 },
+  { commit: "a27ca8c1", recordFormat: 7 },
 ] as const;
 
 /** The `gitaly` command of one built source tree. */

@@ -21,6 +21,8 @@ export interface Manifest {
   readonly library: LibraryFormats;
   /** Missing for a release without these features. */
   readonly extras?: Extras;
+  /** Missing for a release before 0.2.0. */
+  readonly additions?: Additions;
 }
 
 export interface RecordedRepository {
@@ -42,6 +44,30 @@ export interface Extras {
   readonly lfs: { readonly paths: readonly string[]; readonly file: string; readonly content: string; readonly locks: unknown };
   /** The body of a `post-receive` webhook that was never accepted. */
   readonly pendingHook: object;
+}
+
+/** What 0.2.0 was the first to store. */
+export interface Additions {
+  /** Protects `main` and `release/*`, and has the branch `release/1`. */
+  readonly protectedPath: string;
+  /** For the repository of `Extras.token`. */
+  readonly revokedToken: string;
+  /** The source has a pack of each layer. Only its `internal` layer has the commit. */
+  readonly layers: { readonly source: string; readonly fork: string; readonly internalCommit: string };
+  /** The generation had the blob. */
+  readonly purge: { readonly path: string; readonly blob: string; readonly generation: number };
+  /** A repository with a stored `update` hook, linked to an object pool. */
+  readonly attachments: { readonly path: string; readonly pool: string };
+  /** The refs of each repository in `backup`, a store copy that no node has served. The store has changed since. */
+  readonly backup: Readonly<Record<string, string>>;
+  /** Repositories of `bucket.json`, a served copy of the backup, whose newest records name the read lease of a node that is gone. */
+  readonly leases: Readonly<Record<"drained" | "killed", LeasedRecord>>;
+}
+
+export interface LeasedRecord {
+  readonly path: string;
+  /** The output of `gitaly repo history`. */
+  readonly history: object;
 }
 
 /** What the database library wrote. */
@@ -75,6 +101,9 @@ export function readManifest(commit: string): Manifest {
 export function repositoryUrl(http: string, path: string, password = "any"): string {
   return `http://${fixtureUser}:${password}@${http}/${path.split("/").map(encodeURIComponent).join("/")}`;
 }
+
+/** The part of a request that names a repository. */
+export const named = (relativePath: string) => ({ repository: { storageName: "default", relativePath } });
 
 /** All refs with their values, and the targets of symbolic refs. */
 export function advertisedRefs(url: string): Promise<string> {

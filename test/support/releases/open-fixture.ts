@@ -7,7 +7,8 @@ import pg from "pg";
 import { startEmbeddedPostgres } from "../../../src/catalog/embedded/embedded-postgres.ts";
 import { listenHttp } from "../http/stub-http.ts";
 import { freeUdpTcpPort } from "../network/free-port.ts";
-import { type GitalyProcess, type ReadyFacts, removeDataDirs } from "../server/gitaly-process.ts";
+import { type GitalyProcess, type ReadyFacts, removeDataDirs, withoutDatabase } from "../server/gitaly-process.ts";
+import { type Bucket, loadBucket } from "./bucket.ts";
 import { currentBuild } from "./builds.ts";
 import { fixtureDir, type Manifest, readManifest, repositoryUrl } from "./fixture.ts";
 import type { Stage } from "./scenario.ts";
@@ -26,11 +27,13 @@ export class OpenedFixture implements Stage, AsyncDisposable {
   readonly #commit: string;
   readonly #gossip = new Map<string, string>();
   readonly #closing: AsyncDisposable[] = [];
+  readonly #ageMs: number;
   readonly #env: Record<string, string>;
 
   constructor(commit: string) {
     this.#commit = commit;
     this.manifest = readManifest(commit);
+    this.#ageMs = Date.now() - this.manifest.writtenAtMs;
     this.#env = shiftedClock(this.manifest.writtenAtMs);
   }
 
@@ -39,9 +42,19 @@ export class OpenedFixture implements Stage, AsyncDisposable {
     return join(this.dir, Object.keys(this.manifest.gossip)[0] as string);
   }
 
-  /** Unpacks the data directories and loads the catalog. */
-  async restore(): Promise<void> {
+  /** The directory of the embedded store. */
+  get storeDir(): string {
+    return join(this.founderDir, "objects");
+  }
+
+  /** Unpacks the data directories and the copies of the store. */
+  unpack(): void {
     execFileSync("tar", ["-xzmf", join(fixtureDir(this.#commit), "data-dirs.tar.gz"), "-C", this.dir]);
+  }
+
+  /** Unpacks the fixture and loads the catalog. */
+  async restore(): Promise<void> {
+    this.unpack();
     await this.#relocate();
     const database = await startEmbeddedPostgres({ dir: this.founderDir });
     this.#closing.push(database);
@@ -74,13 +87,27 @@ export class OpenedFixture implements Stage, AsyncDisposable {
     this.nodes.push(...(await Promise.all(started.map((node) => node.ready()))));
   }
 
+  /** Starts a single node with an empty data directory and no database on the store at `storeUrl`. */
+  async startOn(storeUrl: string): Promise<void> {
+    const node = currentBuild.serve(join(this.dir, "new"), [], { ...this.#env, ...withoutDatabase, GITALY_OBJECT_STORAGE_URL: storeUrl });
+    this.#closing.push(node);
+    this.nodes.push(await node.ready());
+  }
+
+  /** Serves the bucket that the release wrote. */
+  async openBucket(): Promise<Bucket> {
+    const bucket = await loadBucket(this.dir, this.#ageMs);
+    this.#closing.push(bucket);
+    return bucket;
+  }
+
   url = (path: string, password?: string): string => repositoryUrl((this.nodes[0] as ReadyFacts).http, path, password);
 
   command = <T>(...args: string[]): Promise<T> => this.offline([...args, "--addr", `http://${(this.nodes[0] as ReadyFacts).grpc}`]);
 
   /** Runs a command that needs no node. */
-  offline<T>(args: readonly string[]): Promise<T> {
-    return currentBuild.json(args, this.#env);
+  offline<T>(args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<T> {
+    return currentBuild.json(args, { ...this.#env, ...env });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

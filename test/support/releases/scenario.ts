@@ -1,8 +1,11 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { git } from "../git/stock-git.ts";
+import type { GitalyCaller } from "../grpc/gitaly-scene.ts";
+import { poolCalls } from "../grpc/object-pools.ts";
+import { archiveOf, entry } from "../hooks/hook-archives.ts";
 import { GitLfsUser } from "../lfs/git-lfs.ts";
-import { advertisedRefs, type Extras, fixtureUser, type Manifest } from "./fixture.ts";
+import { type Additions, advertisedRefs, type Extras, fixtureUser, type Manifest, named } from "./fixture.ts";
 
 /** A running cluster, as its users reach it. */
 export interface Stage {
@@ -98,4 +101,52 @@ export async function storeExtras({ dir, url, command }: Stage): Promise<Pick<Ex
 
   const { token } = await command<{ token: string }>("token", "create", "demo/app.git", "--write", "--expires", "30d");
   return { token: { path: "demo/app.git", token }, lfs: { paths: ["lfs.git", "forks/lfs.git"], file, content, locks } };
+}
+
+/** Stores what 0.2.0 added to a running cluster's store. Needs `storeBasics` first. */
+export async function storeAdditions(stage: Stage, node: GitalyCaller): Promise<Omit<Additions, "backup" | "leases">> {
+  const { dir, url, command } = stage;
+  const protectedPath = "protected.git";
+  await command("repo", "create", protectedPath);
+  await git("-C", join(dir, "sha1"), "push", "--quiet", url(protectedPath), "main", "main:refs/heads/release/1");
+  await command("repo", "set", protectedPath, "--protect", "main", "--protect", "release/*");
+
+  const { token: revokedToken } = await command<{ token: string }>("token", "create", "demo/app.git", "--expires", "30d");
+  await command("token", "revoke", revokedToken);
+
+  const { repository } = named("attached.git");
+  await command("repo", "create", repository.relativePath);
+  await git("-C", join(dir, "sha1"), "push", "--quiet", url(repository.relativePath), "main");
+  await node.call("gitaly.RepositoryService/SetCustomHooks", [{ repository, data: archiveOf(entry("custom_hooks/update")) }]);
+  const pool = await poolCalls(node).pooled(repository);
+  const attachments = { path: repository.relativePath, pool: pool.repository.relativePath };
+
+  return { protectedPath, revokedToken, attachments, layers: await storeLayers(stage, node), purge: await storePurge(stage) };
+}
+
+async function storeLayers({ dir, url, command }: Stage, node: GitalyCaller): Promise<Additions["layers"]> {
+  const [source, fork] = ["layered.git", "forks/layered.git"];
+  const work = await workTree(join(dir, "layered"));
+  for (const branch of ["topic", "review"]) {
+    await git("-C", work, "switch", "--quiet", "--create", branch, "main");
+    await commitFile(work, branch);
+  }
+  await command("repo", "create", source);
+  await git("-C", work, "push", "--quiet", url(source), "main", "topic", "review:refs/reviews/1");
+  await node.call("gitaly.RepositoryService/OptimizeRepository", { ...named(source), strategy: "STRATEGY_EAGER" });
+  await command("repo", "fork", source, fork);
+  return { source, fork, internalCommit: (await git("-C", work, "rev-parse", "review")).trim() };
+}
+
+async function storePurge({ dir, url, command }: Stage): Promise<Additions["purge"]> {
+  const path = "purged.git";
+  const work = await workTree(join(dir, "purged"));
+  await commitFile(work, "secret");
+  const blob = (await git("-C", work, "rev-parse", "main:secret")).trim();
+  await command("repo", "create", path);
+  await git("-C", work, "push", "--quiet", url(path), "main");
+  const { generation } = await command<{ generation: number }>("repo", "info", path);
+  await git("-C", work, "push", "--quiet", url(path), "+main~1:refs/heads/main");
+  await command("repo", "purge", path, blob, "--yes");
+  return { path, blob, generation };
 }

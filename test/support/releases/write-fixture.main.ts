@@ -10,8 +10,10 @@ import { pathToFileURL } from "node:url";
 import { hashSync } from "bcrypt";
 import { until } from "../base/until.ts";
 import { git } from "../git/stock-git.ts";
+import { GitalyCaller } from "../grpc/gitaly-scene.ts";
 import { listenHttp } from "../http/stub-http.ts";
 import { type GitalyProcess, removeDataDirs } from "../server/gitaly-process.ts";
+import { storeLeases } from "./bucket.ts";
 import { type Build, releaseBuild, releases } from "./builds.ts";
 import {
   advertisedRefs,
@@ -23,12 +25,15 @@ import {
   type RecordedRepository,
   repositoryUrl,
 } from "./fixture.ts";
-import { type Stage, storeBasics, storeExtras } from "./scenario.ts";
+import { type Stage, storeAdditions, storeBasics, storeExtras } from "./scenario.ts";
 import { shiftedClock } from "./shifted-clock.ts";
 
 const commit = process.argv[2] ?? "";
 if (!releases.some((release) => release.commit === commit)) throw new Error("name a commit from `releases` in builds.ts");
 const hasExtras = commit !== releases[0].commit;
+const hasAdditions = hasExtras && commit !== releases[1].commit;
+const out = fixtureDir(commit);
+if (existsSync(out)) throw new Error(`${out} exists, and a release's fixture is written once`);
 const build = await releaseBuild(commit);
 const root = mkdtempSync(join(tmpdir(), "release-"));
 const nodes: GitalyProcess[] = [];
@@ -65,7 +70,13 @@ try {
   };
 
   const removed = await storeBasics(stage);
+  const backup = hasAdditions ? await writeBackup(stage) : undefined;
   const extras = hasExtras ? await storeExtras(stage) : undefined;
+  const additions = backup && {
+    ...(await storeAdditions(stage, new GitalyCaller(founder))),
+    backup,
+    leases: await storeLeases(build, root, ageMs),
+  };
   if (extras) {
     await git("-C", join(stage.dir, "sha1"), "push", "--quiet", stage.url("recreated.git"), "main:refs/heads/undelivered");
     await until("the webhook has refused a delivery", () => pendingHook !== undefined);
@@ -89,8 +100,8 @@ try {
     removed,
     library: await writeLibraryFormats(build, join(root, "snapshot.json")),
     ...(extras && pendingHook && { extras: { ...extras, env: keys, pendingHook } }),
+    ...(additions && { additions }),
   };
-  const out = fixtureDir(commit);
   mkdirSync(out, { recursive: true });
   writeFileSync(join(out, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   writeFileSync(join(out, "catalog.sql"), catalog);
@@ -100,7 +111,14 @@ try {
       .map((file) => join(name, file)),
   );
   const tarFlags = ["--owner=0", "--group=0", "--numeric-owner", "-czf", join(out, "data-dirs.tar.gz")];
-  execFileSync("tar", [...tarFlags, "-C", root, ...kept, ...(extras ? ["passwords"] : [])]);
+  execFileSync("tar", [
+    ...tarFlags,
+    "-C",
+    root,
+    ...kept,
+    ...(extras ? ["passwords"] : []),
+    ...(additions ? ["backup", "bucket.json"] : []),
+  ]);
 } finally {
   await Promise.all(nodes.map((node) => node.stop("SIGKILL")));
   await removeDataDirs(root);
@@ -115,6 +133,16 @@ async function record({ command, url }: Stage, path: string): Promise<RecordedRe
     owners: owners.map(({ name }) => name),
     ...(hasExtras && { history: await command<object>("repo", "history", path, "--limit", "3") }),
   };
+}
+
+/** Copies the store to the directory `backup`, and returns the refs of its repositories. */
+async function writeBackup({ command, url }: Stage): Promise<Record<string, string>> {
+  await build.json(["store", "copy", join(root, "node-a", "objects"), join(root, "backup")], clock);
+  const refs: Record<string, string> = {};
+  for (const { relative_path: path } of await command<{ relative_path: string }[]>("repo", "list")) {
+    refs[path] = await advertisedRefs(url(path));
+  }
+  return refs;
 }
 
 function filesBelow(dir: string): string[] {
